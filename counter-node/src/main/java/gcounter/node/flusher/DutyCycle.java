@@ -12,24 +12,12 @@ import java.util.function.Consumer;
 /**
  * Decides which thread runs the flusher, one turn at a time, and ends the flusher in an orderly way.
  *
- * <p>The flusher has its own thread, which runs this class. After a handler has published a batch, it calls
- * {@link #serve}, which does one of two things:
- * <ul>
- * <li>With <em>flat combining</em>, the handler runs the flusher's turn on the spot if the flusher is idle. That saves
- *     a hand-over to another thread, which costs more than the turn itself, and far more when that thread has to wait
- *     for a core. The flusher's thread is left with the turns for timers, and for batches that arrived during another
- *     turn.
- * <li>Without, it rings the {@link Doorbell}, and the flusher's thread runs all turns.
- * </ul>
+ * <p>The flusher has its own thread, which runs this class. With <em>flat combining</em>, a handler that has published
+ * a batch runs the turn on the spot if the flusher is idle ({@link #serve}), because for a few requests a hand-over
+ * costs more than the turn. A handler with much input leaves the turn to the flusher's thread ({@link #wake}).
  *
- * <pre>{@code
- * new Thread(dutyCycle, "flusher").start();
- * lane.publish();                                          // handler
- * dutyCycle.serve();
- * dutyCycle.end(DutyCycle.End.FINISH);
- * }</pre>
- *
- * <p><b>Guarantees.</b> One thread at a time has the flusher. Each published batch is followed by a turn.
+ * <p><b>Guarantees.</b> One thread at a time has the flusher. Each published batch is followed by a turn. No turn
+ * follows one that has thrown, because its state may be half changed; the flusher's thread then ends with that cause.
  */
 public final class DutyCycle implements Runnable {
     /** How long an orderly end may take. */
@@ -65,6 +53,8 @@ public final class DutyCycle implements Runnable {
     /** When the flusher's thread wakes up by itself. */
     private volatile long sleepsUntil;
     private volatile End end;
+    /** What a handler's turn has thrown. */
+    private volatile Throwable thrown;
     private boolean done;
 
     /**
@@ -89,15 +79,20 @@ public final class DutyCycle implements Runnable {
         }
     }
 
+    /** Leaves the turn for a published batch to the flusher's thread. Handler. */
+    public void wake() {
+        doorbell.ring();
+    }
+
     /** Runs a turn, and returns whether the flusher's thread has to wake up. */
     private boolean combine() {
         try {
             flusher.doWork();
-        } catch (IOException e) {
-            onFailure.accept(unwritable(e));
-        } finally {
-            taken.set(0);
+        } catch (IOException | RuntimeException | Error e) {
+            thrown = e;
+            return true;
         }
+        taken.set(0);
         return isDueEarlier() || !intake.isEmpty();
     }
 
@@ -122,31 +117,22 @@ public final class DutyCycle implements Runnable {
             }
             finish();
         } catch (IOException e) {
-            onFailure.accept(unwritable(e));
+            onFailure.accept("stdout can't be written: " + e.getMessage());
         }
     }
 
-    /**
-     * Takes a turn, and waits if there was no work.
-     *
-     * @return whether the flusher may go on
-     */
+    /** Takes a turn, waits if there was no work, and returns whether the flusher may go on. */
     private boolean turn() throws IOException {
-        if (!taken.compareAndSet(0, 1)) {
+        if (!take()) {
             sleepsUntil = flusher.nextTurn();
             doorbell.sleep(MILLI, staysAwake); // a handler is running a turn, and rings if something is left
             return true;
         }
-        int work;
-        boolean sound;
-        try {
-            work = flusher.doWork();
-            statsLine.tick(flusher);
-            sound = flusher.failure() == null;
-            done = end == End.NO_INPUT ? intake.isEmpty() : end != null && flusher.isSettled();
-        } finally {
-            taken.set(0);
-        }
+        int work = flusher.doWork();
+        statsLine.tick(flusher);
+        boolean sound = flusher.failure() == null;
+        done = end == End.NO_INPUT ? intake.isEmpty() : end != null && flusher.isSettled();
+        taken.set(0);
         if (sound && work == 0) {
             idle();
         }
@@ -171,7 +157,7 @@ public final class DutyCycle implements Runnable {
     }
 
     private boolean hasWork() {
-        return end != null || hasRequests();
+        return end != null || thrown != null || hasRequests();
     }
 
     /** Whether there are requests that no handler is about to serve. */
@@ -188,7 +174,7 @@ public final class DutyCycle implements Runnable {
                 doorbell.sleep(MILLI, this::hasRequests);
             }
         }
-        while (!taken.compareAndSet(0, 1)) {
+        while (!take()) {
             Thread.onSpinWait(); // for good: no handler runs another turn
         }
         String failure = flusher.failure();
@@ -198,7 +184,14 @@ public final class DutyCycle implements Runnable {
         }
     }
 
-    private static String unwritable(IOException e) {
-        return "stdout can't be written: " + e.getMessage();
+    /** Tries to take the flusher for its own thread, and throws if a handler's turn has thrown. */
+    private boolean take() throws IOException {
+        Throwable cause = thrown;
+        if (cause instanceof IOException e) {
+            throw e;
+        } else if (cause != null) {
+            throw new IllegalStateException(cause);
+        }
+        return taken.compareAndSet(0, 1);
     }
 }

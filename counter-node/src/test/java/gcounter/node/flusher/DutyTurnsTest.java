@@ -1,9 +1,11 @@
 package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
+import gcounter.node.intake.Event;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.intake.Intake;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The duty cycle, turn by turn: whose turn it is, who is woken, and how a node ends. */
 class DutyTurnsTest {
@@ -81,14 +85,29 @@ class DutyTurnsTest {
     }
 
     @Test
-    void releasesTheTurnAfterAFailedWrite() {
+    void reportsAFailedWriteOfAHandlersTurn() throws InterruptedException {
+        Thread thread = start();
+        awaitSleep(thread);
         out.broken = true;
         init();
         dutyCycle.serve();
-        assertThat(failure.getAndSet(null)).isEqualTo("stdout can't be written: broken");
-        read(1);
+        thread.join();
+        assertThat(failure.get()).isEqualTo("stdout can't be written: broken");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void runsNoTurnAfterOneThatHasThrown(boolean byHandler) {
+        intake.offer(new Event.Task(() -> {
+            throw new OutOfMemoryError("no direct memory");
+        }));
+        if (byHandler) {
+            dutyCycle.serve();
+        }
+        assertThatThrownBy(dutyCycle::run).hasMessageContaining("no direct memory");
+        init();
         dutyCycle.serve();
-        assertThat(failure.get()).as("the next turn").isNotNull();
+        assertThat(out.text()).isEmpty();
     }
 
     @Test
