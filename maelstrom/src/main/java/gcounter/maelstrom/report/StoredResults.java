@@ -1,6 +1,7 @@
 package gcounter.maelstrom.report;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
 import com.fasterxml.jackson.core.filter.TokenFilter;
@@ -70,15 +71,17 @@ public record StoredResults(JsonNode json) {
         return Validity.ofLabel(json.path("valid?").asText());
     }
 
-    /** @return NaN where there is none */
+    /** The number at a JSON pointer, or NaN if there is none. The percentiles of no operations are NaN too. */
     public double figure(String pointer) {
-        return json.at(pointer).asDouble(Double.NaN);
+        JsonPointer place = JsonPointer.compile(pointer);
+        boolean noLatencies = pointer.startsWith("/latency/") && !pointer.endsWith("/count")
+                && json.at(place.head()).path("count").asLong() == 0;
+        return noLatencies ? Double.NaN : json.at(place).asDouble(Double.NaN);
     }
 
     /** Of the latency of an operation, in milliseconds; NaN where none was answered. */
     public double latency(String operation, String figure) {
-        String latency = "/latency/" + operation + "/";
-        return figure(latency + "count") > 0 ? figure(latency + figure) : Double.NaN;
+        return figure("/latency/" + operation + "/" + figure);
     }
 
     /** What was counted and measured, by where it stands in the results. */
