@@ -39,6 +39,7 @@
     <jmh.version>1.37</jmh.version>
     <commons-math.version>3.6.1</commons-math.version>
     <async-profiler.version>4.6</async-profiler.version>
+    <jfr-converter.version>4.5</jfr-converter.version>
     <jcstress.version>0.16</jcstress.version>
     <junit.version>6.1.3</junit.version>
     <!-- The last on Jackson 2. -->
@@ -104,6 +105,11 @@
         <groupId>tools.profiler</groupId>
         <artifactId>async-profiler</artifactId>
         <version>${async-profiler.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.profiler</groupId>
+        <artifactId>jfr-converter</artifactId>
+        <version>${jfr-converter.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jctools</groupId>

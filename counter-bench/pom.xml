@@ -11,7 +11,7 @@
 
   <artifactId>counter-bench</artifactId>
   <name>counter-bench</name>
-  <description>JMH benchmarks of the node's parts beside mutex baselines</description>
+  <description>Everything that compares: benchmarks, baselines, experiments with whole clusters, reports</description>
 
   <properties>
     <!-- Tests that run once are over before the optimising compiler has paid for itself. -->
@@ -23,7 +23,7 @@
       <groupId>gcounter</groupId>
       <artifactId>counter-node</artifactId>
     </dependency>
-    <!-- Draws the plots. -->
+    <!-- Runs the tests of a sweep, and draws the plots. -->
     <dependency>
       <groupId>gcounter</groupId>
       <artifactId>maelstrom</artifactId>
@@ -31,6 +31,11 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <!-- Reads flame graphs, and draws the difference between two. -->
+    <dependency>
+      <groupId>tools.profiler</groupId>
+      <artifactId>jfr-converter</artifactId>
     </dependency>
     <!-- The statistics; JMH brings it anyway. -->
     <dependency>

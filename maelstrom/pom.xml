@@ -67,11 +67,6 @@
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
-    <!-- Confidence intervals. -->
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-math3</artifactId>
-    </dependency>
     <!-- Draws the nodes' flame graphs: a library in the jar that their JVMs load. -->
     <dependency>
       <groupId>tools.profiler</groupId>

@@ -1,6 +1,6 @@
 package gcounter.bench.report;
 
-import gcounter.maelstrom.experiment.Ratio;
+import gcounter.bench.experiment.Ratio;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package gcounter.bench.report;
 
-import gcounter.maelstrom.experiment.Quantity;
-import gcounter.maelstrom.experiment.Ratio;
-import gcounter.maelstrom.experiment.Verdict;
+import gcounter.bench.experiment.Quantity;
+import gcounter.bench.experiment.Ratio;
+import gcounter.bench.experiment.Verdict;
 
 /**
  * Our contender against another in one circumstance, compared round by round: the forks with the same number ran one

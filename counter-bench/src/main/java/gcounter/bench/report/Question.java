@@ -1,6 +1,6 @@
 package gcounter.bench.report;
 
-import gcounter.maelstrom.experiment.Quantity;
+import gcounter.bench.experiment.Quantity;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

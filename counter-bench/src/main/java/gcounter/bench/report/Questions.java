@@ -1,7 +1,7 @@
 package gcounter.bench.report;
 
+import gcounter.bench.experiment.Quantity;
 import gcounter.bench.report.Question.Field;
-import gcounter.maelstrom.experiment.Quantity;
 import java.util.List;
 import java.util.Map;
 

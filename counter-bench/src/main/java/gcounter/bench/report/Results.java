@@ -1,6 +1,6 @@
 package gcounter.bench.report;
 
-import gcounter.maelstrom.experiment.StoppingRule;
+import gcounter.bench.experiment.StoppingRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

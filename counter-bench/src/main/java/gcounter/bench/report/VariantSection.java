@@ -1,6 +1,6 @@
 package gcounter.bench.report;
 
-import gcounter.maelstrom.experiment.Quantity;
+import gcounter.bench.experiment.Quantity;
 import gcounter.maelstrom.plot.TextTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.sweep.Variant;
 import gcounter.maelstrom.program.NodeJvm;
 import gcounter.maelstrom.program.Revision;
-import gcounter.maelstrom.sweep.Variant;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

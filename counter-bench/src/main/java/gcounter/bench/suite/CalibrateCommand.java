@@ -1,13 +1,13 @@
 package gcounter.bench.suite;
 
 import gcounter.bench.baseline.Handicap;
+import gcounter.bench.experiment.Ratio;
+import gcounter.bench.experiment.StoppingRule;
+import gcounter.bench.experiment.Verdict;
 import gcounter.bench.report.Contest;
 import gcounter.bench.report.Results;
 import gcounter.bench.report.Score;
 import gcounter.maelstrom.cli.TimeSpan;
-import gcounter.maelstrom.experiment.Ratio;
-import gcounter.maelstrom.experiment.StoppingRule;
-import gcounter.maelstrom.experiment.Verdict;
 import gcounter.maelstrom.plot.TextTable;
 import gcounter.maelstrom.program.NodeJvm;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.experiment.Ratio;
+import gcounter.bench.experiment.Verdict;
+import gcounter.bench.experiment.Verdict.Outcome;
 import gcounter.bench.report.Score;
-import gcounter.maelstrom.experiment.Ratio;
-import gcounter.maelstrom.experiment.Verdict;
-import gcounter.maelstrom.experiment.Verdict.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.experiment.StoppingRule;
 import gcounter.bench.report.Contest;
 import gcounter.bench.report.Question;
 import gcounter.bench.report.Questions;
-import gcounter.maelstrom.experiment.StoppingRule;
 import gcounter.maelstrom.profile.Profile;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.experiment.StoppingRule;
 import gcounter.bench.report.Results;
 import gcounter.maelstrom.cli.TimeSpan;
-import gcounter.maelstrom.experiment.StoppingRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.experiment.StoppingRule;
+import gcounter.bench.sweep.Variant;
+import gcounter.bench.sweep.VariantFlags;
 import gcounter.maelstrom.cli.TimeSpan;
-import gcounter.maelstrom.cli.VariantFlags;
-import gcounter.maelstrom.experiment.StoppingRule;
 import gcounter.maelstrom.profile.Profile;
-import gcounter.maelstrom.sweep.Variant;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.experiment.Ratio;
+import gcounter.bench.experiment.RoundOrder;
+import gcounter.bench.experiment.StoppingRule;
 import gcounter.bench.report.Contest;
 import gcounter.bench.report.Estimate;
 import gcounter.bench.report.Questions;
 import gcounter.bench.report.Score;
-import gcounter.maelstrom.experiment.Ratio;
-import gcounter.maelstrom.experiment.RoundOrder;
-import gcounter.maelstrom.experiment.StoppingRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;

@@ -2,8 +2,8 @@ package gcounter.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.experiment.Ratio;
 import gcounter.bench.report.Score;
-import gcounter.maelstrom.experiment.Ratio;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

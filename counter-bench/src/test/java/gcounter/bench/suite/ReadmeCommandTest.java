@@ -2,11 +2,11 @@ package gcounter.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.experiment.Ratio;
 import gcounter.bench.report.Environment;
 import gcounter.bench.report.Estimate;
 import gcounter.bench.report.Results;
 import gcounter.bench.report.Score;
-import gcounter.maelstrom.experiment.Ratio;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,9 +2,9 @@ package gcounter.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.experiment.StoppingRule;
 import gcounter.bench.report.Estimate;
 import gcounter.bench.report.Score;
-import gcounter.maelstrom.experiment.StoppingRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

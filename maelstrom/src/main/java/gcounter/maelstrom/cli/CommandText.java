@@ -5,17 +5,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A command line as text that a shell takes back. Stateless. */
-final class CommandText {
+public final class CommandText {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
     private CommandText() {
     }
 
-    static String of(List<String> arguments) {
+    public static String of(List<String> arguments) {
         return "maelstrom/maelstrom " + arguments.stream().map(CommandText::quoted).collect(Collectors.joining(" "));
     }
 
-    private static String quoted(String argument) {
+    public static String quoted(String argument) {
         return PLAIN.matcher(argument).matches() ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /** The JVMs of a test's nodes, as far as they are not their launcher's own matter. Main thread. */
-final class JvmFlags {
+public final class JvmFlags {
     @Option(names = "--jdk", paramLabel = "DIR",
             description = "Run the nodes on this JDK (their JAVA_HOME). Default: the one that their launcher finds")
     private Path jdk;
@@ -27,7 +27,7 @@ final class JvmFlags {
     }
 
     /** A JDK's directory as a node's launcher takes it. */
-    static Path jdk(String flag, Path directory) {
+    public static Path jdk(String flag, Path directory) {
         OptionRules.require(Jdk.version(directory).isPresent(), flag + " is '" + directory
                 + "', and there is no JDK: a directory with bin/java in it is needed");
         return directory.toAbsolutePath().normalize();

@@ -3,11 +3,11 @@ package gcounter.maelstrom.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST;
 
 import gcounter.maelstrom.run.TestException;
-import gcounter.maelstrom.sweep.Sweep;
 import gcounter.node.ProgramVersion;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The entrance: parses the command line and exits with what the command says. Main thread. */
+/** The workbench's entry point: parses the command line, runs the command, and exits with its status. Main thread. */
 @Command(name = "maelstrom", mixinStandardHelpOptions = true, versionProvider = Main.Version.class,
         synopsisSubcommandLabel = "COMMAND", commandListHeading = "%nCommands (each has a --help of its own):%n",
         description = "A workbench for Maelstrom's g-counter workload. It runs a cluster of node processes on a "
@@ -44,7 +44,8 @@ public final class Main implements Runnable {
     public static CommandLine commandLine(Path directory) {
         CommandLine commandLine = new CommandLine(new Main());
         commandLine.addSubcommand(inSections(new TestCommand(directory), TestFlags.SECTIONS));
-        commandLine.addSubcommand(new SweepCommand(directory));
+        commandLine.addSubcommand(ServiceLoader.load(SweepProvider.class).findFirst()
+                .map(provider -> provider.command(directory)).orElseGet(SweepPlaceholder::new));
         commandLine.addSubcommand(new CompareCommand(directory));
         commandLine.addSubcommand(new LamportCommand());
         commandLine.addSubcommand(new WebCommand(directory));
@@ -52,15 +53,15 @@ public final class Main implements Runnable {
         return prepared(commandLine);
     }
 
-    /** What is wrong with a command line that asks for a test or a sweep; empty when nothing is. */
-    static String complaint(Path directory, List<String> arguments) {
+    /** Checks the command line of a test or a sweep, and returns the error message; empty if it is valid. */
+    public static String complaint(Path directory, List<String> arguments) {
         try {
             Object command = commandLine(directory).parseArgs(arguments.toArray(String[]::new)).subcommand()
                     .commandSpec().userObject();
             if (command instanceof TestCommand test) {
                 test.options();
             } else {
-                ((SweepCommand) command).grid();
+                ((SweepProvider.Checkable) command).check();
             }
             return "";
         } catch (ParameterException | OptionRules.InvalidOptionException e) {
@@ -68,10 +69,10 @@ public final class Main implements Runnable {
         }
     }
 
-    /** Errors in the command line are told in plain words. */
+    /** Configures the parser, and makes it report errors in plain words. */
     static CommandLine prepared(CommandLine commandLine) {
-        commandLine.setParameterExceptionHandler(Main::refuse);
-        commandLine.setExecutionExceptionHandler(Main::admit);
+        commandLine.setParameterExceptionHandler(Main::reject);
+        commandLine.setExecutionExceptionHandler(Main::reportFailure);
         commandLine.setUsageHelpAutoWidth(true);
         // Maelstrom takes --rate=5 as well as --rate 5; the help shows the latter.
         commandLine.setSeparator("=");
@@ -93,7 +94,7 @@ public final class Main implements Runnable {
         return commandLine;
     }
 
-    /** Numbers that are none are refused in plain words. */
+    /** Registers a converter that rejects a malformed number in plain words. */
     private static <T> void number(CommandLine commandLine, Function<String, T> parse, String what, Class<T> primitive,
                                    Class<T> type) {
         ITypeConverter<T> converter = text -> {
@@ -113,7 +114,7 @@ public final class Main implements Runnable {
                 + String.join(", ", spec.subcommands().keySet()) + ".");
     }
 
-    private static int refuse(ParameterException e, String... args) {
+    private static int reject(ParameterException e, String... args) {
         CommandLine command = e.getCommandLine();
         PrintWriter err = command.getErr();
         String message = e.getMessage();
@@ -124,15 +125,15 @@ public final class Main implements Runnable {
     }
 
     /**
-     * What flags must not be is refused as what can't be read is, and who has a sentence to say gets to say it. All
-     * else is our own fault: its trace is printed.
+     * Reports the exception that ended a command. An invalid flag is reported like a syntax error, and an expected
+     * failure by its message. Anything else is a bug, so its stack trace is printed.
      */
-    private static int admit(Exception e, CommandLine command, ParseResult parsed) {
+    private static int reportFailure(Exception e, CommandLine command, ParseResult parsed) {
         if (e instanceof OptionRules.InvalidOptionException) {
-            return refuse(new ParameterException(command, e.getMessage()));
+            return reject(new ParameterException(command, e.getMessage()));
         } else if (e instanceof InterruptedException) {
             return ExitStatus.INTERRUPTED;
-        } else if (e instanceof TestException || e instanceof Sweep.Stopped) {
+        } else if (e instanceof TestException) {
             command.getErr().println(e.getMessage());
             return ExitStatus.COULD_NOT_RUN;
         }

@@ -42,25 +42,25 @@ public final class OptionRules {
         }
     }
 
-    static void require(boolean condition, String otherwise) {
+    public static void require(boolean condition, String otherwise) {
         if (!condition) {
             throw new InvalidOptionException(otherwise + ".");
         }
     }
 
-    static void requireRange(String flag, double value, double least, double most) {
+    public static void requireRange(String flag, double value, double least, double most) {
         require(value >= least && value <= most, flag + " is " + plain(value) + ", but has to be from "
                 + plain(least) + " to " + plain(most));
     }
 
     /** Without a fraction when there is none. */
-    static String plain(double value) {
+    public static String plain(double value) {
         return value == Math.rint(value) && Math.abs(value) < 1e15 ? Long.toString((long) value)
                 : Double.toString(value);
     }
 
     /** The program's canonical path. */
-    static Path program(Path bin) {
+    public static Path program(Path bin) {
         require(!bin.toString().isEmpty(), "--bin is empty, but has to be a program");
         require(Files.exists(bin), "--bin is '" + bin + "', and there is no such file");
         require(!Files.isDirectory(bin), "--bin is '" + bin + "', which is a directory and no program");

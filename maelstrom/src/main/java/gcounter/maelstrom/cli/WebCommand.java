@@ -1,7 +1,7 @@
 package gcounter.maelstrom.cli;
 
 import gcounter.maelstrom.console.Console;
-import gcounter.maelstrom.sweep.TestProcess;
+import gcounter.maelstrom.run.TestProcess;
 import gcounter.maelstrom.web.RunDesk;
 import gcounter.maelstrom.web.RunForm;
 import gcounter.maelstrom.web.Runs;
@@ -9,6 +9,7 @@ import gcounter.maelstrom.web.WebServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -81,8 +82,11 @@ final class WebCommand implements Callable<Integer> {
 
     private RunDesk desk(Path store) {
         Map<String, CommandLine> commands = Main.commandLine(directory).getSubcommands();
-        List<RunForm> forms = List.of(new RunForm(commands.get("test").getCommandSpec(), TEST),
-                new RunForm(commands.get("sweep").getCommandSpec(), SWEEP));
+        List<RunForm> forms = new ArrayList<>(List.of(new RunForm(commands.get("test").getCommandSpec(), TEST)));
+        CommandSpec sweep = commands.get("sweep").getCommandSpec();
+        if (!(sweep.userObject() instanceof SweepPlaceholder)) {
+            forms.add(new RunForm(sweep, SWEEP));
+        }
         return new RunDesk(forms, arguments -> Main.complaint(directory, arguments),
                 new Runs(directory.toAbsolutePath(), store.toAbsolutePath().resolve(".started-from-page.txt"),
                         () -> new TestProcess(Main.class.getName())));

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.web;
 
-import gcounter.maelstrom.sweep.TestProcess;
+import gcounter.maelstrom.run.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

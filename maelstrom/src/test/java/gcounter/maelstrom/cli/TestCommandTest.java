@@ -233,9 +233,9 @@ class TestCommandTest {
     }
 
     @Test
-    void aSweepSaysThatItsRateHasToBeAboveZero() {
-        assertThat(run("sweep", "--bin", "/bin/sh", "--rate", "0")).isEqualTo(254);
-        assertThat(err.toString()).startsWith("--rate is 0, but has to be more than 0 and at most 1000000000.\n");
+    void aSweepWithoutItsModuleNamesTheLauncher() {
+        assertThat(run("sweep", "--rate", "1")).isEqualTo(254);
+        assertThat(err.toString()).contains("with the launcher: maelstrom/maelstrom sweep --rate 1");
     }
 
     @Test

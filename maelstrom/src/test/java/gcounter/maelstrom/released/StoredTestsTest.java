@@ -2,7 +2,6 @@ package gcounter.maelstrom.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.Programs;
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.web.WebServer;
 import java.io.IOException;
@@ -12,18 +11,14 @@ import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tests and sweeps that the released version stored still open. */
 class StoredTestsTest {
     private static final String TEST = "g-counter/20261217T224213.567Z";
-    private static final String NODE = "/home/user/gcounter/maelstrom/counter";
 
     @TempDir
     private Path directory;
@@ -73,26 +68,5 @@ class StoredTestsTest {
         try (InputStream in = URI.create(server.url() + path).toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
-    }
-
-    /** The program is there, but it is no node: a test that ran again would fail. */
-    @ParameterizedTest
-    @CsvSource({"true,0", "false,1", "\"unknown\",2"})
-    void sweepKeepsThePointsThatWereRun(String valid, int status) throws IOException {
-        Path program = Programs.write(directory.resolve("node"), "#!/bin/sh\nexit 1\n").toRealPath();
-        replace("grid.json", NODE, program.toString());
-        replace("001-ours-50-1/results.json", "{\n  \"valid?\" : true", "{\n  \"valid?\" : " + valid);
-
-        assertThat(run("sweep", "--name", "sample", "--bin", "ours=" + program, "--node-count", "1", "--rate",
-                "50,100", "--concurrency", "4n", "--time-limit", "2", "--warm-up", "1", "--recovery-time", "0"))
-                .as(out.toString()).isEqualTo(status);
-        assertThat(out.toString()).contains("51.5", "38.6");
-    }
-
-    private void replace(String name, String before, String after) throws IOException {
-        Path file = directory.resolve("store/sweep/sample").resolve(name);
-        String text = Files.readString(file);
-        assertThat(text).contains(before);
-        Files.writeString(file, text.replace(before, after));
     }
 }

@@ -3,7 +3,7 @@ package gcounter.maelstrom.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.plot.Page;
-import gcounter.maelstrom.sweep.TestProcess;
+import gcounter.maelstrom.run.TestProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,0 +1,58 @@
+package gcounter.bench.sweep;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * Looks for the rate up to which a cluster carries its load: doubles the rate until it does not, or halves it until it
+ * does, then halves the gap between the two until it is small, and tries both ends again, so that no single test
+ * decides. What it asks next depends on what came of its tests alone. Immutable.
+ *
+ * @param start       the first rate to try
+ * @param most        the highest
+ * @param mostP99     how long 99 % of the operations may take, in milliseconds
+ * @param repetitions how often both ends of the gap are tried in the end
+ */
+record KneeSearch(double start, double most, double mostP99, int repetitions) {
+    /** Both ends of the gap are so near each other when it is small. */
+    private static final double NEAR = 1.06;
+    private static final double LEAST_RATE = 1;
+    private static final MathContext DIGITS = new MathContext(3);
+
+    /**
+     * The rate to try next; NaN when there is nothing more to be found.
+     *
+     * @param tried what came of the tests up to now, by their rates
+     */
+    double next(SortedMap<Double, List<Outcome>> tried) {
+        List<Step> steps = tried.entrySet().stream().map(one -> Step.of(one.getKey(), one.getValue())).toList();
+        int knee = Knee.of(steps, mostP99);
+        if (steps.isEmpty()) {
+            return start;
+        } else if (knee == steps.size() - 1) {
+            double low = steps.get(knee).rate();
+            return low >= most ? again(tried, low) : Math.min(most, 2 * low);
+        }
+        double high = steps.get(knee + 1).rate();
+        if (knee == Knee.NONE) {
+            return high <= LEAST_RATE ? again(tried, high) : Math.max(LEAST_RATE, rounded(high / 2));
+        }
+        double low = steps.get(knee).rate();
+        double middle = rounded((low + high) / 2);
+        if (high > NEAR * low && middle > low && middle < high) {
+            return middle;
+        }
+        double rate = again(tried, low);
+        return Double.isNaN(rate) ? again(tried, high) : rate;
+    }
+
+    private double again(SortedMap<Double, List<Outcome>> tried, double rate) {
+        return tried.get(rate).size() < repetitions ? rate : Double.NaN;
+    }
+
+    private static double rounded(double rate) {
+        return new BigDecimal(rate).round(DIGITS).doubleValue();
+    }
+}

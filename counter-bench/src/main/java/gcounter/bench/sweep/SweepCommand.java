@@ -1,0 +1,256 @@
+package gcounter.bench.sweep;
+
+import gcounter.bench.experiment.StoppingRule;
+import gcounter.maelstrom.cli.CommandText;
+import gcounter.maelstrom.cli.ExitStatus;
+import gcounter.maelstrom.cli.Main;
+import gcounter.maelstrom.cli.OptionRules;
+import gcounter.maelstrom.cli.SweepProvider;
+import gcounter.maelstrom.cli.TimeSpan;
+import gcounter.maelstrom.console.Console;
+import gcounter.maelstrom.profile.Profile;
+import gcounter.maelstrom.run.TestProcess;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code maelstrom sweep}: its flags, and what they come to. Main thread. */
+@Command(name = "sweep", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
+        customSynopsis = "maelstrom sweep --bin [NAME=]PATH --rate RATE,RATE,... [OPTIONS] [-- ARGUMENTS]",
+        description = {"Compares clusters, or finds out how much load they carry. It runs a short test for every "
+            + "combination of the values given, and draws latency against throughput.", ""},
+        footer = {"",
+            "Each test runs in a process of its own. Results are written to",
+            "store/sweep/NAME/: table.txt, sweep.csv, sweep.json, report.html and the tests.",
+            "After an interruption, finished tests are reported, and the same command",
+            "continues where it stopped. It repeats tests whose program, JDK or environment",
+            "has changed since.", "",
+            "To find out whether a change matters, compare with the revision before it. The",
+            "series take turns, and the answer is a ratio with its confidence interval:",
+            "  maelstrom sweep --bin maelstrom/counter --rate 20000 --budget 5m --rev HEAD~1", "",
+            "The knee is the highest rate at which every test is valid, 99 %% of the",
+            "operations start, and the 99th percentile of the latency is within ten times",
+            "the best of the series. --find-knee searches for it and gives its interval:",
+            "  maelstrom sweep --bin maelstrom/counter --rate 10000 --find-knee", "",
+            "To compare this node with one of your own:",
+            "  maelstrom sweep --name mine --bin ours=maelstrom/counter --bin mine=./my-node",
+            "      --rate 1000,2000,4000,8000 --node-count 1,3 --concurrency 50n", "",
+            "Exit status: 0 all tests are valid, 1 one is not valid, 2 can't tell for one,",
+            "254 bad arguments, 255 a test could not run."})
+public final class SweepCommand implements Callable<Integer>, SweepProvider.Checkable {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
+    private static final double MOST = 1000;
+    private static final int FEWEST_AT_KNEE = 3;
+    private static final double MOST_RATE = 1e9;
+    private static final int REPORT_SECONDS = 10;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private final SetupFlags clusters = new SetupFlags();
+
+    @Option(names = "--rate", paramLabel = "RATES", split = ",", required = true, hideParamSyntax = true,
+            description = "Operations per second, separated by commas. Required.")
+    private List<Double> rates = List.of();
+
+    @Option(names = "--find-knee",
+            description = "Find the highest rate that each cluster carries, instead of measuring a grid. The search "
+                + "starts at --rate, doubles or halves it, closes in, and measures the rates around the knee at "
+                + "least three times. Default: off")
+    private boolean findKnee;
+
+    @Option(names = "--most-p99", paramLabel = "MILLIS", defaultValue = "10",
+            description = "With --find-knee, a cluster carries a rate if 99 %% of the operations start, and 99 %% "
+                + "finish within this time. Default: ${DEFAULT-VALUE}")
+    private double mostP99;
+
+    @Option(names = "--repeat", paramLabel = "N", defaultValue = "1",
+            description = "Run every test this many times, and draw medians. Default: ${DEFAULT-VALUE}")
+    private int repetitions;
+
+    @Option(names = "--budget", paramLabel = "TIME", converter = TimeSpan.class,
+            description = "Add rounds until the differences between the series are clear, or this much time is spent: "
+                + "90s, 5m, 1h. Default: only the rounds of --repeat")
+    private Duration budget;
+
+    @Option(names = "--again",
+            description = "Start afresh: delete the results of an earlier run of this sweep. Default: keep what was "
+                + "measured under the same conditions")
+    private boolean again;
+
+    @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
+            description = "Draw a flame graph for each node of each test: cpu, alloc or lock. Default: none")
+    private Profile profile;
+
+    @Option(names = "--time-limit", paramLabel = "SECONDS", defaultValue = "10",
+            description = "Duration of each test, warm-up included. Default: ${DEFAULT-VALUE}")
+    private long timeLimit;
+
+    @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "4",
+            description = "Leave the first seconds of each test out of the latencies. Default: ${DEFAULT-VALUE}")
+    private String warmUp;
+
+    @Option(names = "--recovery-time", paramLabel = "SECONDS", defaultValue = "2",
+            description = "Time between the last operation and the final reads. Default: ${DEFAULT-VALUE}")
+    private String recoveryTime;
+
+    @Option(names = "--with", paramLabel = "FLAGS",
+            description = "More flags for every test, quoted as one word: --with '--nemesis partition --report'. "
+                + "Without --report, the tests of a sweep have no report of their own. Default: none")
+    private String more = "";
+
+    @Option(names = "--name", paramLabel = "NAME",
+            description = "The sweep's directory below store/sweep. Default: derived from the flags")
+    private String name;
+
+    @Parameters(paramLabel = "ARGUMENTS", arity = "0..*",
+            description = "Arguments for every node; those that begin with a dash have to come after a --.")
+    private List<String> arguments = List.of();
+
+    private final Path directory;
+    /** The main thread has it while tests run and their report is written. */
+    private final Semaphore running = new Semaphore(1);
+
+    /** @param directory where the store goes */
+    SweepCommand(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Adds this command to those of {@code maelstrom}. */
+    public static final class Provider implements SweepProvider {
+        @Override
+        public SweepProvider.Checkable command(Path directory) {
+            return new SweepCommand(directory);
+        }
+    }
+
+    @Override
+    public void check() {
+        grid();
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Grid grid = grid();
+        Path sweep = directory.resolve("store").resolve("sweep")
+                .resolve(name == null ? String.format(Locale.ROOT, "%08x", grid.toString().hashCode()) : name);
+        Console console = new Console(spec.commandLine().getErr());
+        SweepDirectory store = new SweepDirectory(sweep);
+        TestProcess tests = new TestProcess(Main.class.getName());
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> interrupted(tests, console), "end test"));
+        try {
+            return run(grid, store, tests, console);
+        } catch (Sweep.Stopped e) {
+            console.line(e.getMessage());
+            return ExitStatus.COULD_NOT_RUN;
+        } catch (IOException e) {
+            console.line("The sweep can't be stored in '" + sweep + "': " + e + ".");
+            return ExitStatus.COULD_NOT_RUN;
+        } finally {
+            tests.close();
+        }
+    }
+
+    /** For a signal: leaves the main thread the time to report on the tests that have ended. */
+    private void interrupted(TestProcess tests, Console console) {
+        if (tests.close()) {
+            try {
+                running.tryAcquire(REPORT_SECONDS, TimeUnit.SECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            console.line("Interrupted; the same command goes on where it stopped.");
+        }
+    }
+
+    private int run(Grid grid, SweepDirectory store, TestProcess tests, Console console)
+            throws IOException, InterruptedException, Sweep.Stopped {
+        if (again) {
+            store.clear();
+        }
+        OptionRules.require(store.open(grid), "'" + store.directory()
+                + "' holds a sweep with other flags: choose another --name, or replace it with --again");
+        StoppingRule rule = budget == null ? null : StoppingRule.within(budget);
+        Grid built = new Revisions(console::line).build(grid);
+        Sweep sweep = new Sweep(built, store, tests, rule, console::line);
+        running.acquire();
+        try {
+            runAndReport(sweep, store.directory());
+        } finally {
+            running.release();
+        }
+        return ExitStatus.of(sweep.report().valid());
+    }
+
+    /** Reports on the tests that have ended, also when something ends the sweep early. */
+    private void runAndReport(Sweep sweep, Path results) throws IOException, InterruptedException, Sweep.Stopped {
+        try {
+            sweep.run();
+        } finally {
+            if (sweep.report() != null) {
+                show(sweep.report(), results);
+            }
+        }
+    }
+
+    private void show(SweepReport report, Path sweep) throws IOException {
+        report.write(sweep, CommandText.of(spec.commandLine().getParseResult().originalArgs()));
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(report.table() + report.answer());
+        out.println("Report: " + sweep.resolve("report.html"));
+        out.flush();
+    }
+
+    /**
+     * What the flags ask for, once it is known that every test of it makes sense.
+     *
+     * @throws OptionRules.InvalidOptionException when one does not
+     */
+    Grid grid() {
+        Grid grid = new Grid(clusters.setups(arguments), rates.stream().distinct().sorted().toList(),
+                findKnee ? Math.max(FEWEST_AT_KNEE, repetitions) : repetitions, findKnee ? mostP99 : Double.NaN,
+                flags());
+        OptionRules.requireRange("--repeat", repetitions, 1, MOST);
+        OptionRules.requireRange("--most-p99", mostP99, 0.001, MOST_RATE);
+        OptionRules.require(!findKnee || rates.size() == 1, "--rate has " + rates.size()
+                + " values, but --find-knee takes the one to begin with");
+        OptionRules.require(name == null || NAME.matcher(name).matches(), "--name is '" + name
+                + "', but has to be of letters, digits, '_', '.' and '-'");
+        for (Point point : grid.points()) {
+            OptionRules.require(point.rate() > 0 && point.rate() <= MOST_RATE, "--rate is "
+                    + OptionRules.plain(point.rate()) + ", but has to be more than 0 and at most "
+                    + OptionRules.plain(MOST_RATE));
+            // A test that will not run is better refused before the first than after an hour.
+            String complaint = Main.complaint(directory, point.arguments(grid.flags()));
+            OptionRules.require(complaint.isEmpty(), complaint);
+        }
+        return grid;
+    }
+
+    private List<String> flags() {
+        List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit), "--warm-up", warmUp,
+                "--recovery-time", recoveryTime, "--no-report"));
+        if (profile != null) {
+            flags.add("--profile=" + profile);
+        }
+        if (!more.isBlank()) {
+            flags.addAll(List.of(more.strip().split("\\s+")));
+        }
+        return flags;
+    }
+}

@@ -1,0 +1,156 @@
+package gcounter.bench.sweep;
+
+import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.plot.Chart;
+import gcounter.maelstrom.plot.Chart.Axis;
+import gcounter.maelstrom.plot.Chart.Scale;
+import gcounter.maelstrom.plot.Html;
+import gcounter.maelstrom.plot.Numbers;
+import gcounter.maelstrom.plot.Page;
+import gcounter.maelstrom.report.Machine;
+import gcounter.node.ProgramVersion;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Draws a sweep. At one rate there are bars that compare the setups; at several rates there are curves of latency over
+ * throughput, with the knees marked.
+ *
+ * @param curves those of the report
+ */
+record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks links) {
+    private static final String CAPTION = "Lines are the 99th percentile, dashes the median. Each dot is one rate. "
+            + "Where tests were repeated, dots are medians, and upright lines reach from the best repetition to the "
+            + "worst. A ring marks the knee: the highest rate at which 99 % of the operations that were due began, the "
+            + "99th percentile was within ten times the best of its series, or within the bound of a search, and every "
+            + "test was valid. A red cross marks a rate at which a test was not valid or came to no verdict. Latency "
+            + "counts from when an operation was due, so it includes the wait for a free client.";
+    /** The report's columns, with the tests behind the first one. */
+    private static final List<String> HEAD = Stream.of(List.of("series", "tests"),
+            SweepReport.HEAD.subList(1, SweepReport.HEAD.size())).flatMap(List::stream).toList();
+    private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
+
+    /**
+     * Writes {@code report.html}.
+     *
+     * @param command what was typed to get it
+     */
+    void write(String command) throws IOException {
+        Page page = new Page(grid.hasOneRate() ? "At " + Numbers.format(grid.rates().get(0)) + " operations per second"
+                : "Throughput against latency");
+        curves.stream().filter(curve -> curve.says() != null)
+                .forEach(curve -> page.paragraph(curve.label() + " " + curve.says() + "."));
+        differences(page);
+        if (!grid.hasOneRate()) {
+            page.table(List.of("series", "#knee, operations/s", "#p50 ms there", "#p99 ms there"), knees())
+                    .chart(latency(), CAPTION + withoutLatencies())
+                    .chart(throughput(), "What began each second against what was asked for. The dashes are where both "
+                            + "are the same.");
+        }
+        int repetitions = report.repetitions();
+        page.section("Figures")
+                .paragraph(grid.isSearch() ? "One test for each line, and medians of " + repetitions
+                        + " next to the knee." : repetitions == 1 ? "One test for each line."
+                        : "Medians of " + repetitions + " tests for each line.")
+                .table(HEAD, figures())
+                .paragraph("Numbers below \"tests\" lead to the tests, and names to the flame graphs of the last one.")
+                .section("How it was made")
+                .listing(command)
+                .paragraph("Nodes and workbench shared the machine: " + Machine.describe() + ", workbench "
+                        + ProgramVersion.number() + ". Each test has a JVM of its own. sweep.csv has every test.");
+        page.write(links.directory().resolve("report.html"));
+    }
+
+    private void differences(Page page) {
+        if (!report.sentences().isEmpty()) {
+            report.sentences().forEach(page::paragraph);
+            if (grid.hasOneRate()) {
+                page.figure(RatioBars.of(curves, report.differences()), "");
+            }
+            page.table(report.differenceHead(), report.differenceRows())
+                    .paragraph("Each figure is a ratio to the first series, compared within each round, with its 95 % "
+                            + "confidence interval.");
+        }
+    }
+
+    private List<List<String>> knees() {
+        List<List<String>> rows = new ArrayList<>();
+        for (Curve curve : curves) {
+            Step knee = curve.kneeStep();
+            rows.add(List.of(curve.label(), curve.kneeText(), knee == null ? "" : Numbers.format(knee.p50()),
+                    knee == null ? "" : Numbers.format(knee.p99())));
+        }
+        return rows;
+    }
+
+    /** The report's rows, with the tests behind them, and with marks on what is not valid. */
+    private List<List<Object>> figures() throws IOException {
+        List<List<Object>> rows = new ArrayList<>();
+        for (Curve curve : curves) {
+            for (Step step : curve.steps()) {
+                List<Object> row = new ArrayList<>(report.rows().get(rows.size()));
+                row.add(1, links.of(curve.label(), step.rate()));
+                if (step.valid() != Validity.VALID) {
+                    row.set(HEAD.indexOf("verdict"),
+                            Html.of("<strong class=\"mark invalid\">%s</strong>", step.verdict()));
+                }
+                rows.add(row);
+            }
+        }
+        return rows;
+    }
+
+    private Chart latency() {
+        Chart chart = new Chart("Latency against throughput", new Axis("operations per second", Scale.LOG), LATENCY);
+        for (int i = 0; i < curves.size(); i++) {
+            Curve curve = curves.get(i);
+            String color = Chart.color(i);
+            double[] achieved = column(curve, Step::achieved);
+            chart.dottedLine(curve.label() + ", p99", color, achieved, column(curve, Step::p99))
+                    .dashes(curve.label() + ", p50", color, achieved, column(curve, Step::p50));
+            if (report.repetitions() > 1) {
+                chart.ranges(curve.label() + ", p99 range", color, achieved, column(curve, Step::p99Least),
+                        column(curve, Step::p99Most));
+            }
+            Step knee = curve.kneeStep();
+            if (knee != null) {
+                chart.ring(curve.label() + ", knee", color, knee.achieved(), knee.p99());
+            }
+            if (curve.steps().stream().anyMatch(step -> step.valid() != Validity.VALID)) {
+                chart.crosses(curve.label() + ", not valid", "red", achieved,
+                        column(curve, step -> step.valid() == Validity.VALID ? Double.NaN : step.p99()));
+            }
+        }
+        return chart;
+    }
+
+    /** The rates of each series at which there is nothing to draw. */
+    private String withoutLatencies() {
+        String all = curves.stream().filter(curve -> !curve.steps().stream().allMatch(Step::hasLatencies))
+                .map(curve -> curve.label() + " at " + curve.steps().stream().filter(step -> !step.hasLatencies())
+                        .map(step -> Numbers.format(step.rate())).collect(Collectors.joining(", ")) + "/s")
+                .collect(Collectors.joining("; "));
+        return all.isEmpty() ? "" : " Here there are " + Outcome.NO_LATENCIES + ": " + all + ". Nothing that was due "
+                + "after the warm-up was answered.";
+    }
+
+    private Chart throughput() {
+        double[] rates = curves.stream().flatMapToDouble(curve -> curve.steps().stream().mapToDouble(Step::rate))
+                .sorted().toArray();
+        Chart chart = new Chart("Throughput", new Axis("operations per second asked for", Scale.LOG),
+                new Axis("operations per second begun", Scale.LOG)).dashes("as asked", "slate", rates, rates);
+        for (int i = 0; i < curves.size(); i++) {
+            chart.dottedLine(curves.get(i).label(), Chart.color(i), column(curves.get(i), Step::rate),
+                    column(curves.get(i), Step::achieved));
+        }
+        return chart;
+    }
+
+    private static double[] column(Curve curve, ToDoubleFunction<Step> figure) {
+        return curve.steps().stream().mapToDouble(figure).toArray();
+    }
+}

@@ -1,0 +1,44 @@
+package gcounter.bench.sweep;
+
+import gcounter.maelstrom.plot.Html;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Links from a sweep's page to its tests and to their flame graphs. Immutable.
+ *
+ * @param directory the sweep's
+ * @param points    the tests that have ended
+ */
+record TestLinks(Path directory, Collection<Point> points) {
+    /** Links to all tests of a series at a rate, and to the flame graphs of the last one. */
+    Html of(String label, double rate) throws IOException {
+        List<Html> links = new ArrayList<>();
+        String last = "";
+        for (Point point : points) {
+            if (point.label().equals(label) && point.rate() == rate) {
+                last = point.id() + "/store/latest/";
+                String report = Files.exists(directory.resolve(last + "report.html")) ? "report.html" : "";
+                links.add(link(last + report, Integer.toString(point.repetition())));
+            }
+        }
+        Path profiles = directory.resolve(last + "profile");
+        if (Files.isDirectory(profiles)) {
+            try (Stream<Path> files = Files.list(profiles)) {
+                for (String name : files.map(file -> file.getFileName().toString()).sorted().toList()) {
+                    links.add(link(last + "profile/" + name, name.replace(".html", "")));
+                }
+            }
+        }
+        return Html.of("<span class=\"links\">%s</span>", links);
+    }
+
+    private static Html link(String path, String text) {
+        return Html.of("<a href=\"%s\">%s</a> ", Html.link(path), text);
+    }
+}

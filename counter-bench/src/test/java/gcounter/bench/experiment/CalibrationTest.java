@@ -1,0 +1,28 @@
+package gcounter.bench.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The targets of the calibration, on a machine whose speed drifts by half. */
+class CalibrationTest {
+    private static final int TRIALS = 400;
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.005, 0.02, 0.03})
+    void callsEqualsEqualInNineteenOfTwentyExperiments(double noise) {
+        assertThat(count(new Trial(noise, 0), Verdict.Outcome.EQUAL)).isGreaterThanOrEqualTo(TRIALS * 19L / 20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.005, 0.02, 0.03})
+    void findsFivePercentInNineOfTenExperiments(double noise) {
+        assertThat(count(new Trial(noise, 0.05), Verdict.Outcome.LESS)).isGreaterThanOrEqualTo(TRIALS * 9L / 10);
+    }
+
+    private static long count(Trial trial, Verdict.Outcome outcome) {
+        return LongStream.range(0, TRIALS).filter(seed -> trial.run(seed).outcome() == outcome).count();
+    }
+}

@@ -1,0 +1,22 @@
+package gcounter.bench.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.report.StoredResults;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OutcomeTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+        "{\"machine\": 2, \"others\": 1.5} | true",
+        "{\"machine\": 2, \"others\": 0.9} | false",
+        "{} | false",
+    })
+    void isDisturbedWhenOtherProgramsUseMoreThanHalfOfTheProcessors(String cores, boolean disturbed) throws Exception {
+        String results = "{\"rate\": {\"cores\": " + cores + "}}";
+        Outcome outcome = Outcome.of(new StoredResults(new ObjectMapper().readTree(results)));
+        assertThat(outcome.isDisturbed()).isEqualTo(disturbed);
+    }
+}

@@ -1,0 +1,85 @@
+package gcounter.bench.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import gcounter.maelstrom.cli.Main;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The flags of released versions are still accepted, and their sweeps still open. */
+class ReleasedSweepTest {
+    private static final Path RELEASES = Path.of("../maelstrom/src/test/released");
+    private static final String NODE = "/home/user/gcounter/maelstrom/counter";
+
+    @TempDir
+    private Path directory;
+
+    private final StringWriter out = new StringWriter();
+
+    private static List<String> flags() throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.find(RELEASES, 2, (file, attributes) -> file.endsWith("flags.txt"))) {
+            for (Path file : files.toList()) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        }
+        return lines.stream().filter(line -> line.startsWith("sweep ")).distinct().toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("flags")
+    void acceptsEachFlag(String line) {
+        for (String spelling : List.of(line, line.replaceFirst("^(sweep --\\S+) ", "$1="))) {
+            String[] words = spelling.replaceFirst("sweep", "sweep --bin node --rate 1").split(" ");
+            assertThatCode(() -> Main.commandLine(directory).parseArgs(words)).doesNotThrowAnyException();
+        }
+    }
+
+    /** The program is there, but it is no node: a test that ran again would fail. */
+    @ParameterizedTest
+    @CsvSource({"true,0", "false,1", "\"unknown\",2"})
+    void sweepKeepsThePointsThatWereRun(String valid, int status) throws IOException {
+        copyStore();
+        Path program = Files.writeString(directory.resolve("node"), "#!/bin/sh\nexit 1\n").toRealPath();
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        replace("grid.json", NODE, program.toString());
+        replace("001-ours-50-1/results.json", "{\n  \"valid?\" : true", "{\n  \"valid?\" : " + valid);
+
+        assertThat(run("sweep", "--name", "sample", "--bin", "ours=" + program, "--node-count", "1", "--rate",
+                "50,100", "--concurrency", "4n", "--time-limit", "2", "--warm-up", "1", "--recovery-time", "0"))
+                .as(out.toString()).isEqualTo(status);
+        assertThat(out.toString()).contains("51.5", "38.6");
+    }
+
+    private void replace(String name, String before, String after) throws IOException {
+        Path file = directory.resolve("store/sweep/sample").resolve(name);
+        String text = Files.readString(file);
+        assertThat(text).contains(before);
+        Files.writeString(file, text.replace(before, after));
+    }
+
+    private int run(String... args) {
+        return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(args);
+    }
+
+    private void copyStore() throws IOException {
+        Path release = RELEASES.resolve("b89b819");
+        try (Stream<Path> files = Files.walk(release.resolve("store"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve(release.relativize(file)), LinkOption.NOFOLLOW_LINKS);
+            }
+        }
+    }
+}
