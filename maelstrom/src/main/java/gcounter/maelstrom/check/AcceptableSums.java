@@ -11,12 +11,11 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * Every sum that a known amount and any choice from a number of uncertain amounts can come to, as ranges of whole
- * numbers. Equal amounts are taken together, small ones first, so that with small amounts everything melts into one
- * range at once.
+ * The set of values that a final read may return: the acknowledged sum plus any subset of the adds in doubt. It is
+ * stored as ranges. Equal deltas are added together and small ones first, so small deltas merge into one range at once.
  *
- * <p>With many large amounts the ranges can double with each. Where they become too many the smallest gaps are closed:
- * then a sum outside the ranges is still certainly impossible, and one inside is looked at by itself.
+ * <p>Each large delta can double the number of ranges. If there are too many, the smallest gaps are closed. A sum
+ * outside the ranges is then still impossible, and {@link SubsetSums} decides on a sum inside them.
  */
 final class AcceptableSums {
     private static final int WORK = 2_000_000;
@@ -29,8 +28,8 @@ final class AcceptableSums {
     private boolean exact = true;
 
     /**
-     * @param known     what was certainly added
-     * @param uncertain how often each amount may have been added: amount, count
+     * @param known     the sum of the acknowledged adds
+     * @param uncertain the number of adds in doubt, by delta
      * @throws ArithmeticException when a sum leaves the range of a long
      */
     AcceptableSums(long known, Map<Long, Integer> uncertain) {
@@ -42,7 +41,7 @@ final class AcceptableSums {
         this.uncertain.forEach((amount, count) -> add(amount, count, Math.min(MOST, 2 + WORK / (1 + steps))));
     }
 
-    /** Any number from 0 to {@code count} times the amount is a choice from 1, 2, 4, … times and a rest. */
+    /** Adds the amount in groups of 1, 2, 4, … and a rest, whose subsets cover each multiple up to {@code count}. */
     private void add(long amount, int count, int limit) {
         int rest = count;
         for (int times = 1; rest > 0; times *= 2) {
@@ -84,12 +83,12 @@ final class AcceptableSums {
         return exact;
     }
 
-    /** The sum of what was certainly added. */
+    /** The sum of the acknowledged adds. */
     long lowest() {
         return known;
     }
 
-    /** The sum of all that may have been added. */
+    /** The sum of the acknowledged adds and all adds in doubt. */
     long highest() {
         return ranges.span().upperEndpoint() - 1;
     }
@@ -111,8 +110,8 @@ final class AcceptableSums {
     }
 
     /**
-     * How likely a wrong sum between the lowest and the highest is to be taken for a right one, from 0 to 1: as likely
-     * as there are choices for each number, if no two choices come to the same.
+     * The probability that a wrong sum between the lowest and the highest is accepted. It assumes that all subsets have
+     * different sums.
      */
     double chanceToHide() {
         double numbers = (double) ranges.span().upperEndpoint() - ranges.span().lowerEndpoint();

@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whether every final read is a sum of all acknowledged adds and some of those of which nobody knows whether
- * they happened. On demand it is stricter than Maelstrom in one thing: a test without a successful final
- * read, or without a successful add, shows nothing, and is not called valid.
+ * Checks that every final read equals the sum of all acknowledged adds plus some of the adds in doubt. This is
+ * Maelstrom's own check.
  *
- * <p>An add that is lost, or counted twice, goes unnoticed when adds in doubt make up for it by chance. How
- * likely that is, is how many of the sums between the lowest and the highest acceptable one are acceptable:
- * all with Maelstrom's small deltas, few with large ones.
+ * <p>A lost or doubled add goes unnoticed if adds in doubt happen to make up for it. That is likely with Maelstrom's
+ * small deltas, and unlikely with large ones.
  */
 final class CounterCheck {
     private static final int MOST_SHOWN = 100;
@@ -24,7 +22,10 @@ final class CounterCheck {
     private final List<String> nodes;
     private final boolean requiresEvidence;
 
-    /** @param requiresEvidence whether there is no verdict where nothing was shown */
+    /**
+     * @param requiresEvidence whether a test needs a successful add and a successful final read to be valid, unlike in
+     *                         Maelstrom
+     */
     CounterCheck(List<String> nodes, boolean requiresEvidence) {
         this.nodes = nodes;
         this.requiresEvidence = requiresEvidence;

@@ -4,9 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What one check found.
+ * The result of one check: a verdict, its reason, and details.
  *
- * @param reason  why, in one sentence; null when it is valid and there is nothing to say
+ * @param reason  a sentence; may be null if the check passed
  * @param details its part of the results, without {@code valid?}
  */
 public record Finding(Validity valid, String reason, Map<String, Object> details) {
@@ -14,7 +14,7 @@ public record Finding(Validity valid, String reason, Map<String, Object> details
         return new Finding(Validity.VALID, null, details);
     }
 
-    /** The one that decides when both count: this one, unless the other is worse. */
+    /** Returns the worse of the two results, or this one if their verdicts are equal. */
     public Finding orWorse(Finding other) {
         return other.valid.compareTo(valid) > 0 ? other : this;
     }

@@ -17,9 +17,8 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 
 /**
- * How long the successful operations took, from the moment in which they should have begun: an operation that
- * had to wait for a free client was slow for whoever asked for it. The final reads, all begun at once, are
- * left out, and so are the operations that were due while the nodes warmed up.
+ * The latency distribution of a test's successful operations. Latency counts from the scheduled start, so it includes
+ * the wait for a free client. The final reads and the warm-up are left out.
  */
 public final class LatencySummary {
     private static final double NANOS_PER_MILLI = 1e6;
@@ -53,7 +52,7 @@ public final class LatencySummary {
         return histogram;
     }
 
-    /** The most telling figures, in milliseconds, for each kind of operation and for all. */
+    /** Counts and percentiles in milliseconds, for adds, reads and both. */
     public Map<String, Object> results() {
         Map<String, Object> latencies = new LinkedHashMap<>();
         latencies.put("unit", "ms");
@@ -76,9 +75,8 @@ public final class LatencySummary {
     }
 
     /**
-     * Writes all of it in HdrHistogram's own log format: one interval, from the start to the last answer, with a
-     * histogram of all operations and one for each kind. Only the latter have tags, because HdrHistogram's own tools
-     * read what has no tag unless they are asked for one.
+     * Writes an HdrHistogram log with one interval and three histograms: all operations, adds and reads. The first has
+     * no tag, because HdrHistogram's tools read the untagged histogram by default.
      */
     public void write(Path file) throws IOException {
         try (PrintStream out = new PrintStream(Files.newOutputStream(file), false, StandardCharsets.UTF_8)) {

@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What can be said from how operations ended, whatever they were answered. Stateless. */
+/** Checks that enough operations succeeded, whatever values they returned. Stateless. */
 public final class OutcomeChecks {
     private OutcomeChecks() {
     }
 
-    /** Counts the operations by how they ended. Valid when, of each kind that was tried, at least one succeeded. */
+    /** Counts the operations by outcome. Invalid if adds or reads were sent and none of them succeeded. */
     public static Finding stats(History history) {
         long[] all = new long[Outcome.values().length];
         long[] adds = new long[all.length];
@@ -36,7 +36,7 @@ public final class OutcomeChecks {
         return stats;
     }
 
-    /** An operation that was still open when the test was cut short is one of which nothing is known. */
+    /** An operation that was still open when the test ended counts as in doubt. */
     private static Map<String, Object> counts(long[] counts) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("count", Arrays.stream(counts).sum());
@@ -47,11 +47,10 @@ public final class OutcomeChecks {
     }
 
     /**
-     * Whether a large enough part of the operations succeeded. As in Maelstrom, the part is a number of single
-     * precision and the demand one of double precision, so 9 of 10 operations are less than 0.9, and 6 of 10 are not
-     * less than 0.6.
+     * Checks the fraction of successful operations. Like Maelstrom, it compares a float with a double, so 9 of 10
+     * operations fail a demand of 0.9, while 6 of 10 meet 0.6.
      *
-     * @param demanded the part that has to succeed, from 0 to 1; null for no demand
+     * @param demanded the fraction that has to succeed, from 0 to 1, or null
      */
     public static Finding availability(History history, Double demanded) {
         int ok = history.count(Outcome.OK);

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Whether reads keep to a bound that other operations raise. A replay of the history is shown to it; it needs room for
- * each client, not for each operation.
+ * Checks each read against a bound that other operations raise. It replays the history, and needs memory only for each
+ * client.
  */
 final class ReadCheck implements History.Visitor {
     /** What a read must not answer. Each has its name in the results, and the end of a sentence. */
@@ -37,10 +37,10 @@ final class ReadCheck implements History.Visitor {
     private final History history;
     private final List<String> nodes;
     private final Violations violations;
-    /** How high the bound is at each node, and the operation that raised it last. */
+    /** The current bound at each node, and the operation that raised it last. */
     private final long[] bound;
     private final int[] raisedBy;
-    /** The same as each client found it when its read began. */
+    /** The same for each client, at the start of its read. */
     private long[] boundThen = new long[64];
     private int[] raisedByThen = new int[64];
     private long checked;
@@ -59,7 +59,7 @@ final class ReadCheck implements History.Visitor {
         return rule;
     }
 
-    /** Where the bound stands that an operation has to do with. */
+    /** The index of the bound that applies to an operation. */
     private int place(int row) {
         return rule == Rule.ALL_ADDS || rule == Rule.ALL_ASKED ? 0 : history.node(row);
     }
@@ -116,7 +116,7 @@ final class ReadCheck implements History.Visitor {
                 row, against);
     }
 
-    /** What it has found, once the replay is over. */
+    /** The result, after the replay. */
     Finding finding() {
         return violations.finding(Map.of("reads", checked));
     }

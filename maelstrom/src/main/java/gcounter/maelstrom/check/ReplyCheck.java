@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Whether every reply came in time, once, and to a request that there was. */
+/** Checks that every reply matches a request, comes in time, and comes only once. */
 final class ReplyCheck {
     private static final double NANOS = 1e9;
 
@@ -44,14 +44,14 @@ final class ReplyCheck {
         return violations.finding(details);
     }
 
-    /** The operation that an answered request belonged to: the client's so many-th. */
+    /** The row of the client's n-th operation, where n is the request's id. */
     private int row(UnsolicitedReply reply) {
         int client = Integer.parseInt(reply.client().substring(1));
         return IntStream.range(0, history.size()).filter(row -> history.client(row) == client).skip(reply.id() - 1)
                 .findFirst().orElse(Violations.NO_ROW);
     }
 
-    /** Why a reply answers no request. */
+    /** Explains why a reply matches no request. */
     private String stranger(UnsolicitedReply reply) {
         if (reply.id() != Reply.NONE) {
             return ", which had not made that request: in_reply_to was " + reply.id() + ".";

@@ -1,10 +1,10 @@
 package gcounter.maelstrom.check;
 
-/** What a counter is held to. */
+/** The sets of checks that {@code --checks} and {@code --check-fresh} select. */
 public enum RuleSet {
-    /** What Maelstrom holds it to: the final reads, if there are any. */
+    /** Only Maelstrom's check of the final reads. */
     MAELSTROM,
-    /** Every read and every reply as well, and something must have been shown. */
+    /** Also the checks of every read and reply. At least one add and one final read must succeed. */
     ALL,
     /** As {@link #ALL}; also, reads include whatever was acknowledged anywhere before they began. */
     ALL_AND_FRESH

@@ -4,16 +4,13 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * Whether some choice from a number of different amounts comes to a certain sum, exactly. The sums of each
- * half of the amounts are listed in order, and the two lists searched from opposite ends: Horowitz and
- * Sahni's way, which takes the square root of the time and room of trying all.
+ * Decides whether a subset of some amounts has a given sum. It uses Horowitz and Sahni's meet-in-the-middle algorithm:
+ * list the sorted subset sums of each half, and search the two lists from opposite ends.
  *
- * <p>With too many amounts for that, the choice is left to chance for all but as many as can be tried. Then
- * there are so many choices that most sums have one, and a few attempts find it; when they don't, nothing is
- * known.
+ * <p>Only 40 amounts are searched exactly. Of any others, random subsets are tried. With so many amounts most sums have
+ * a subset, and a few attempts find it. If they don't, the answer is unknown.
  */
 final class SubsetSums {
-    /** An answer, or none. */
     enum Answer { YES, NO, UNKNOWN }
 
     private static final int MOST_TRIED = 40;
@@ -21,13 +18,13 @@ final class SubsetSums {
 
     private final SplittableRandom random = new SplittableRandom(1);
     private final long total;
-    /** Left to chance. */
+    /** The amounts of which random subsets are tried. */
     private final long[] others;
-    /** Of the choices from each half of the rest. */
+    /** The sorted subset sums of each half of the remaining amounts. */
     private final long[] left;
     private final long[] right;
 
-    /** @param amounts not negative, of a sum in the range of a long */
+    /** @param amounts non-negative numbers whose sum fits a long */
     SubsetSums(long[] amounts) {
         total = Arrays.stream(amounts).sum();
         long[] mixed = amounts.length > MOST_TRIED ? shuffled(amounts) : amounts;
@@ -60,7 +57,7 @@ final class SubsetSums {
         return Answer.UNKNOWN;
     }
 
-    /** The sum of about that part of the others. */
+    /** The sum of a random subset that has about this fraction of {@link #others}. */
     private long guess(double part) {
         long guess = 0;
         for (long amount : others) {
@@ -85,7 +82,7 @@ final class SubsetSums {
         return false;
     }
 
-    /** The sums of all choices, in order: with each amount the list is merged with itself, shifted. */
+    /** All subset sums, sorted. Each amount merges the list with a shifted copy of itself. */
     private static long[] sums(long[] amounts) {
         long[] sums = {0};
         for (long amount : amounts) {

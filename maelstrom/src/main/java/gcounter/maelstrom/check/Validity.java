@@ -2,7 +2,7 @@ package gcounter.maelstrom.check;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/** What a check found; the later constant prevails over the earlier, as in Jepsen. */
+/** The verdict of a check or a test. A later constant prevails over an earlier one, as in Jepsen. */
 public enum Validity {
     VALID("Valid", "valid"),
     UNKNOWN("Can't tell", "no verdict"),
@@ -24,7 +24,7 @@ public enum Validity {
         return valid ? VALID : INVALID;
     }
 
-    /** From what results have; whatever is neither true nor false is no verdict. */
+    /** Parses the value of {@code valid?}. Anything but true and false is unknown. */
     public static Validity ofLabel(String label) {
         return switch (label) {
             case "true" -> VALID;
@@ -33,7 +33,7 @@ public enum Validity {
         };
     }
 
-    /** As results have it: true, false or "unknown". */
+    /** The value of {@code valid?} in the results: true, false or "unknown". */
     @JsonValue
     public Object label() {
         return switch (this) {
@@ -43,7 +43,7 @@ public enum Validity {
         };
     }
 
-    /** What Maelstrom prints last, and people's scripts look for; empty without a verdict. */
+    /** The last line of Maelstrom's output for this verdict, which scripts look for. */
     public String inMaelstrom() {
         return switch (this) {
             case VALID -> "Everything looks good!";
@@ -52,7 +52,7 @@ public enum Validity {
         };
     }
 
-    /** The verdict as a remark beside other things. */
+    /** The verdict in lower case, for tables. */
     public String remark() {
         return remark;
     }
@@ -62,7 +62,7 @@ public enum Validity {
         return headline + ": " + reason;
     }
 
-    /** The verdict in a word or two. */
+    /** The verdict as a heading. */
     public String headline() {
         return headline;
     }

@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Counts what broke a rule, and describes the first few for people who want to see what went wrong: with operations
- * numbered by their lines in {@code history.jsonl}, counted from 0, and times in microseconds as there.
+ * Counts the violations of one check, and describes the first few. As in {@code history.jsonl}, operations are numbered
+ * from 0 and times are in microseconds.
  */
 final class Violations {
-    /** There is no operation to point at. */
+    /** Stands for a missing operation. */
     static final int NO_ROW = -1;
 
     private static final int MOST_SHOWN = 5;
@@ -34,15 +34,15 @@ final class Violations {
         this.nodes = nodes;
     }
 
-    /** More of them, of which nothing is said. */
+    /** Counts violations without describing them. */
     void addUntold(long more) {
         count += more;
     }
 
     /**
-     * One more.
+     * Counts a violation.
      *
-     * @param sentence what happened; asked for the first few
+     * @param sentence describes it; called only for the first few
      * @param row      the operation that broke the rule, or {@link #NO_ROW}
      * @param against  the operation that it contradicts, or {@link #NO_ROW}
      */
@@ -81,7 +81,7 @@ final class Violations {
         return operation;
     }
 
-    /** The operations at the same node that began shortly before and after this one, and this one. */
+    /** This operation and its nearest neighbours at the same node. */
     private List<Map<String, Object>> around(int row) {
         return Stream.of(near(row, -1), IntStream.of(row), near(row, 1)).flatMapToInt(rows -> rows).sorted()
                 .mapToObj(this::operation).toList();
@@ -93,7 +93,7 @@ final class Violations {
                 i -> i + step).filter(i -> history.node(i) == history.node(row)).limit(AROUND);
     }
 
-    /** @param details what else to say */
+    /** @param details more entries for the results */
     Finding finding(Map<String, Object> details) {
         Map<String, Object> all = new LinkedHashMap<>(details);
         all.put("violation-count", count);

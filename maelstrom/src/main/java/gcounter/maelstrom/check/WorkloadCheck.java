@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The verdict on the counter: Maelstrom's check of the final reads, and, unless only Maelstrom's rules are
- * wanted, what every read and every reply has to keep to.
+ * Checks the counter: the final reads with {@link CounterCheck}, and all reads and replies with each {@link Check} of
+ * the rule set.
  */
 public final class WorkloadCheck {
     private static final double LARGEST_CHANCE = 0.01;
@@ -41,7 +41,7 @@ public final class WorkloadCheck {
         List<ReadCheck> checks = Stream.of(ReadCheck.Rule.values())
                 .filter(rule -> rule != ReadCheck.Rule.ALL_ADDS || rules == RuleSet.ALL_AND_FRESH)
                 .map(rule -> new ReadCheck(rule, history, nodes)).toList();
-        // Each goes through millions of operations, with a state of its own.
+        // In parallel, because each check replays millions of operations and shares no state.
         checks.parallelStream().forEach(history::replay);
         Map<String, Finding> findings = new LinkedHashMap<>();
         checks.forEach(check -> findings.put(check.rule().label, check.finding()));
@@ -49,10 +49,7 @@ public final class WorkloadCheck {
         return findings;
     }
 
-    /**
-     * A sentence for those who trust in large deltas, when so many adds are in doubt that they tell little; else
-     * nothing.
-     */
+    /** Warns if so many adds are in doubt that even large deltas may hide a wrong sum. Empty otherwise. */
     public static String warning(Map<String, Object> workload, boolean largeDeltas) {
         double chance = workload.get("chance-to-hide") instanceof Double part ? part : 0;
         return !largeDeltas || chance <= LARGEST_CHANCE ? "" : String.format(Locale.ROOT,

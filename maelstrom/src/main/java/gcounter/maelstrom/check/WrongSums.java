@@ -19,7 +19,7 @@ final class WrongSums {
     }
 
     /**
-     * In a sentence or two.
+     * Returns the explanation, with a hint at the likely cause.
      *
      * @param reads all final reads that were answered
      * @param wrong those that can't be a sum; at least one
@@ -54,7 +54,7 @@ final class WrongSums {
                 + ", and the adds come to " + figure(sums.lowest()) + ".";
     }
 
-    /** Whether a node answered more than it had answered when all adds were over. */
+    /** Whether a wrong final read is higher than an earlier read of its node that began after the last add. */
     private static boolean stillGrew(History history, List<Integer> wrong) {
         long lastAdd = 0;
         for (int row = 0; row < history.size(); row++) {
@@ -75,7 +75,7 @@ final class WrongSums {
         return false;
     }
 
-    /** How long nobody asked for anything before the final reads, in seconds. */
+    /** The seconds between the last operation and the final reads. */
     private static double recovery(History history, List<Integer> reads) {
         long last = 0;
         for (int row = 0; row < history.size(); row++) {

@@ -1,6 +1,5 @@
 /**
- * The verdict: what the history says about the counter.
- * It runs once, after the test, on the thread that ran it.
- * It knows the history and what the test demanded, and nothing of how either came about.
+ * The checks that turn a history into a verdict. Start reading at {@code WorkloadCheck}. They run once, after the test,
+ * and know nothing of how the history was recorded.
  */
 package gcounter.maelstrom.check;

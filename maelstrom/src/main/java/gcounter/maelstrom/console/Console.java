@@ -3,10 +3,7 @@ package gcounter.maelstrom.console;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/**
- * The workbench's voice on stderr: lines, and on a terminal, below them, a bar that shows how the test stands and is
- * redrawn in place. For any thread.
- */
+/** Prints lines to stderr. On a terminal it also keeps a progress bar below them. For any thread. */
 public final class Console {
     private static final String TO_START_AND_ERASE = "\r\u001b[K";
     private static final int BAR = 20;
@@ -57,7 +54,7 @@ public final class Console {
         out.flush();
     }
 
-    /** Leaves the bar as it is; what comes next begins below it. */
+    /** Stops redrawing the bar. Further output starts below it. */
     synchronized void endBar() {
         if (!status.isEmpty()) {
             status = "";

@@ -11,16 +11,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Progress as a file beside the results, for whoever watches from another process: a line of JSON that says what runs,
- * one every half second on how it stands, and one when all is over. Each line is whole before the next begins; a file
- * without a last line that does not grow any more is one whose writer has died. Progress thread, but for the
- * beginning.
+ * Writes {@code live.jsonl}, from which other processes follow a running test. The first line has the options, a line
+ * every half second has the progress, and the last line marks the end. If the file stops growing without that line, its
+ * writer has died. The progress thread writes all lines but the first and the last.
  */
 public final class LiveFile implements AutoCloseable {
     /** The file's name in the directory of a test. */
     public static final String NAME = "live.jsonl";
 
-    /** The field that only the last line has: why there are no results, or nothing. */
+    /** The field that marks the last line. Its value says why there are no results, or is empty. */
     public static final String END = "end";
 
     private final ObjectMapper json = new ObjectMapper();
@@ -28,8 +27,8 @@ public final class LiveFile implements AutoCloseable {
     private volatile String reason = "";
 
     /**
-     * @param directory where it goes
-     * @param head      what runs
+     * @param directory the test's directory
+     * @param head      the content of the first line
      */
     public LiveFile(Path directory, Map<String, Object> head) throws IOException {
         out = Files.newBufferedWriter(directory.resolve(NAME));
@@ -59,11 +58,11 @@ public final class LiveFile implements AutoCloseable {
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         } catch (IOException e) {
-            // Nobody is there to be told who would not be told by the results, which go to the same disk.
+            // Ignored: if the disk is full, writing the results fails too and reports it.
         }
     }
 
-    /** Says in a sentence why there will be no results. For any thread, before the end. */
+    /** Records why there will be no results. For any thread, before {@link #close}. */
     public void failed(String sentence) {
         reason = sentence;
     }
@@ -74,7 +73,7 @@ public final class LiveFile implements AutoCloseable {
         try {
             out.close();
         } catch (IOException e) {
-            // As above.
+            // Ignored for the same reason as in write().
         }
     }
 }

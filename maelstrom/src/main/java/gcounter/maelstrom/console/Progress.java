@@ -3,12 +3,12 @@ package gcounter.maelstrom.console;
 import java.util.function.Supplier;
 
 /**
- * The progress thread: shows how the test stands, in a file and on stderr, until it is closed. On a terminal that is a
- * bar, elsewhere a line every few seconds.
+ * A thread that reports a test's progress to the live file and to stderr. A terminal gets a bar; other streams get a
+ * line every five seconds.
  */
 public final class Progress implements AutoCloseable {
     private static final long INTERVAL_MILLIS = 500;
-    /** So many intervals for each line. */
+    /** Intervals between two lines if there is no terminal. */
     private static final int LINE = 10;
 
     private final Console console;
@@ -16,7 +16,7 @@ public final class Progress implements AutoCloseable {
     private final Thread thread;
     private boolean over;
 
-    /** @param latest how the test stands, for the progress thread to ask */
+    /** @param latest supplies the current progress; called on the progress thread */
     public Progress(Console console, LiveFile file, Supplier<Snapshot> latest) {
         this.console = console;
         this.file = file;
@@ -43,7 +43,10 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    /** Shows no more on stderr, since the results are next. Whoever watches the file still waits for them. */
+    /**
+     * Stops the output to stderr before the summary. The live file keeps growing, so that the test still counts as
+     * running.
+     */
     public synchronized void over() {
         over = true;
         console.endBar();

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * A log for people. Of a kind of line that may come a million times it writes one in ten seconds, and how many it left
- * out. One thread only.
+ * A log that writes each kind of line at most once in ten seconds, with the number of lines that it suppressed. One
+ * thread only.
  */
 public final class RateLimitedLog {
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(10);
@@ -31,7 +31,7 @@ public final class RateLimitedLog {
         out.accept(sentence);
     }
 
-    /** Writes a line, unless one of this kind was written just now. */
+    /** Writes a line, unless one of this kind was written in the last ten seconds. */
     public void limited(String kind, String sentence) {
         long now = clock.getAsLong();
         Kind known = kinds.computeIfAbsent(kind, k -> new Kind(now - INTERVAL));

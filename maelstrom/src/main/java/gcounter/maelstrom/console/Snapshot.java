@@ -4,40 +4,39 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How the test stands at one moment. Immutable: the conductor makes them, the progress thread shows them.
+ * The progress of a test at one moment. Immutable: the conductor creates it, and the progress thread shows it.
  *
- * @param phase   what is going on, in a word or two; empty while clients ask
+ * @param phase   the phase of the test; empty while clients send operations
  * @param seconds how long the test has run
  * @param total   how long it is going to run
- * @param pace    how fast it went of late
- * @param faults  what is broken now; empty when nothing is
+ * @param pace    the recent rate and latency
+ * @param faults  the active faults; empty if there are none
  */
 public record Snapshot(String phase, double seconds, double total, long ok, long fail, long info, Pace pace,
                        String faults) {
     /**
-     * How fast operations were in the last half second.
+     * Rate and latency in the last half second.
      *
-     * @param rate how many succeeded in a second
-     * @param p50  how long half of those took at most, in milliseconds; NaN when there were none
-     * @param p99  how long nearly all took at most
-     * @param lags what the answers of each node lacked at worst of what had been acknowledged anywhere before that
-     *             time began; null where there were none
+     * @param rate successful operations per second
+     * @param p50  their median latency in milliseconds, or NaN if there were none
+     * @param p99  the 99th percentile of their latency
+     * @param lags for each node, how far its stalest read was below the sum acknowledged before this half second; null
+     *             if it answered no read
      */
     public record Pace(double rate, double p50, double p99, List<Long> lags) {
         public static final Pace NONE = new Pace(0, Double.NaN, Double.NaN, List.of());
     }
 
-    /** Before anything has happened. */
     public static Snapshot initial() {
         return new Snapshot("starting", 0, 1, 0, 0, 0, Pace.NONE, "");
     }
 
-    /** All of it in a line. */
+    /** The time and the summary. */
     String line() {
         return String.format(Locale.ROOT, "%4.0f/%.0f s  %s", seconds, total, summary());
     }
 
-    /** All but the time. What there is none of is left out. */
+    /** Phase, rate, latency, counts and faults. Empty parts are left out. */
     String summary() {
         StringBuilder text = new StringBuilder();
         if (!phase.isEmpty()) {

@@ -5,14 +5,13 @@ import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 
 /**
- * The history over time, in as much room for ten million operations as for ten. The final reads, all begun at
- * once and long after the others, are left out.
+ * The time series behind a report's charts. Their size does not grow with the history. The final reads are left out.
  *
- * @param operations how many operations there were, the final reads left out
+ * @param operations the number of operations
  */
 record Analysis(Intervals intervals, long operations, Throughput throughput, Latencies adds, Latencies reads,
                 Lags lags) {
-    /** @param length how long clients asked, in nanoseconds */
+    /** @param length how long clients sent operations, in nanoseconds */
     static Analysis of(History history, int nodes, long length) {
         int operations = history.size();
         while (operations > 0 && history.operation(operations - 1) == Operation.FINAL_READ) {

@@ -10,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Writes the history as {@code history.jsonl}, an operation a line, times in microseconds since the test
- * began.
- */
+/** Writes {@code history.jsonl}: one operation per line, with times in microseconds since the test began. */
 public final class HistoryFile {
     /** A longer history is not written: the file would take more room and time than it is worth. */
     public static final int LONGEST = 1_000_000;
@@ -24,7 +21,7 @@ public final class HistoryFile {
     private HistoryFile() {
     }
 
-    /** Writes it, unless it is longer than {@link #LONGEST}. */
+    /** Writes the history, unless it is longer than {@link #LONGEST}. */
     public static void write(History history, List<String> nodes, Path file) throws IOException {
         if (history.size() > LONGEST) {
             return;
@@ -65,7 +62,7 @@ public final class HistoryFile {
         out.text("}\n");
     }
 
-    /** A reply's code is a number, and what was no reply has a name. */
+    /** Writes an error reply's code as a number, and other errors by name. */
     private static void error(int code, ByteBuilder out) {
         if (code == History.TIMED_OUT || code == History.KILLED || code == History.MALFORMED) {
             out.text(",\"error\":\"").text(History.errorName(code)).text("\"");

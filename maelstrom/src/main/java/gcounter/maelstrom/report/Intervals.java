@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * The time of a test, cut into intervals of equal length: short enough to show what happens, long enough to
- * count something in. Immutable.
+ * Divides a test's time into equal intervals for the charts. There are at most 120, and fewer if operations are rare.
+ * Immutable.
  *
  * @param width in nanoseconds
  * @param count how many there are
@@ -28,7 +28,7 @@ record Intervals(long width, int count) {
         return new Intervals(width, (int) Math.max(1, (length + width - 1) / width));
     }
 
-    /** The next of 1, 2, 5, 10, 20, 50, … times the shortest. */
+    /** Rounds up to 10, 20, 50, 100, … milliseconds. */
     private static long round(long wanted) {
         for (long unit = SHORTEST / 5; ; unit *= 10) {
             for (int step : STEPS) {
@@ -39,7 +39,7 @@ record Intervals(long width, int count) {
         }
     }
 
-    /** The interval that a time is in; what is too early or too late goes to the first or the last one. */
+    /** The index of a time's interval, clamped to the first and the last. */
     int of(long time) {
         return (int) Math.max(0, Math.min(count - 1, time / width));
     }

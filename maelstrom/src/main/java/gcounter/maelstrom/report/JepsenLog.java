@@ -23,9 +23,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * {@code jepsen.log} as Maelstrom leaves it, for people and scripts that read its end: what clients asked and were
- * answered, what was broken, the results, and the verdict in the last line. It is written once, after the test, by the
- * thread that ran it.
+ * Writes {@code jepsen.log} in Maelstrom's format: operations, faults, results, and the verdict in the last line. It is
+ * written once, after the test.
  */
 public final class JepsenLog {
     /** A longer history is left out: its lines would take more time and room than they are worth. */
@@ -36,7 +35,7 @@ public final class JepsenLog {
 
     private final PrintWriter out;
     private final Instant start;
-    /** When the last event was, and the same as text: many come in one millisecond. */
+    /** The time of the last event and its cached text, because many events share a millisecond. */
     private long nanos;
     private String time = "";
 
@@ -49,7 +48,7 @@ public final class JepsenLog {
      * Writes the whole log.
      *
      * @param start   when the test began
-     * @param command what was typed
+     * @param command the command line
      * @param results in Maelstrom's shape
      */
     public static void write(Path directory, Instant start, String command, History history, JsonNode results,
@@ -61,7 +60,7 @@ public final class JepsenLog {
         });
     }
 
-    /** Writes the log of a test that could not be run, and why. */
+    /** Writes the log of a test that could not run, with the reason. */
     public static void writeFailure(Path directory, String command, String reason) throws IOException {
         write(directory, Instant.now(), command,
                 log -> log.line(0, "test runner", "core", "Test crashed!\n" + reason));
@@ -79,7 +78,7 @@ public final class JepsenLog {
         }
     }
 
-    /** Writes one event, so many nanoseconds after the start. */
+    /** Writes one event, {@code at} nanoseconds after the start. */
     private void line(long at, String thread, String logger, String text) {
         if (time.isEmpty() || TimeUnit.NANOSECONDS.toMillis(nanos) != TimeUnit.NANOSECONDS.toMillis(at)) {
             time = TIME.format(start.plusNanos(at));
@@ -89,7 +88,7 @@ public final class JepsenLog {
     }
 
     private record Fault(long time, String text) {
-        /** The beginning and, once it was mended, the end of a fault in the results. */
+        /** The start of a fault, and its end if it was healed. */
         static Stream<Fault> of(JsonNode fault) {
             return Stream.of("begin", "end").filter(fault::has).map(edge -> new Fault(
                     (long) (fault.path(edge).doubleValue() * NANOS), ":nemesis\t:info\t:"
@@ -97,7 +96,7 @@ public final class JepsenLog {
         }
     }
 
-    /** Writes what clients asked and what was broken, in its order. */
+    /** Writes operations and faults in the order of time. */
     private void operations(History history, JsonNode results) {
         if (history.size() > MOST_OPERATIONS) {
             line(0, "test runner", "core", "The " + history.size() + " operations are not listed here.");

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * How far reads lag behind: what had been acknowledged anywhere when a read began, less what it answered. Keeps
- * the largest lag at each node in each interval. One replay; needs room for each client, not for each operation.
+ * Finds the largest lag of a read, for each node and interval. The lag is the sum that all nodes had acknowledged when
+ * the read began, minus the value that it returned. One replay of the history computes it.
  */
 final class Lags implements History.Visitor {
     private final History history;
@@ -57,7 +57,7 @@ final class Lags implements History.Visitor {
         return largest[node];
     }
 
-    /** Of all nodes' largest lags in each interval, the one in this place, from the smallest (0) to the largest (1). */
+    /** A quantile over the nodes' lags in each interval: 0 is the best node, and 1 the worst. */
     double[] over(double part) {
         return IntStream.range(0, intervals.count()).mapToDouble(interval -> {
             double[] lags = Arrays.stream(largest).mapToDouble(node -> node[interval])
@@ -66,7 +66,7 @@ final class Lags implements History.Visitor {
         }).toArray();
     }
 
-    /** What all acknowledged adds come to. */
+    /** The sum of all acknowledged adds. */
     long acknowledged() {
         return acknowledged;
     }

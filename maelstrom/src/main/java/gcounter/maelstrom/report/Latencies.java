@@ -11,12 +11,11 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 
 /**
- * How long the successful operations of one kind took, from the moment in which they should have begun: in each
- * interval, over all, and some of them as points. One pass, in the order of the history: there the moments in
- * which operations should have begun never go back, so one interval is finished before the next begins.
+ * Collects the latencies of adds or of reads for the charts: percentiles per interval, the overall distribution, and a
+ * sample of points. Latency counts from the scheduled start. Operations must be added in the order of the history,
+ * because only the current interval has a histogram.
  */
 final class Latencies {
-    /** The last is the slowest of all. */
     static final double[] PERCENTILES = {50, 99, 99.9, 100};
 
     private static final double NANOS_PER_MILLI = 1e6;
@@ -33,7 +32,7 @@ final class Latencies {
     private final long every;
     private int interval;
 
-    /** @param operations how many there are of all kinds */
+    /** @param operations the number of adds and reads together */
     Latencies(Intervals intervals, long operations) {
         this.intervals = intervals;
         every = 1 + operations / POINTS;
@@ -43,7 +42,7 @@ final class Latencies {
         }
     }
 
-    /** Takes an operation of this kind. */
+    /** Records an operation if it succeeded. */
     void add(History history, int row) {
         if (history.outcome(row) != Outcome.OK) {
             return;
@@ -61,7 +60,7 @@ final class Latencies {
         }
     }
 
-    /** Ends the last interval. To be called when all operations have been added. */
+    /** Closes the current interval. Call it after the last operation. */
     Latencies finish() {
         if (current.getTotalCount() > 0) {
             for (int i = 0; i < PERCENTILES.length; i++) {
@@ -77,25 +76,24 @@ final class Latencies {
         return all.getTotalCount();
     }
 
-    /** In milliseconds, for the percentile in this place, a value for each interval. */
+    /** The series of {@code PERCENTILES[place]}, in milliseconds. */
     double[] percentile(int place) {
         return percentiles[place];
     }
 
-    /** Seconds and milliseconds of the operations to show. */
+    /** The sampled operations as two rows: start in seconds, and latency in milliseconds. */
     double[][] points() {
         return new double[][] {points.stream().mapToDouble(point -> point[0]).toArray(),
             points.stream().mapToDouble(point -> point[1]).toArray()};
     }
 
-    /** The whole distribution. */
     double[][] distribution() {
         return distribution(all);
     }
 
     /**
-     * A distribution as two rows: how rare it is to take longer (2 for the median, 100 for the 99th percentile; the
-     * last is the slowest of all), and milliseconds.
+     * Converts a histogram to two rows: rarity and milliseconds. A rarity of n means that one operation in n took
+     * longer, so it is 2 for the median and 100 for the 99th percentile.
      */
     static double[][] distribution(Histogram histogram) {
         DoubleStream.Builder rarities = DoubleStream.builder();

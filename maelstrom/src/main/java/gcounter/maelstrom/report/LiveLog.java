@@ -11,9 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads what a running test tells of itself; again and again, what it has appended since. One thread. */
+/** Reads a test's {@code live.jsonl}, as a whole or as it grows. One thread. */
 public final class LiveLog {
-    /** Longer ones are none of a test's. */
+    /** The most bytes that one call reads. */
     private static final int LONGEST = 1 << 24;
     private static final long DEAD_MILLIS = 10_000;
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -21,12 +21,12 @@ public final class LiveLog {
     private final Path file;
     private long position;
 
-    /** @param directory the test's */
+    /** @param directory the test's directory */
     public LiveLog(Path directory) {
         file = directory.resolve(LiveFile.NAME);
     }
 
-    /** The lines that are new and whole; none where there is no file. */
+    /** The complete lines appended since the last call. Empty if there is no file. */
     public List<String> next() throws IOException {
         if (!Files.isRegularFile(file)) {
             return List.of();
@@ -44,7 +44,7 @@ public final class LiveLog {
         }
     }
 
-    /** Whether nothing more will come, given the lines that came last. */
+    /** Whether the test has ended or died, given the lines that were read last. */
     public static boolean isOver(Path directory, List<String> lines) {
         return !lines.isEmpty() && parse(lines.get(lines.size() - 1)).has(LiveFile.END) || !isAlive(directory);
     }
@@ -53,7 +53,7 @@ public final class LiveLog {
         return last(directory).has(LiveFile.END) || !isAlive(directory);
     }
 
-    /** Whether whoever wrote the file, or made its directory, is at it still. */
+    /** Whether the live file, or the directory if there is no file yet, has changed in the last ten seconds. */
     public static boolean isAlive(Path directory) {
         Path file = directory.resolve(LiveFile.NAME);
         try {
@@ -64,7 +64,7 @@ public final class LiveLog {
         }
     }
 
-    /** A line of JSON; nothing where it is not one, or not whole yet. */
+    /** Parses a line. Returns a missing node if it is not valid JSON. */
     public static JsonNode parse(String line) {
         try {
             return JSON.readTree(line);
@@ -73,7 +73,7 @@ public final class LiveLog {
         }
     }
 
-    /** All lines up to now; none where they can't be read. */
+    /** All lines so far. Empty if the file can't be read. */
     public static List<JsonNode> all(Path directory) {
         try {
             return new LiveLog(directory).next().stream().map(LiveLog::parse).toList();
@@ -82,13 +82,13 @@ public final class LiveLog {
         }
     }
 
-    /** The last line up to now; nothing where there is none. */
+    /** The last line so far, or a missing node. */
     public static JsonNode last(Path directory) {
         List<JsonNode> lines = all(directory);
         return lines.isEmpty() ? JSON.missingNode() : lines.get(lines.size() - 1);
     }
 
-    /** A figure of every half second in which clients asked, where there is one, each with its time. */
+    /** The time series of a field while clients sent operations, as two rows: seconds and values. */
     public static double[][] figures(Path directory, String name) {
         List<JsonNode> lines = all(directory).stream()
                 .filter(line -> line.path("phase").asText("-").isEmpty() && line.path(name).isNumber()).toList();
@@ -96,7 +96,7 @@ public final class LiveLog {
             lines.stream().mapToDouble(line -> line.path(name).doubleValue()).toArray()};
     }
 
-    /** How a running test stands, in a few words. */
+    /** The latest progress line of a running test. */
     public static String standing(Path directory) {
         return last(directory).path("text").asText("starting");
     }

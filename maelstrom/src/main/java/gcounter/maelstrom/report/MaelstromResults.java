@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** {@code results.edn}, where Maelstrom stores its results, and this workbench a copy of its own. Stateless. */
+/** Reads and writes {@code results.edn}, Maelstrom's file of results. Stateless. */
 public final class MaelstromResults {
     /** The file's name in the directory of a test. */
     static final String NAME = "results.edn";
@@ -19,8 +19,8 @@ public final class MaelstromResults {
     }
 
     /**
-     * Stores results in Maelstrom's shape, and returns them so: the verdict comes last, and {@code nil} stands for no
-     * errors.
+     * Writes the results in Maelstrom's shape, and returns that tree. The verdict comes last, and {@code nil} stands
+     * for no errors.
      */
     public static JsonNode write(Map<String, Object> results, Path directory) throws IOException {
         ObjectNode tree = new ObjectMapper().valueToTree(results);
@@ -34,10 +34,10 @@ public final class MaelstromResults {
     }
 
     /**
-     * Reads the results of either.
+     * Reads a file that Maelstrom or the workbench wrote.
      *
-     * @param name how to call the file
-     * @throws NotATestException when it is not one of a test's
+     * @param name the file's name in error messages
+     * @throws NotATestException if the file is unreadable or does not hold a test's results
      */
     static StoredResults read(Path file, String name) throws NotATestException {
         try {

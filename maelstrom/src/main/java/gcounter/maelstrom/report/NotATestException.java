@@ -1,6 +1,6 @@
 package gcounter.maelstrom.report;
 
-/** A directory that can't be compared. Says why in one sentence; carries no stack trace. */
+/** Thrown when a directory has no readable results. The message is for the user; there is no stack trace. */
 public final class NotATestException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -9,7 +9,7 @@ import gcounter.maelstrom.plot.Page;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.List;
 
-/** Puts the curves of an analysis into a page, with the faults behind them. One thread. */
+/** Adds a test's charts to a page, with a bar for each fault in the colour of its {@link FaultKind}. One thread. */
 record RunCharts(Page page, Analysis analysis, List<String> nodes, JsonNode results) {
     private static final String[] PERCENTILES = {"green", "orange", "red", "slate"};
     private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
@@ -33,7 +33,7 @@ record RunCharts(Page page, Analysis analysis, List<String> nodes, JsonNode resu
         return chart;
     }
 
-    /** When a fault was mended; what a crash has kept from being mended was broken up to then. */
+    /** When a fault was healed, or when a crash ended the test before that. */
     static double end(JsonNode results, JsonNode fault) {
         return fault.path("end").asDouble(results.at("/nodes/crash/seconds").asDouble());
     }
@@ -97,7 +97,7 @@ record RunCharts(Page page, Analysis analysis, List<String> nodes, JsonNode resu
                 + "step to the right is ten times rarer: at 99 %, one operation in a hundred took longer.");
     }
 
-    /** A chart for distributions. */
+    /** An empty chart with the axes of a latency distribution. */
     static Chart distribution(String title) {
         return new Chart(title, new Axis("part of the operations", Scale.RARITY), LATENCY);
     }

@@ -16,10 +16,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * The directory of one test, {@code store/<workload>/<time>/}, and the links that lead to the latest one. The
- * thread that runs the test.
- */
+/** The directory of one test, {@code store/<workload>/<time>/}, and the {@code latest} links to it. */
 public final class TestDirectory {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -41,18 +38,18 @@ public final class TestDirectory {
             try {
                 directory = Files.createDirectory(tests.resolve(TIME.format(tried)));
             } catch (FileAlreadyExistsException e) {
-                // by a test of the same millisecond: the next is free
+                // Another test began in the same millisecond: try the next one.
             }
         }
         return new TestDirectory(directory);
     }
 
-    /** A time for people. */
+    /** Formats a time in UTC. */
     public static String time(Instant time) {
         return FOR_PEOPLE.format(time);
     }
 
-    /** When a test began, for people, by its directory's name; that name where it is another's. */
+    /** Formats the time in a test directory's name. Returns other names unchanged. */
     public static String time(String name) {
         try {
             return time(TIME.parse(name, Instant::from));
@@ -61,7 +58,7 @@ public final class TestDirectory {
         }
     }
 
-    /** Lets {@code latest} lead here, whether there are results or not. */
+    /** Points the {@code latest} links at this directory. */
     public void becomeLatest() throws IOException {
         Path tests = directory.getParent();
         try {
@@ -79,7 +76,7 @@ public final class TestDirectory {
         } catch (DirectoryNotEmptyException e) {
             throw new IOException("'" + link + "' is a directory and not a link: remove it", e);
         } catch (FileAlreadyExistsException | UnsupportedOperationException e) {
-            // by the other one, or this file system has no links
+            // Another test has just set the link, or the file system has no links.
         }
     }
 
@@ -87,26 +84,26 @@ public final class TestDirectory {
         return directory;
     }
 
-    /** Where a node's log goes; makes the directory for it. */
+    /** Returns the path of a node's log, and creates its directory. */
     public Path nodeLog(String node) throws IOException {
         return Files.createDirectories(directory.resolve("node-logs")).resolve(node + ".log");
     }
 
-    /** Stores the results: aside and then moved, since others may be looking. They are there as a whole, or not. */
+    /** Writes {@code results.json} atomically, because {@code serve} may be reading it. */
     public void writeResults(Map<String, Object> results) throws IOException {
         Path half = directory.resolve("results.json.tmp");
         Files.writeString(half, json(results) + "\n");
         Files.move(half, directory.resolve("results.json"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Results as they are stored, and shown to people. */
+    /** Formats results as indented JSON. */
     public static String json(Object results) throws IOException {
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
         printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));
         return new ObjectMapper().writer(printer).writeValueAsString(results);
     }
 
-    /** Where flame graphs and flight recordings go. */
+    /** The directory for flame graphs and flight recordings. */
     public Path profiles() {
         return directory.resolve("profile");
     }

@@ -5,7 +5,7 @@ import gcounter.maelstrom.workload.Outcome;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** How many operations ended in each interval, and how many of those that were due in it succeeded. One pass. */
+/** Counts operations per interval, for the charts of throughput and availability. */
 final class Throughput {
     private final Intervals intervals;
     private final long[][] ended;
@@ -19,7 +19,7 @@ final class Throughput {
         succeeded = new long[intervals.count()];
     }
 
-    /** Takes an operation that is no final read. */
+    /** Counts an operation, which must not be a final read. */
     void add(History history, int row) {
         Outcome outcome = history.outcome(row);
         int interval = intervals.of(history.intended(row));
@@ -32,7 +32,7 @@ final class Throughput {
         }
     }
 
-    /** Operations per second that ended in this way. */
+    /** Operations per second that ended with this outcome. */
     double[] rates(Outcome outcome) {
         return Arrays.stream(ended[outcome.ordinal()]).mapToDouble(count -> count / intervals.seconds()).toArray();
     }
@@ -41,7 +41,7 @@ final class Throughput {
         return Arrays.stream(ended[outcome.ordinal()]).anyMatch(count -> count > 0);
     }
 
-    /** The part of the operations due in each interval that succeeded, in percent; NaN where none was due. */
+    /** The percentage of each interval's due operations that succeeded; NaN where none was due. */
     double[] availability() {
         return IntStream.range(0, due.length)
                 .mapToDouble(i -> due[i] == 0 ? Double.NaN : 100.0 * succeeded[i] / due[i]).toArray();

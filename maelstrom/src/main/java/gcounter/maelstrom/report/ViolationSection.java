@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The part of the report on what broke a rule. Each check is a line that unfolds to its violations, with the operations
- * around them. One thread.
+ * Writes the report's section on violations. Each failed check is a line that unfolds to its violations and the
+ * operations around them. One thread.
  */
 record ViolationSection(Page page, List<TimedMessage> messages) {
     private static final double MICROS = 1e6;
@@ -52,7 +52,7 @@ record ViolationSection(Page page, List<TimedMessage> messages) {
         }
     }
 
-    /** The ranges next to a read, as far as the results have them: there may be millions. */
+    /** The stored ranges that are nearest to a read. There may be millions of others. */
     private static String acceptable(JsonNode workload, long read) {
         JsonNode ranges = workload.path("acceptable");
         List<String> shown = ranges.valueStream().map(pair -> new Range(pair.path(0).asLong(), pair.path(1).asLong()))
@@ -63,7 +63,7 @@ record ViolationSection(Page page, List<TimedMessage> messages) {
                 + (all > shown.size() ? ", and " + figure(all - shown.size()) + " more" : "");
     }
 
-    /** Sums from one to another. */
+    /** An inclusive range of acceptable sums. */
     private record Range(long low, long high) {
         long distance(long value) {
             return Math.max(0, Math.max(low - value, value - high));
@@ -74,7 +74,7 @@ record ViolationSection(Page page, List<TimedMessage> messages) {
         }
     }
 
-    /** Each with its operations, and the first with its messages. */
+    /** Writes a table for each violation, and a diagram for the first. */
     private void violations(JsonNode finding) {
         boolean drawn = false;
         for (JsonNode violation : finding.path("violations")) {
@@ -87,7 +87,7 @@ record ViolationSection(Page page, List<TimedMessage> messages) {
         }
     }
 
-    /** The operations around it, the culprit and what it contradicts marked. */
+    /** Lists the operations around a violation, and marks the two that contradict each other. */
     private void table(JsonNode violation) {
         List<List<String>> rows = new ArrayList<>();
         JsonNode against = violation.path("against");
@@ -105,7 +105,7 @@ record ViolationSection(Page page, List<TimedMessage> messages) {
         }
     }
 
-    /** The messages of the culprit and of what it contradicts, or of it alone if those are too many. */
+    /** Draws the messages of both operations, or only those of the violating one if there are too many. */
     private void diagram(JsonNode violation) {
         String operation = text(violation, "operation");
         JsonNode other = violation.path("against");

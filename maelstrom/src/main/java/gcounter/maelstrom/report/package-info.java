@@ -1,7 +1,5 @@
 /**
- * What a test leaves in its directory: the files' names, the history, the report with its plots, and two tests beside
- * each other.
- * It runs after the test, on the thread that ran it.
- * It knows the history and the results, and nothing of how they came about.
+ * Writes and reads the files of a test: results, history, logs and the report. It also compares two stored tests.
+ * {@code Figure} lists the figures that tables and pages show. The files are written after the test, on its thread.
  */
 package gcounter.maelstrom.report;

@@ -18,15 +18,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Leads a test from the nodes' start to the final reads, alone, on a duty cycle: takes what nodes sent, delivers what
- * is due, lets clients and faults do what they have to do, hands bytes to the writers, and sleeps until something is
- * due or arrives. Whatever has to do with the network, the services, the clients or the faults happens on this one
- * thread, so none of that needs a lock.
+ * Drives a test from the start of the nodes to the final reads. Each duty cycle takes the nodes' output, delivers the
+ * messages that are due, runs clients and faults, and flushes the nodes' input. Then the thread sleeps until there is
+ * more work. Network, services, clients and faults all run on this one thread, so they need no locks.
  */
 final class Conductor implements AutoCloseable {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long NEVER = Long.MAX_VALUE;
-    /** Looking around a few times before going to sleep costs little, and a reply may be very near. */
+    /** Idle cycles before the thread sleeps. They cost little, and a reply may be about to arrive. */
     private static final int SPINS = 30;
 
     private final TestOptions options;
@@ -45,7 +44,7 @@ final class Conductor implements AutoCloseable {
     private boolean done;
     private volatile boolean interrupted;
 
-    /** @param time nanoseconds, from about zero on */
+    /** @param time a clock in nanoseconds that starts near zero */
     Conductor(TestOptions options, LongSupplier time, Inbox inbox, Cluster cluster, Console console) {
         this.options = options;
         this.inbox = inbox;
@@ -88,12 +87,12 @@ final class Conductor implements AutoCloseable {
         inbox.wake();
     }
 
-    /** Whether it ran to its end. */
+    /** Whether the test ran to its end. */
     boolean isDone() {
         return done;
     }
 
-    /** Lets clients ask and faults happen until the time is up. */
+    /** Runs clients and faults until the time limit. */
     private void ask() throws TestException {
         long start = clock.startTest();
         long end = start + TimeUnit.SECONDS.toNanos(options.load().timeLimit());
@@ -119,7 +118,7 @@ final class Conductor implements AutoCloseable {
         }
     }
 
-    /** Mends what is broken, and gives nodes time to agree once all are up again. */
+    /** Heals all faults, waits until all nodes are up, and gives them time to converge. */
     private void recover() throws TestException {
         bed.nemesis.end(clock.now());
         phase = "recovering";
@@ -136,7 +135,7 @@ final class Conductor implements AutoCloseable {
         }
     }
 
-    /** Ends a duty cycle: hands over what was written, and waits for the next thing to do unless there was work. */
+    /** Ends a duty cycle: flushes the nodes' input, and waits for work if this cycle had none. */
     private void rest(int work, long due) throws TestException {
         bed.flush();
         progress.update(clock.now(), snapshots);
@@ -161,12 +160,12 @@ final class Conductor implements AutoCloseable {
                 progress.pace(history, clock.start(), clock.now()), bed.nemesis.now());
     }
 
-    /** How the test stands. For any thread. */
+    /** The latest progress of the test. For any thread. */
     Snapshot latest() {
         return progress.latest();
     }
 
-    /** All that is known of the test so far. */
+    /** Everything that has been recorded so far. */
     TestOutcome outcome() {
         List<String> unfinished = IntStream.range(0, options.nodes().names().size())
                 .mapToObj(cluster::unfinishedLine).toList();

@@ -5,14 +5,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The time at which the conductor's duty cycle began: all that happens in a cycle happens at that moment. It notices
- * when the workbench itself has stood still, be it stopped by a signal or starved by the machine. Conductor's thread
- * only.
+ * The conductor's clock, which advances once per duty cycle. It also detects stalls: times when the workbench was
+ * stopped by a signal or got no processor. Conductor's thread only.
  */
 final class CycleClock {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Longer than from one cycle to the next; and long enough for readers to take what has gathered in the pipes. */
+    /** A longer gap between two cycles is a stall. The readers get the same time to empty the pipes afterwards. */
     private static final long STANDSTILL = TimeUnit.SECONDS.toNanos(1);
 
     private final LongSupplier source;
@@ -22,13 +21,13 @@ final class CycleClock {
     private Instant began;
     private boolean started;
 
-    /** @param source nanoseconds, from about zero on */
+    /** @param source a clock in nanoseconds that starts near zero */
     CycleClock(LongSupplier source) {
         this.source = source;
         this.now = source.getAsLong();
     }
 
-    /** A cycle begins. */
+    /** Starts a cycle. */
     void update() {
         long before = now;
         now = source.getAsLong();
@@ -42,17 +41,16 @@ final class CycleClock {
         return now;
     }
 
-    /** Whether the workbench has stood still at any moment since then. */
     boolean stoodStillSince(long time) {
         return resumed >= time;
     }
 
-    /** Until when answers may still be unread that came while the workbench stood still; long ago if it never did. */
+    /** When the workbench will have read the replies that piled up during its last stall. */
     long caughtUp() {
         return resumed + STANDSTILL;
     }
 
-    /** The test begins, not with the cycle but at this very moment; answers when that is. */
+    /** Starts the test at the exact current time, not that of the cycle, and returns that time. */
     long startTest() {
         start = source.getAsLong();
         began = Instant.now();
@@ -65,7 +63,7 @@ final class CycleClock {
         return start;
     }
 
-    /** The same by the calendar; null before it has begun. */
+    /** The wall-clock time at which the test began, or null before that. */
     Instant began() {
         return began;
     }

@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What clients often got in place of an ok, as results have it.
+ * An error that clients received, with its count, as stored in the results.
  *
  * @param name  Maelstrom's name for the code, {@code malformed-reply} or {@code no-answer}
- * @param code  null where there was no error reply
- * @param text  what the first of them said
- * @param nodes whose clients got it
+ * @param code  the error code, or null if the node sent no error reply
+ * @param text  the text of the first such error
+ * @param nodes the nodes whose clients received it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record FrequentError(String name, Long code, String text, long count, List<String> nodes) {
@@ -31,7 +31,7 @@ record FrequentError(String name, Long code, String text, long count, List<Strin
     /**
      * The most frequent errors of a test, the most frequent first.
      *
-     * @param unfinished what each node has printed since its last line feed; null for nothing
+     * @param unfinished each node's output since its last line feed, or null if it has printed nothing
      */
     static List<FrequentError> of(List<String> nodes, ErrorReplies replies, History history, List<String> unfinished) {
         List<FrequentError> errors = new ArrayList<>();
@@ -47,7 +47,7 @@ record FrequentError(String name, Long code, String text, long count, List<Strin
         return errors.subList(0, Math.min(MOST, errors.size()));
     }
 
-    /** The nodes that did not answer, once for each operation, by what is known of the reason. */
+    /** Groups the timeouts by their explanation. A list has one node index for each timeout. */
     private static Map<String, List<Integer>> silences(History history, List<String> unfinished) {
         Map<String, List<Integer>> silences = new TreeMap<>();
         String text = "no answer within " + TimeUnit.NANOSECONDS.toSeconds(Clients.TIMEOUT) + " s";
@@ -62,7 +62,6 @@ record FrequentError(String name, Long code, String text, long count, List<Strin
         return silences;
     }
 
-    /** For people. */
     String sentence() {
         String who = nodes.size() <= MOST_NAMED ? " from " + String.join(", ", nodes) : "";
         return Numbers.format(count) + " × " + (code == null ? "" : "error " + code + " (" + name + ")" + who + ": ")

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides where things go: what nodes sent into the network or straight to a client, what the network
- * delivers to a node or a service. Conductor's thread only.
+ * Routes messages: from a node to the network or straight to a client, and from the network to a node or a service.
+ * Conductor's thread only.
  */
 final class MessageRouter {
     private static final String UNPARSABLE = "unparsable-lines";
@@ -42,14 +42,14 @@ final class MessageRouter {
     private final NodeSupervisor supervisor;
     private final Clients clients;
     private final Console console;
-    /** What nodes did that they should not do and that does not end a test, and how often. */
+    /** Counts the protocol errors that don't end a test, by kind. */
     private final Map<String, Long> protocolErrors = new LinkedHashMap<>();
     private final ErrorReplies errors = new ErrorReplies();
     private final boolean strict;
-    /** Whom Maelstrom would no longer listen to. */
+    /** The nodes that Maelstrom would no longer listen to. */
     private final BitSet ignored = new BitSet();
 
-    /** @param strict whether, as in Maelstrom, a message that can't be delivered is the last from its node */
+    /** @param strict whether to ignore a node after its first undeliverable message, as Maelstrom does */
     MessageRouter(List<String> nodes, Network network, Backend services, Cluster cluster, ClientRegistry registry,
                   NodeSupervisor supervisor, Clients clients, Console console, boolean strict) {
         this.nodes = nodes;
@@ -67,7 +67,7 @@ final class MessageRouter {
         }
     }
 
-    /** Sends what a node sent on its way, or to the client that it is for. */
+    /** Routes a batch of messages from one node. */
     void route(NodeEvent.Sent sent, long now) {
         String node = nodes.get(sent.node());
         for (Message message : sent.messages()) {
@@ -104,7 +104,7 @@ final class MessageRouter {
         }
     }
 
-    /** Hands a client its answer, and counts what is wrong with it. */
+    /** Passes a reply to its client, and counts it if it is an error or malformed. */
     private void answer(int node, Message message, long now) {
         Reply reply = message.reply();
         if (!clients.receive(node, reply, now)) {
@@ -116,7 +116,7 @@ final class MessageRouter {
         }
     }
 
-    /** Who may have been meant by a name that nobody has. */
+    /** Suggests a similar name for an unknown destination, or lists the valid ones. */
     private String suggestion(String name) {
         String plain = plain(name);
         return Stream.concat(services.names().stream().sorted(), nodes.stream()).filter(known -> plain(known)
@@ -148,7 +148,7 @@ final class MessageRouter {
         }
     }
 
-    /** A node has been started again. */
+    /** Stops ignoring a node, after its restart. */
     void listenTo(int node) {
         ignored.clear(node);
     }
@@ -165,7 +165,7 @@ final class MessageRouter {
                 + "). Only messages may go to stdout, and everything else to stderr: " + unparsable.line();
     }
 
-    /** Counts what a node should not have done, and tells people of the first few. */
+    /** Counts a protocol error, and prints the first few of each kind. */
     private void report(String kind, String sentence) {
         long count = protocolErrors.merge(kind, 1L, Long::sum);
         if (count <= REPORTED) {
@@ -175,7 +175,7 @@ final class MessageRouter {
         }
     }
 
-    /** Delivers what is due; answers how much was. */
+    /** Delivers the messages that are due, and returns their number. */
     int deliver(long now) {
         return collect(now) + network.deliver(now, (id, message) -> {
             Integer place = places.get(message.dest());
@@ -188,17 +188,16 @@ final class MessageRouter {
         });
     }
 
-    /** Sends the services' answers on their way. */
+    /** Puts the services' replies on the network. */
     private int collect(long now) {
         return services.drain(answer -> network.send(answer, now));
     }
 
-    /** The errors that clients were answered with. */
+    /** The errors that clients received. */
     ErrorReplies errors() {
         return errors;
     }
 
-    /** What nodes did that they should not do, and how often. */
     Map<String, Long> protocolErrors() {
         return protocolErrors;
     }

@@ -3,7 +3,7 @@ package gcounter.maelstrom.run;
 import java.util.List;
 
 /**
- * A node that failed in the middle of a test, and so ended it, as results have it.
+ * A node's failure that ended the test, as stored in the results.
  *
  * @param what    what happened, in a sentence
  * @param seconds  when, since the test began

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Supervises the nodes: kills, restarts, pauses and continues their processes for the faults, and sees to it that
- * the network and the clients know who is there. A killed node is off the network until its next process has
- * been started and sent its init, and gets no operation until it has answered that. Conductor's thread only.
+ * Kills, restarts, pauses and resumes nodes for the faults, and updates the network and the clients accordingly. A
+ * killed node is off the network until its new process has started. It gets no operations until it has answered
+ * {@code init}. Conductor's thread only.
  */
 final class NodeSupervisor implements NodeControl {
     private static final long NEVER = Long.MIN_VALUE;
@@ -26,7 +26,7 @@ final class NodeSupervisor implements NodeControl {
     private final Clients clients;
     private final CycleClock clock;
     private final BitSet killed = new BitSet();
-    /** Those of the killed that are being started again. */
+    /** The killed nodes whose restart is under way. */
     private final BitSet starting = new BitSet();
     private final BitSet paused = new BitSet();
     private final long[] resumed;
@@ -43,7 +43,7 @@ final class NodeSupervisor implements NodeControl {
         Arrays.fill(resumed, NEVER);
     }
 
-    /** A node that has ended by itself is not touched: it will be reported, as it would be without faults. */
+    /** Skips a node that has already exited by itself, so that its crash is still reported. */
     @Override
     public void kill(int node) {
         if (killed.get(node) || !cluster.kill(node)) {
@@ -65,7 +65,7 @@ final class NodeSupervisor implements NodeControl {
         }
     }
 
-    /** The node's new process is there. */
+    /** Reconnects a node whose new process has started, and sends it {@code init}. */
     void started(int node) {
         starting.clear(node);
         killed.clear(node);
@@ -92,7 +92,7 @@ final class NodeSupervisor implements NodeControl {
         }
     }
 
-    /** Takes a message for a client; answers whether it was the answer to an init that is awaited. */
+    /** Consumes a message if its client is waiting for {@code init_ok}. Returns false otherwise. */
     boolean receive(Message message) {
         if (!handshake.awaits(message.reply().client())) {
             return false;
@@ -110,7 +110,7 @@ final class NodeSupervisor implements NodeControl {
         return killed.isEmpty() && handshake.isComplete();
     }
 
-    /** Whether a node, or the workbench, has been paused at any moment since then, on the conductor's clock. */
+    /** Whether the node was paused, or the workbench stalled, since the given time on the conductor's clock. */
     boolean wasPaused(int node, long since) {
         return clock.stoodStillSince(since) || paused.get(node) || resumed[node] != NEVER && resumed[node] >= since;
     }

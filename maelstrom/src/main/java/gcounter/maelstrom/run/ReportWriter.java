@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** Writes what there is to look at of a test that has been judged. The thread that ran the test. */
+/** Writes the report and the message log of a test after its verdict. Runs on the test's thread. */
 final class ReportWriter {
     private ReportWriter() {
     }
 
-    /** Writes messages and report. What goes wrong is said, and changes no verdict. */
+    /** Writes both files. A failure is printed, and does not change the verdict. */
     static void write(TestOptions options, TestOutcome outcome, TestResults results, TestDirectory store,
                       Console console) {
         try {
@@ -27,7 +27,7 @@ final class ReportWriter {
             page.listing(options.command());
             new Report(page, results.map(), outcome.history(), messages).write(store.directory());
         } catch (IOException | RuntimeException | Error e) {
-            // Even an Error: the verdict has been given, and the exit status has to say the same.
+            // Errors too: the verdict is already printed, and the exit status has to match it.
             console.line("The report could not be made: " + e + ".");
         }
     }

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The end of a test as a terminal shows it: the verdict first, then what one asks next, in no more than 25 lines of 80
- * columns; only names of files may be longer. The thread that ran the test.
+ * Formats the summary that a test prints at its end: the verdict, the main figures, errors and files. It fits 25 lines
+ * of 80 columns, except for long file names.
  */
 final class Summary {
     /** Up to 80 columns, or a word that is longer. */
@@ -116,7 +116,7 @@ final class Summary {
                 .map(fault -> fault.getValue() + " " + fault.getKey()).collect(Collectors.joining(", "));
     }
 
-    /** What first broke a rule, and the command that draws it. */
+    /** Adds the first violation, and the command that draws it. */
     private void violation(List<String> end) {
         for (Object finding : part(map, "workload").values()) {
             if (finding instanceof Map<?, ?> check && check.get("violations") instanceof List<?> violations

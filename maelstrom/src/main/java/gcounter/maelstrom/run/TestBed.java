@@ -38,16 +38,16 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * What surrounds the nodes of a test, put together from its options: network, services, clients and faults, and the
- * records of what they did. Conductor's thread only.
+ * Builds and connects everything around the nodes of a test: network, services, clients, faults and their records.
+ * Conductor's thread only.
  */
 final class TestBed {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** From so many operations a second on, whatever takes its time makes for a backlog. */
+    /** From this many operations a second on, no messages are kept, because that would slow the test down. */
     private static final double HIGH_RATE = 20_000;
     /** Enough for a minute of Maelstrom's usual hundred operations a second; a few megabytes. */
     private static final int MESSAGES_KEPT = 50_000;
-    /** How long a node that was paused may take to read what has gathered. */
+    /** How long a resumed node may take to read its backlog. */
     private static final long PAUSE_GRACE = TimeUnit.SECONDS.toNanos(10);
 
     final History history = new History();
@@ -59,7 +59,7 @@ final class TestBed {
     final NodeSupervisor supervisor;
     final Nemesis nemesis;
     final MessageRouter router;
-    /** Decides when clients ask. */
+    /** Draws the intervals between operations. */
     final RandomGenerator intervals;
 
     private final List<String> nodes;
@@ -70,10 +70,7 @@ final class TestBed {
     private final Backend services;
     private NodeCrash crash;
 
-    /**
-     * @param seeds gives every part a stream of its own, so that neither timing in one nor whether there is another at
-     *              all changes anything in a third
-     */
+    /** @param seeds is split into one generator for each part, so that no part changes the random choices of another */
     TestBed(TestOptions options, SplittableRandom seeds, CycleClock clock, Inbox inbox, Cluster cluster,
                Console console) {
         this.clock = clock;
@@ -130,21 +127,21 @@ final class TestBed {
         return supervisor.wasPaused(node, clock.start() + since);
     }
 
-    /** Takes what nodes sent, and delivers or gives up what is due; answers how much there was. */
+    /** Takes the nodes' output, delivers due messages and expires timeouts. Returns the amount of work done. */
     int doWork() {
         long now = clock.now();
         int work = inbox.drain(this::take) + router.deliver(now);
-        handshake.doWork(now); // after answers that came while the machine was busy
+        handshake.doWork(now); // after the drain, which may have brought an init_ok
         return work + (now < clock.caughtUp() ? 0 : clients.expire(now));
     }
 
-    /** When there is something to do again, or {@code Long.MAX_VALUE}. */
+    /** When the next message or timeout is due, or {@code Long.MAX_VALUE}. */
     long nextDue() {
         long timeout = Math.max(clients.nextTimeout(), clock.caughtUp());
         return Math.min(Math.min(network.nextDue(), handshake.deadline()), timeout);
     }
 
-    /** Hands the nodes what was written to them. */
+    /** Flushes the nodes' input. */
     void flush() {
         int overwhelmed = cluster.flush();
         if (overwhelmed >= 0 && !supervisor.wasPaused(overwhelmed, clock.now() - PAUSE_GRACE)) {
@@ -188,7 +185,6 @@ final class TestBed {
         return crash;
     }
 
-    /** Gives up what the services hold. */
     void close() {
         services.close();
     }

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.run;
 
-/** A test that could not be run to an end. Says why in one sentence; carries no stack trace. */
+/** Thrown when a test can't run to its end. The message is a sentence for the user; there is no stack trace. */
 public final class TestException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a test was asked to be. Immutable and checked.
+ * The validated options of a test. Immutable.
  *
  * @param seed    decides all random choices
- * @param command what was typed to ask for it
+ * @param command the command line as typed
  */
 public record TestOptions(Nodes nodes, Load load, Network network, Demands demands, Output output, long seed,
                           String command) {
@@ -26,8 +26,8 @@ public record TestOptions(Nodes nodes, Load load, Network network, Demands deman
      * The cluster.
      *
      * @param bin         the node's binary, by its canonical path
-     * @param jvm         what the nodes' JVMs get beside what their launcher gives them
-     * @param profile     what to draw flame graphs of; null for none
+     * @param jvm         the JDK and the extra options for the nodes' JVMs
+     * @param profile     the kind of flame graph to draw, or null
      * @param initTimeout seconds that a node may take to answer init
      */
     public record Nodes(Path bin, List<String> arguments, List<String> names, NodeJvm jvm, Profile profile,
@@ -35,13 +35,13 @@ public record TestOptions(Nodes nodes, Load load, Network network, Demands deman
     }
 
     /**
-     * What clients ask, and when.
+     * The operations that clients send.
      *
      * @param rate         operations per second over the whole cluster; 0 for none before the final reads
      * @param concurrency  how many clients
      * @param timeLimit    seconds of operations
-     * @param largeDeltas  whether adds add large numbers in place of Maelstrom's small ones
-     * @param warmUp       seconds from the start of which latencies do not count
+     * @param largeDeltas  whether to use large deltas instead of Maelstrom's small ones
+     * @param warmUp       seconds at the start that are left out of the latencies
      * @param recoveryTime seconds from the end of the faults to the final reads
      */
     public record Load(double rate, int concurrency, long timeLimit, boolean largeDeltas, double warmUp,
@@ -49,29 +49,29 @@ public record TestOptions(Nodes nodes, Load load, Network network, Demands deman
     }
 
     /**
-     * What lies between the nodes, and what is broken there.
+     * The network, its faults and the services.
      *
-     * @param nemesisInterval mean seconds from fault to healing and back
-     * @param loss            the part of the messages that get lost while some do
-     * @param duplicate       the part of the messages that arrive twice while some do
-     * @param kv              what takes the part of the services, as it was typed
-     * @param etcd            where that is etcd; null for Maelstrom's services in memory
+     * @param nemesisInterval the mean duration of a fault, and of the gap until the next, in seconds
+     * @param loss            the fraction of messages that the loss fault drops
+     * @param duplicate       the fraction of messages that the duplicate fault delivers twice
+     * @param kv              the value of {@code --kv}
+     * @param etcd            the etcd behind the services, or null if they run in memory
      */
     public record Network(Latency latency, Set<FaultKind> nemesis, double nemesisInterval, double loss,
                           double duplicate, String kv, EtcdOptions etcd) {
     }
 
     /**
-     * What makes a test valid.
+     * The conditions for a valid test.
      *
-     * @param rules        what the counter is held to
-     * @param availability the part of the operations that has to succeed; null for no demand
+     * @param rules        the checks to run
+     * @param availability the fraction of operations that has to succeed, or null
      */
     public record Demands(RuleSet rules, Double availability) {
     }
 
     /**
-     * What there is to see of a test beside its verdict.
+     * The output of a test besides its verdict.
      *
      * @param report       whether to make a report
      * @param printResults whether to print all results
@@ -80,20 +80,19 @@ public record TestOptions(Nodes nodes, Load load, Network network, Demands deman
                          boolean logNetRecv) {
     }
 
-    /** The only one. */
+    /** The only workload. */
     public static final String WORKLOAD = "g-counter";
 
     private static final double MIB = 1 << 20;
     private static final double GIB = 1 << 30;
-    /** Of heap; measured, and some more. */
+    /** The measured heap use, plus a margin. */
     private static final double BYTES_PER_OPERATION = 60;
     private static final double FOR_THE_REST = 64 * MIB;
 
     /**
-     * Warns of a test that may not end for want of memory, since it keeps its whole history. It may
-     * well end: nobody knows yet whether the nodes keep up with the rate.
+     * Warns if the history may not fit into the heap. This is not an error, because the nodes may not reach the rate.
      *
-     * @param heap how much there may be, in bytes
+     * @param heap the maximum heap size, in bytes
      * @return a sentence; empty when all fits
      */
     public Optional<String> memoryWarning(long heap) {

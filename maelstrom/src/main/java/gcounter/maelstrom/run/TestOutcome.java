@@ -12,19 +12,19 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * All that is known of a test that has run, not judged yet. For the thread that ran it.
+ * The raw data of a finished test, before the checks.
  *
  * @param start          when the test began, on the clock of messages and faults
- * @param began          the same by the calendar; null when it never did
- * @param asked          how long clients asked, in seconds
- * @param behind         how long the schedule was behind when the time was up, in seconds
- * @param interrupted    whether somebody ended the test early
- * @param crash          what ended it early; null when it ran to its end
- * @param unsolicited    the replies that nobody waited for
- * @param protocolErrors what nodes did that they should not do, and how often
- * @param errors         what clients often got in place of an ok
- * @param saturation     what held operations up
- * @param cpu            what was used while operations were asked for
+ * @param began          the same as wall-clock time, or null if the test never began
+ * @param asked          how long clients sent operations, in seconds
+ * @param behind         how far operations were behind their schedule at the time limit, in seconds
+ * @param interrupted    whether a signal ended the test early
+ * @param crash          the node failure that ended the test, or null
+ * @param unsolicited    the replies that matched no pending request
+ * @param protocolErrors the number of protocol errors, by kind
+ * @param errors         the most frequent errors that clients received
+ * @param saturation     how long operations waited for clients and nodes
+ * @param cpu            the CPU use while clients sent operations
  * @param nodeSeconds    the processor time that each node has had from its start on, in seconds; NaN where unknown
  */
 record TestOutcome(long start, Instant began, double asked, double behind, boolean interrupted, NodeCrash crash,

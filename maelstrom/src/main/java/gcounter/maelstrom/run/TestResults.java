@@ -20,7 +20,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Judges a test that has run, and names its results as Maelstrom does. The thread that ran it. */
+/**
+ * Runs all checks on a finished test, and builds its results with Maelstrom's keys. The worst check decides the
+ * verdict. A test is invalid if a node crashed, the {@link WorkloadCheck} failed, no add or no read succeeded, or fewer
+ * operations succeeded than {@code --availability} demands.
+ */
 final class TestResults {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final double MILLIS = 1000;
@@ -64,7 +68,7 @@ final class TestResults {
         map.put("valid?", verdict.valid().label());
     }
 
-    /** How many operations clients asked for, the final reads not counted. */
+    /** The number of operations, without the final reads. */
     private long asked() {
         History history = outcome.history();
         return IntStream.range(0, history.size()).filter(row -> history.operation(row) != Operation.FINAL_READ).count();
@@ -75,7 +79,7 @@ final class TestResults {
                 + "was interrupted after %.1f of %d s.", outcome.asked(), options.load().timeLimit()), Map.of());
     }
 
-    /** How long each node's answers took on average, in milliseconds; operations that were given up count as well. */
+    /** Each node's mean response time in milliseconds, timeouts included. */
     private List<Double> waits() {
         History history = outcome.history();
         double[] sums = new double[options.nodes().names().size()];
@@ -95,7 +99,7 @@ final class TestResults {
         verdict = verdict.orWorse(finding);
     }
 
-    /** Adds what says nothing of a test that was interrupted, because operations were still under way. */
+    /** Adds a check that needs the whole history. It gives no verdict on an interrupted test. */
     private void addOfWhole(String name, Finding finding) {
         add(name, outcome.interrupted() ? new Finding(Validity.UNKNOWN, null, finding.details()) : finding);
     }
@@ -131,7 +135,7 @@ final class TestResults {
     private record Type(String link, String type, @JsonProperty("msg-count") long messages) {
     }
 
-    /** @param operations how many there were; 0 to say nothing of messages per operation */
+    /** @param operations the number of operations, or 0 to leave out the messages per operation */
     private static Map<String, Object> count(Journal.Count count, int operations) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("send-count", count.sent());
@@ -166,17 +170,17 @@ final class TestResults {
         return verdict.valid();
     }
 
-    /** Why it is that, in a sentence. */
+    /** The reason for the verdict. */
     String reason() {
         return verdict.reason();
     }
 
-    /** What clients often got in place of an ok, the most frequent first. */
+    /** The errors that clients received, the most frequent first. */
     List<FrequentError> errors() {
         return outcome.errors();
     }
 
-    /** What else people should know, in a sentence each. */
+    /** Warnings and hints to show beside the verdict. */
     List<String> remarks() {
         String partial = outcome.interrupted() && valid() == Validity.INVALID ? interruption().reason() : "";
         return Stream.of(partial, rate.remark(),

@@ -25,13 +25,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs one test from the start of the nodes to the verdict. Whatever happens in between, no node is left behind: they
- * are stopped on every way out, and by a shutdown hook when a signal ends the workbench.
+ * Runs one test from the start of the nodes to the verdict. It always stops the nodes, from a shutdown hook if a signal
+ * ends the workbench.
  */
 public final class TestRun {
-    /** A signal that ends the workbench ends its nodes too, and they may well be the first to go. */
+    /** How long to wait for the shutdown hook after a node's exit, because Ctrl-C may reach the nodes first. */
     private static final long SIGNAL_MILLIS = 200;
-    /** How long a signal leaves the test to report what was measured. */
+    /** How long the shutdown hook waits for the partial report. */
     private static final long REPORT_SECONDS = 30;
 
     private final TestOptions options;
@@ -45,7 +45,7 @@ public final class TestRun {
     private volatile boolean interrupted;
     private volatile boolean stored;
 
-    /** @param directory where the store goes */
+    /** @param directory the parent of {@code store/} */
     public TestRun(TestOptions options, Path directory, PrintWriter out, Console console) {
         this.options = options;
         this.directory = directory;
@@ -54,7 +54,7 @@ public final class TestRun {
     }
 
     /**
-     * Runs the test; answers the verdict.
+     * Runs the test, and returns the verdict.
      *
      * @throws TestException        when it could not be run to an end
      * @throws InterruptedException when a signal or an interrupt ended it
@@ -74,7 +74,7 @@ public final class TestRun {
         }
     }
 
-    /** For a signal: leaves the thread that runs the test the time to report what was measured. */
+    /** The shutdown hook: interrupts the test, waits for its partial report, and kills the nodes. */
     private void interrupted() {
         interrupted = true;
         Conductor conductor = running;
@@ -96,7 +96,7 @@ public final class TestRun {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The shutdown is under way, and the hook with it.
+            // The JVM is already shutting down and runs the hook.
         }
     }
 
@@ -162,9 +162,9 @@ public final class TestRun {
     }
 
     /**
-     * Explains why a test ended early, unless it was a signal: that needs no explanation.
+     * Prints the end of a crashed node's stderr, unless a signal ended the test.
      *
-     * @throws InterruptedException when it was one, and there is nothing to report
+     * @throws InterruptedException if a signal ended the test before any operation completed
      */
     private void explain(TestOutcome outcome, TestDirectory store) throws InterruptedException {
         Thread.sleep(SIGNAL_MILLIS);
@@ -187,7 +187,7 @@ public final class TestRun {
         }
     }
 
-    /** A link that can't be set changes no verdict. */
+    /** Points {@code store/latest} at this test. A failure does not change the verdict. */
     private void link(TestDirectory store) {
         try {
             store.becomeLatest();
@@ -196,7 +196,7 @@ public final class TestRun {
         }
     }
 
-    /** Stores what was found. Where that fails, as on a full disk, the verdict is still to be printed. */
+    /** Stores the results. It does not throw, so that the verdict is printed even if the disk is full. */
     private void save(TestOutcome outcome, TestResults results, TestDirectory store) {
         try {
             results.latencies().write(store.latencies());
@@ -209,7 +209,7 @@ public final class TestRun {
         }
     }
 
-    /** Stores the results, then prints them, then draws. */
+    /** Runs the checks, stores the results, prints the summary, and writes the report. */
     private Validity judge(TestOutcome outcome, Conditions conditions, TestDirectory store)
             throws IOException, InterruptedException {
         TestResults results = new TestResults(outcome, options);

@@ -1,6 +1,6 @@
 /**
- * One test, from the start of the nodes to the verdict: the conductor, and what it is made of.
- * The thread that runs the test starts the nodes, becomes the conductor, and then judges and reports.
- * It knows the packages that a test is assembled from, and nothing of command lines or of real networks.
+ * Runs one test, from the start of the nodes to the verdict. Start reading at {@code TestRun}. One thread starts the
+ * nodes, runs the {@code Conductor}, and then checks and reports. The package knows nothing of command lines or real
+ * networks.
  */
 package gcounter.maelstrom.run;

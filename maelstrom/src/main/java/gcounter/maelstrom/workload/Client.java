@@ -1,31 +1,28 @@
 package gcounter.maelstrom.workload;
 
-/**
- * A client by one name, and what it has asked for last. One that doesn't know what came of that goes on under a new
- * name. Conductor's thread.
- */
+/** The state of one client id and its latest request. Conductor's thread only. */
 final class Client {
     static final long NEVER = Long.MAX_VALUE;
 
     /** The number in its name. */
     final int number;
-    /** Its place among the workers; -1 for one that only sends init. */
+    /** The index of its worker, or -1 if it only sends {@code init}. */
     final int worker;
-    /** Whom it asks. */
+    /** The index of its node. */
     final int node;
-    /** How many requests it has made: the message id of the last. */
+    /** The number of requests so far, which is also the latest {@code msg_id}. */
     int requests;
-    /** The row of the last in the history; -1 when that is no operation. */
+    /** The latest request's row in the history, or -1 for {@code init}. */
     int row = -1;
-    /** When it gives up; {@link #NEVER} while it waits for nothing. */
+    /** When the pending request times out, or {@link #NEVER} if there is none. */
     long deadline = NEVER;
-    /** The add that it has been asking for again, or null. */
+    /** The add that it is retrying, or null. */
     Repeats.Repeat repeat;
-    /** Nobody goes by this name any more. */
+    /** Whether this id is no longer in use. */
     boolean gone;
-    /** Its last request is made again under another name: the answer may come whenever it likes. */
+    /** Whether another client retries the latest request, so that a late reply is not a violation. */
     boolean excused;
-    /** It has got its last answer, after it had given up. */
+    /** Whether the latest request was answered after its timeout. */
     boolean answeredLate;
 
     Client(int number, int worker, int node) {

@@ -6,19 +6,18 @@ import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 
 /**
- * The synchronous clients, all of them: worker {@code w} talks to node {@code w mod n} and has one operation
- * under way at most. One that gets no answer in five seconds, or one that leaves it open whether the
- * operation happened, goes on under a new name. Conductor's thread only.
+ * Runs all synchronous clients, and records their operations in the history. Worker {@code w} talks to node {@code w
+ * mod n} and has at most one operation in flight. After a timeout or an indefinite error, it continues with a new
+ * client id. Conductor's thread only.
  *
- * <p>The clients of a node that is killed lose their connection: nobody will ever answer what they have
- * asked, so they give it up at once, and ask for nothing before the node is up again and initialised. What
- * falls due in the meantime goes to clients of other nodes, or waits when there are none.
+ * <p>When a node is killed, its clients give up their pending operations at once, and pause until the node has answered
+ * {@code init} again. Meanwhile the clients of other nodes take over.
  *
- * <p>Where there are {@link Repeats}, an add whose outcome is open stays open, and a free client asks for it again. All
- * that concerns the client goes on as if the add had ended.
+ * <p>With {@link Repeats}, an add in doubt stays open in the history, and a free client retries it. Its first client is
+ * released as usual.
  */
 public final class Clients {
-    /** How long a client waits for an answer. */
+    /** How long a client waits for a reply, in nanoseconds. */
     public static final long TIMEOUT = TimeUnit.SECONDS.toNanos(5);
 
     private final int nodes;
@@ -30,18 +29,19 @@ public final class Clients {
     private final LongPredicate definite;
     private final UnsolicitedReplies unsolicited;
     private final Repeats repeats;
-    /** The workers, by the names that they go by now. */
+    /** The current client of each worker. */
     private final Client[] clients;
     private int waiting;
-    /** Nobody gives up before. */
+    /** No request times out before this time. */
     private long nextTimeout = Client.NEVER;
     private long start;
 
     /**
-     * @param mix      decides what is asked
-     * @param pick     decides who asks; apart from {@code mix}, so that timing has no say in what is asked
+     * @param mix      draws the operations
+     * @param pick     picks the client; a generator of its own, so that timing does not change which operations are
+     *                 drawn
      * @param definite which error codes say that an operation did not happen and never will
-     * @param repeats  the adds that are asked for again; null where each is asked for once
+     * @param repeats  the adds to retry, or null for no retries
      */
     public Clients(int workers, int nodes, History history, RequestWriter requests, ClientRegistry registry,
                    OperationMix mix, RandomGenerator pick, LongPredicate definite, UnsolicitedReplies unsolicited,
@@ -58,7 +58,7 @@ public final class Clients {
         clients = new Client[workers];
     }
 
-    /** Gives the clients their names and sets the moment from which the history's times count. */
+    /** Creates the clients, and sets the origin of the history's times. */
     public void begin(long now) {
         start = now;
         for (int worker = 0; worker < clients.length; worker++) {
@@ -80,7 +80,7 @@ public final class Clients {
         return issued;
     }
 
-    /** Asks again for the adds that are due for it, as long as a client is free. Does nothing without repeats. */
+    /** Retries the adds that are due, as long as a client is free. */
     public void repeat(long now) {
         long time = now - start;
         for (Repeats.Repeat next = due(time); next != null; next = due(time)) {
@@ -102,7 +102,7 @@ public final class Clients {
         return repeats == null ? null : repeats.due(time);
     }
 
-    /** Gives up what was asked of a node, which is gone, and asks nothing more of it. */
+    /** Gives up the operations pending at a node that is down, and pauses its clients. */
     public void suspend(int node, long now) {
         pool.suspend(node);
         for (int worker = node; worker < clients.length; worker += nodes) {
@@ -112,12 +112,12 @@ public final class Clients {
         }
     }
 
-    /** The node is back: its clients may ask again. */
+    /** Resumes the clients of a node that is up again. */
     public void admit(int node) {
         pool.admit(node);
     }
 
-    /** Lets every client read once more; none may be waiting, and no node be down. */
+    /** Sends a final read from every client. All clients must be free, and all nodes up. */
     public void finalReads(long now) {
         pool.clear();
         for (Client client : clients) {
@@ -142,11 +142,11 @@ public final class Clients {
     }
 
     /**
-     * Takes an answer. One that nobody waits for goes to {@link UnsolicitedReplies}; one that has other fields than it
-     * should makes no sense, as in Maelstrom.
+     * Completes the operation that a reply belongs to, or passes the reply to {@link UnsolicitedReplies}. As in
+     * Maelstrom, a reply with missing or extra fields is malformed.
      *
-     * @param node the node that gave it
-     * @return whether it is an answer to what was asked, as far as anyone still wants to know
+     * @param node the node that sent it
+     * @return false if the reply was awaited and is malformed
      */
     public boolean receive(int node, Reply reply, long now) {
         Client client = registry.get(reply.client());
@@ -171,19 +171,19 @@ public final class Clients {
         return true;
     }
 
-    /** What Maelstrom expects in place of an answer that {@link #receive} did not take. */
+    /** Describes the reply that Maelstrom expects instead of a malformed one. */
     public String expected(Reply reply) {
         boolean add = history.operation(registry.get(reply.client()).row) == Operation.ADD;
         return "Maelstrom expects {\"type\":\"" + (add ? "add_ok\"" : "read_ok\",\"value\":WHOLE NUMBER")
                 + ",\"in_reply_to\":" + reply.inReplyTo() + "} and no other field";
     }
 
-    /** Takes a message for a client that there never was. */
+    /** Records a message to a client that never existed. */
     public void receiveForNobody(int node, String client, long now) {
         unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.UNKNOWN, node, client, Reply.NONE, now - start));
     }
 
-    /** Gives up on what has waited too long. All wait equally long, so there is rarely need to look. */
+    /** Times out overdue requests, and returns their number. All have the same timeout, so a scan is rarely needed. */
     public int expire(long now) {
         int expired = 0;
         if (now >= nextTimeout) {
@@ -199,7 +199,7 @@ public final class Clients {
         return expired;
     }
 
-    /** Ends an attempt, and with it the operation, unless it is an add that will be asked for again. */
+    /** Ends an attempt. That ends the operation too, unless it is an add that will be retried. */
     private void end(Client client, long time, Outcome outcome, int code) {
         Outcome known = outcome;
         if (repeats != null && history.operation(client.row) == Operation.ADD) {
@@ -209,7 +209,7 @@ public final class Clients {
         if (known != Outcome.OPEN) {
             history.complete(client.row, time, known, code);
         }
-        // Whoever asks for several adds at once needs a name for each.
+        // A client id has at most one unfinished operation, so the worker continues with a new id.
         if (outcome == Outcome.INFO || known == Outcome.OPEN || client.repeat != null) {
             client.gone = true;
             clients[client.worker] = registry.add(client.worker, client.node);
@@ -233,7 +233,7 @@ public final class Clients {
         return !pool.isEmpty();
     }
 
-    /** No client gives up before; {@code Long.MAX_VALUE} while none waits. */
+    /** The earliest time at which a request can time out, or {@code Long.MAX_VALUE}. */
     public long nextTimeout() {
         return nextTimeout;
     }

@@ -3,8 +3,8 @@ package gcounter.maelstrom.workload;
 import java.util.random.RandomGenerator;
 
 /**
- * What adds add, in place of Maelstrom's small numbers: large ones at random, so that no few of them add up to some
- * others, and whatever is lost or counted twice shows in the sum. Conductor's thread.
+ * Draws large random deltas, so that a lost or doubled add shows in the sum. Unlike Maelstrom's small deltas, they
+ * rarely add up to each other. Conductor's thread only.
  */
 public final class Deltas {
     private static final int MOST_BITS = 40;
@@ -15,11 +15,7 @@ public final class Deltas {
     private final int bits;
     private final RandomGenerator random;
 
-    /**
-     * @param adds   about how many there are going to be: the more, the smaller, so that the sum of all stays
-     *               below 2^52
-     * @param random decides which numbers
-     */
+    /** @param adds   the expected number of adds; more adds get smaller deltas, to keep the sum below 2^52 */
     public Deltas(double adds, RandomGenerator random) {
         int room = SUM_BITS - (int) Math.ceil(Math.log(Math.max(1, adds)) / Math.log(2));
         this.bits = Math.max(FEWEST_BITS, Math.min(MOST_BITS, room));
@@ -31,7 +27,7 @@ public final class Deltas {
         return 1 + random.nextLong(1L << bits);
     }
 
-    /** The largest number has so many bits, or is the one after that. */
+    /** The base-2 logarithm of the largest delta. */
     int bits() {
         return bits;
     }

@@ -27,7 +27,7 @@ public final class ErrorCodes {
         return DEFINITE.contains(code);
     }
 
-    /** Whether an operation that did not happen may well happen when it is asked for once more. */
+    /** Whether a retry may succeed after this definite error. */
     static boolean isTemporary(long code) {
         return code == TEMPORARILY_UNAVAILABLE || code == ABORT;
     }

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Counts the errors that clients were answered with, by code and text. Texts that differ only in their numbers count as
- * the same one. Conductor's thread, then any one thread.
+ * Counts the errors that clients received, by code and text. Texts that differ only in their numbers count as one.
+ * Conductor's thread, then any one thread.
  */
 public final class ErrorReplies {
-    /** A node may make up as many texts as it likes: from some number on only their codes tell them apart. */
+    /** Bounds the memory: further texts are counted by their code alone. */
     private static final int MOST_TEXTS = 1000;
     private static final int LONGEST = 300;
     private static final Pattern NUMBER = Pattern.compile("\\d+");
@@ -33,7 +33,7 @@ public final class ErrorReplies {
             this.text = text;
         }
 
-        /** Maelstrom's error code; {@code Reply.NONE} for an answer that does not fit its request. */
+        /** Maelstrom's error code, or {@code Reply.NONE} for a malformed reply. */
         public long code() {
             return code;
         }
@@ -43,7 +43,7 @@ public final class ErrorReplies {
             return text;
         }
 
-        /** Who answered so, by their places among the nodes. */
+        /** The indexes of the nodes that sent it. */
         public IntStream nodes() {
             return nodes.stream();
         }
@@ -53,7 +53,6 @@ public final class ErrorReplies {
         }
     }
 
-    /** Counts one. */
     public void add(int node, long code, String text) {
         String shown = text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
         String key = code + " " + (kinds.size() < MOST_TEXTS ? NUMBER.matcher(shown).replaceAll("0") : "");
@@ -62,7 +61,7 @@ public final class ErrorReplies {
         kind.count++;
     }
 
-    /** The most frequent ones, the most frequent first. */
+    /** The most frequent kinds, in descending order. */
     public List<Kind> mostFrequent(int most) {
         List<Kind> all = new ArrayList<>(kinds.values());
         all.sort(Comparator.comparingLong(Kind::count).reversed().thenComparing(Kind::text));

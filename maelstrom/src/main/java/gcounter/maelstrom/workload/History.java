@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The operations in the order of their invocations, a row each, in columns of primitive arrays: about 60
- * bytes for an operation and no object. The order in which they began and ended is kept as well. Grows by
- * chunks, so that it never copies what it has. Conductor's thread while the test runs, then any one thread.
+ * The record of all operations, one row each, in the order of their invocation. It also keeps the order in which they
+ * ended. The columns are primitive arrays, about 60 bytes for an operation, and grow in chunks without copying.
+ * Conductor's thread while the test runs, then any one thread.
  */
 public final class History {
     /** The code of an operation that ended without an error reply. */
     public static final int NO_CODE = Integer.MIN_VALUE;
-    /** The code of an operation that was given up because no answer came in time. */
+    /** The code of an operation that timed out. */
     public static final int TIMED_OUT = NO_CODE + 1;
-    /** The code of an operation whose answer made no sense. */
+    /** The code of an operation whose reply was malformed. */
     public static final int MALFORMED = NO_CODE + 2;
     /** The code of an operation that was given up because its node was killed. */
     public static final int KILLED = NO_CODE + 3;
 
-    /** Below it no reply's code is kept, so that no node can speak in these constants. */
+    /** The lowest code of a reply, so that a node's codes can't collide with the constants above. */
     private static final int LEAST_CODE = NO_CODE + 4;
     private static final int BITS = 14;
     private static final int ROWS = 1 << BITS;
@@ -32,12 +32,12 @@ public final class History {
     private long acknowledged;
 
     /**
-     * Writes the invocation of an operation.
+     * Records the invocation of an operation.
      *
      * @param intended when it should have begun, in nanoseconds since the test's start
      * @param invoked  when it began
-     * @param delta    what an add adds
-     * @return the row, by which to complete it
+     * @param delta    the delta of an add
+     * @return the operation's row
      */
     public int begin(Operation operation, int client, int node, long intended, long invoked, long delta) {
         int row = size++;
@@ -55,23 +55,23 @@ public final class History {
         return row;
     }
 
-    /** The operation is sent again, to this node. */
+    /** Records that an operation is retried at this node. */
     public void repeat(int row, int node) {
         chunk(row).node[row & ROWS - 1] = node;
     }
 
-    /** Writes how a read ended that was answered. */
+    /** Records a successful read. */
     public void complete(int row, long time, long value) {
         chunk(row).value[row & ROWS - 1] = value;
         complete(row, time, Outcome.OK, NO_CODE);
     }
 
-    /** A reply's error code as it is kept: cut to what there is room for. */
+    /** Clamps a reply's error code to the range that the history can store. */
     public static int replyCode(long code) {
         return (int) Math.max(LEAST_CODE, Math.min(Integer.MAX_VALUE, code));
     }
 
-    /** What a code of this history means, in a word. */
+    /** The name of a stored code. */
     public static String errorName(int code) {
         return switch (code) {
             case TIMED_OUT -> "timeout";
@@ -82,7 +82,7 @@ public final class History {
     }
 
     /**
-     * Writes how an operation ended, its value being what it was.
+     * Records the end of an operation, and leaves its value unchanged.
      *
      * @param code a {@link #replyCode}, or one of this class's constants
      */
@@ -100,7 +100,7 @@ public final class History {
         ended++;
     }
 
-    /** Goes through all beginnings and ends, in the order in which they were written. */
+    /** Visits all invocations and completions in the order in which they were recorded. */
     public void replay(Visitor visitor) {
         int begun = 0;
         for (int i = 0; i <= ended; i++) {
@@ -114,21 +114,21 @@ public final class History {
         }
     }
 
-    /** Is shown the operations, one after the other, by their rows. */
+    /** Receives the events of a {@link #replay}. */
     public interface Visitor {
-        /** The operation is sent. */
+        /** Called when an operation is sent. */
         void begun(int row);
 
-        /** It is answered, or given up. Not every operation gets there. */
+        /** Called when an operation is answered or given up. Not called for operations that stayed open. */
         void ended(int row);
     }
 
-    /** How many operations have ended so. */
+    /** The number of operations that ended with this outcome. */
     public int count(Outcome outcome) {
         return outcomes[outcome.ordinal()];
     }
 
-    /** What all adds that were acknowledged come to. */
+    /** The sum of all acknowledged adds. */
     public long acknowledged() {
         return acknowledged;
     }
@@ -138,7 +138,7 @@ public final class History {
         return ended;
     }
 
-    /** The row of the operation that ended in this place among all. */
+    /** The row of the n-th operation to end. */
     public int endedIn(int place) {
         return chunk(place).end[place & ROWS - 1];
     }
@@ -175,7 +175,7 @@ public final class History {
         return chunk(row).completed[row & ROWS - 1];
     }
 
-    /** What an add added, or a read that is ok read. */
+    /** The delta of an add, or the value of a successful read. */
     public long value(int row) {
         return chunk(row).value[row & ROWS - 1];
     }
@@ -195,7 +195,7 @@ public final class History {
         private final int[] client = new int[ROWS];
         private final int[] node = new int[ROWS];
         private final int[] code = new int[ROWS];
-        /** The rows that ended, in the order in which they did, and how many rows had begun by then. */
+        /** The rows in the order in which they ended, and how many rows had begun by then. */
         private final int[] end = new int[ROWS];
         private final int[] begunBefore = new int[ROWS];
         private final long[] intended = new long[ROWS];

@@ -9,13 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * Sends {@code init} to nodes, at the start to all at once and later to those that were started again, and waits for
- * their answers. The limit begins again with each answer, because many processes that start on few cores are slow
- * together. A node that still uses a processor when its limit is over, or waits for one, is starting, and gets more
- * time. Conductor's thread only.
+ * Sends {@code init} to new and restarted nodes, and waits for their replies. Each reply restarts the timeout of the
+ * other nodes, because many processes start slowly on few cores. A node that is using or waiting for a processor at its
+ * deadline gets more time. Conductor's thread only.
  */
 public final class InitHandshake {
-    /** A node that uses a processor, or waits for one, gets so much more time, again and again. */
+    /** The extra time that a busy node gets at each deadline. */
     private static final long EXTENSION = TimeUnit.SECONDS.toNanos(1);
     private static final int MOST_EXTENSIONS = 120;
 
@@ -24,24 +23,24 @@ public final class InitHandshake {
     private final BiConsumer<Integer, String> failures;
     private final long limit;
     private final Signs signs;
-    /** Who waits for each node; null for nobody. */
+    /** The client that waits for each node, or null. */
     private final Client[] awaited;
-    /** What each node sent in place of an answer to init; null for nothing. */
+    /** Each node's reply with a wrong {@code in_reply_to}, or null. */
     private final String[] mistaken;
     private final int[] extensions;
 
-    /** What can be seen of a node that has not answered yet. */
+    /** Signs of life from a node that has not answered yet. */
     public interface Signs {
-        /** Whether it has used or awaited a processor since this was last asked. */
+        /** Whether the node has used or waited for a processor since the last call. */
         boolean isWorking(int node);
 
-        /** What it has printed since the last line feed; null when it has not printed anything yet. */
+        /** The node's output since its last line feed, or null if it has printed nothing. */
         String unfinishedLine(int node);
     }
 
     /**
      * @param limit    how long a node may take, in nanoseconds
-     * @param failures takes a node and what it has done wrong, to follow its name; more than once if need be
+     * @param failures receives a node and a phrase such as "did not answer init"; may be called repeatedly
      */
     public InitHandshake(List<String> nodes, RequestWriter requests, ClientRegistry registry, long limit, Signs signs,
                          BiConsumer<Integer, String> failures) {
@@ -55,14 +54,14 @@ public final class InitHandshake {
         extensions = new int[nodes.size()];
     }
 
-    /** Begins with all nodes. */
+    /** Sends {@code init} to all nodes. */
     public void begin(long now) {
         for (int node = 0; node < awaited.length; node++) {
             begin(node, now);
         }
     }
 
-    /** Begins with a node that has just been started. */
+    /** Sends {@code init} to a node that has just started. */
     public void begin(int node, long now) {
         forget(node);
         awaited[node] = registry.add(-1, node);
@@ -71,7 +70,7 @@ public final class InitHandshake {
         requests.init(awaited[node]);
     }
 
-    /** Waits for the node no longer: it is gone. */
+    /** Stops waiting for a node. */
     public void forget(int node) {
         if (awaited[node] != null) {
             awaited[node].gone = true;
@@ -80,12 +79,12 @@ public final class InitHandshake {
         }
     }
 
-    /** The node can't answer for the time being. */
+    /** Suspends the timeout of a paused node. */
     public void hold(int node) {
         waitUntil(node, Client.NEVER);
     }
 
-    /** The node can answer again. */
+    /** Restarts a node's timeout. */
     public void release(int node, long now) {
         waitUntil(node, now + limit);
     }
@@ -98,9 +97,9 @@ public final class InitHandshake {
     }
 
     /**
-     * Takes an answer to one of the requests.
+     * Handles a reply to {@code init}.
      *
-     * @return the node that is ready now, or -1 when it isn't, or the answer is to something else
+     * @return the node that is now ready, or -1 if the reply is not the awaited {@code init_ok}
      */
     public int receive(Reply reply, Message message, long now) {
         Client client = registry.get(reply.client());
@@ -125,13 +124,13 @@ public final class InitHandshake {
         return client.node;
     }
 
-    /** Whether a node's answer to this client is still to come. */
+    /** Whether this client is waiting for {@code init_ok}. */
     public boolean awaits(int client) {
         Client known = registry.get(client);
         return known != null && awaited[known.node] == known;
     }
 
-    /** Looks at the clock. */
+    /** Extends the deadline of busy nodes, and reports the first node that has timed out. */
     public void doWork(long now) {
         for (Client client : awaited) {
             if (client != null && now >= client.deadline) {
@@ -146,7 +145,7 @@ public final class InitHandshake {
         }
     }
 
-    /** What is wrong with the silence, as far as the node's output shows it. */
+    /** Explains a timeout from the node's output. */
     private String explanation(Client client) {
         String line = signs.unfinishedLine(client.node);
         if (mistaken[client.node] != null) {
@@ -165,12 +164,12 @@ public final class InitHandshake {
         return "{\"type\":\"init_ok\",\"in_reply_to\":" + client.requests + "}";
     }
 
-    /** Whether no node's answer is to come any more. */
+    /** Whether all nodes have answered. */
     public boolean isComplete() {
         return Arrays.stream(awaited).allMatch(Objects::isNull);
     }
 
-    /** When to look at the clock again, or {@code Long.MAX_VALUE}. */
+    /** The earliest deadline, or {@code Long.MAX_VALUE}. */
     public long deadline() {
         return Arrays.stream(awaited).filter(Objects::nonNull).mapToLong(client -> client.deadline).min()
                 .orElse(Client.NEVER);

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.workload;
 
-/** What a client can ask a counter to do. */
+/** The kinds of operation that clients send. */
 public enum Operation {
     ADD("add"),
     READ("read"),

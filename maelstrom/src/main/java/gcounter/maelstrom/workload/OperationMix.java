@@ -3,13 +3,12 @@ package gcounter.maelstrom.workload;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws operations as Maelstrom's g-counter does: an add and a read are equally likely, an add's delta is
- * anything from -5 to 4, and an add with a negative delta is thrown away and the draw repeated. So a third
- * are adds of 0 to 4, and two thirds are reads. Other deltas may take the place of these, which changes
- * nothing in which operations are adds. Conductor's thread.
+ * Draws operations as Maelstrom's g-counter does. Adds and reads are equally likely, a delta is between -5 and 4, and a
+ * negative delta repeats the draw. So a third are adds of 0 to 4, and two thirds are reads. Large deltas don't change
+ * which operations are adds. Conductor's thread only.
  */
 public final class OperationMix {
-    /** What {@link #draw} answers for a read. */
+    /** The result of {@link #draw} for a read. */
     static final long READ = -1;
 
     private static final int SMALLEST = -5;
@@ -18,7 +17,7 @@ public final class OperationMix {
     private final RandomGenerator random;
     private final Deltas deltas;
 
-    /** @param deltas what adds add; null for what they add in Maelstrom */
+    /** @param deltas the source of large deltas, or null for Maelstrom's small ones */
     public OperationMix(RandomGenerator random, Deltas deltas) {
         this.random = random;
         this.deltas = deltas;

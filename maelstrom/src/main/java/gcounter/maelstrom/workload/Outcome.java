@@ -1,14 +1,14 @@
 package gcounter.maelstrom.workload;
 
-/** How an operation ended. */
+/** The outcome of an operation, in Jepsen's terms. */
 public enum Outcome {
-    /** Not yet. */
+    /** It has not ended yet. */
     OPEN,
     /** It happened. */
     OK,
     /** It certainly did not happen. */
     FAIL,
-    /** It may have happened, may never happen, or may happen later. */
+    /** It is in doubt: it may have happened, may happen later, or may never happen. */
     INFO;
 
     public String label() {

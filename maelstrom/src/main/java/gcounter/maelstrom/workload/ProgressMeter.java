@@ -8,14 +8,14 @@ import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
 /**
- * Where the conductor leaves a snapshot every tenth of a second, and the progress thread finds it. The
- * conductor calls everything but {@link #latest}, which is for any thread.
+ * Measures the recent rate and latency, and publishes a snapshot every tenth of a second for the progress thread.
+ * Conductor's thread only, except for {@link #latest}.
  */
 public final class ProgressMeter {
     private static final long INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long WINDOW = TimeUnit.MILLISECONDS.toNanos(500);
     private static final double NANOS_PER_MILLI = 1e6;
-    /** To look at more operations would keep the conductor from its work. */
+    /** The sample size. A larger sample would delay the conductor. */
     private static final int MOST_LOOKED_AT = 2000;
 
     private final Histogram latencies = new Histogram(TimeUnit.MINUTES.toNanos(10), 2);
@@ -41,9 +41,9 @@ public final class ProgressMeter {
     }
 
     /**
-     * How fast it went in the last whole window.
+     * The rate and latency in the last complete half second.
      *
-     * @param start when the history's times begin
+     * @param start the origin of the history's times
      */
     public Snapshot.Pace pace(History history, long start, long now) {
         if (now - windowStart >= WINDOW) {
@@ -62,10 +62,7 @@ public final class ProgressMeter {
         return pace;
     }
 
-    /**
-     * Takes the latencies of what has ended in the window, or of every so-many-th, and what reads lacked that began
-     * in it.
-     */
+    /** Samples the latencies and the staleness of the operations that ended in the last half second. */
     private void look(History history, long begin) {
         latencies.reset();
         Arrays.fill(lags, null);

@@ -6,23 +6,22 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The adds that are asked for again, with the same key, until an answer says for certain whether they happened. One
- * that was in doubt once stays so when a later attempt is refused, since the earlier one may have happened. Thread of
- * the {@link Clients}.
+ * The queue of adds that are retried with the same key until their outcome is certain. An add in doubt stays in doubt
+ * if a retry is rejected, because the earlier attempt may have happened. Runs on the thread of {@link Clients}.
  */
 public final class Repeats {
-    /** For how long an add is asked for again, from its beginning on. */
+    /** How long an add is retried, from its first attempt. */
     static final long LIMIT = TimeUnit.SECONDS.toNanos(60);
-    /** How long it rests from one attempt to the next: a node that is overloaded is not helped by haste. */
+    /** The pause between two attempts, which gives an overloaded node time to recover. */
     static final long REST = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final byte[] keyPrefix;
-    /** All rest equally long, so they are in the order in which they are due. */
+    /** Ordered by due time, because all pauses are equally long. */
     private final Queue<Repeat> resting = new ArrayDeque<>();
     private long adds;
     private long attempts;
 
-    /** @param keyPrefix what all keys begin with, in ASCII without quotes; no other run may have the same */
+    /** @param keyPrefix the prefix of all keys: ASCII without quotes, and unique to this run */
     public Repeats(String keyPrefix) {
         this.keyPrefix = keyPrefix.getBytes(StandardCharsets.US_ASCII);
     }
@@ -31,28 +30,27 @@ public final class Repeats {
         return keyPrefix;
     }
 
-    /** How many adds rest. */
+    /** The number of adds that wait for their next attempt. */
     int resting() {
         return resting.size();
     }
 
-    /** The first whose rest is over, or null. */
+    /** The first add that is due, or null. */
     Repeat due(long time) {
         return resting.isEmpty() || resting.peek().due() > time ? null : resting.peek();
     }
 
-    /** The first is asked for again, or given up. */
     void removeFirst() {
         resting.remove();
     }
 
     /**
-     * Takes the end of an attempt at an add.
+     * Records the end of an attempt, and schedules a retry if needed.
      *
-     * @param client  who made it
+     * @param client  the client that made the attempt
      * @param begun   when the first attempt began
      * @param outcome of this attempt alone
-     * @return how the add has ended, or OPEN when it will be asked for again
+     * @return the add's outcome, or OPEN if it will be retried
      */
     Outcome end(Client client, long time, long begun, Outcome outcome, int code) {
         Repeat before = client.repeat;
@@ -69,24 +67,24 @@ public final class Repeats {
         return Outcome.OPEN;
     }
 
-    /** How many adds were not answered for certain the first time. */
+    /** The number of adds that needed a retry. */
     public long adds() {
         return adds;
     }
 
-    /** How often one of them was asked for again. */
+    /** The number of retries. */
     public long attempts() {
         return attempts;
     }
 
     /**
-     * An add that is to be asked for again.
+     * A scheduled retry.
      *
      * @param row     the add's row in the history
-     * @param node    who was asked last
-     * @param outcome what is known of all attempts so far: INFO when one of them may have happened, else FAIL
-     * @param code    why the last attempt came to nothing
-     * @param due     when it is to be asked for again, in nanoseconds since the test's start
+     * @param node    the node of the last attempt
+     * @param outcome INFO if any attempt may have happened, otherwise FAIL
+     * @param code    the error code of the last attempt
+     * @param due     when to retry, in nanoseconds since the test's start
      */
     record Repeat(int row, int node, Outcome outcome, int code, long due) {
     }

@@ -8,8 +8,8 @@ import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * Writes the clients' requests by hand, straight into what goes to a node's stdin: clients have no latency,
- * as if they sat beside their nodes. Conductor's thread.
+ * Writes the clients' requests straight into the buffer for a node's stdin. They bypass the network, because clients
+ * have no latency. Conductor's thread only.
  */
 public final class RequestWriter {
     private static final byte[] ID = ByteBuilder.utf8("{\"id\":");
@@ -25,13 +25,13 @@ public final class RequestWriter {
     private final byte[][] init;
     private final Network network;
     private final IntFunction<ByteBuilder> outgoing;
-    /** Of the request that is being written: where it begins among the bytes, and its number on the network. */
+    /** The offset and the network id of the request that is being written. */
     private int start;
     private long id;
 
     /**
      * @param nodes    the nodes' names, which need no escaping in JSON
-     * @param outgoing the bytes that go to a node, by its place among the nodes
+     * @param outgoing returns the buffer for a node's index
      */
     public RequestWriter(List<String> nodes, Network network, IntFunction<ByteBuilder> outgoing) {
         this.nodes = nodes;
@@ -43,7 +43,7 @@ public final class RequestWriter {
         init = templates(node -> "\"type\":\"init\",\"node_ids\":" + all + ",\"node_id\":\"" + node + '"');
     }
 
-    /** @param keyPrefix what the add's key is, together with its row, if it may be asked for again; null for no key */
+    /** @param keyPrefix forms the add's key together with its row; null for no key */
     void add(Client client, long delta, byte[] keyPrefix) {
         ByteBuilder out = begin(client, "add", add).number(delta);
         if (keyPrefix != null) {
@@ -76,7 +76,7 @@ public final class RequestWriter {
         }
     }
 
-    /** @param body what a node's requests begin with, given its name */
+    /** @param body returns the start of the body for a node's name */
     private byte[][] templates(UnaryOperator<String> body) {
         return nodes.stream().map(node -> "\",\"dest\":\"" + node + "\",\"body\":{" + body.apply(node))
                 .map(ByteBuilder::utf8).toArray(byte[][]::new);

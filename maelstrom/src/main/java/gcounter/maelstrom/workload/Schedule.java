@@ -3,9 +3,8 @@ package gcounter.maelstrom.workload;
 import java.util.random.RandomGenerator;
 
 /**
- * When operations are meant to begin: at intervals drawn evenly between nothing and twice the mean, over the
- * whole cluster. It depends on nothing but its randomness, so an operation that begins late counts as late,
- * and the next is due no later for that. Conductor's thread.
+ * The times at which operations are due, over the whole cluster. The intervals are uniform between zero and twice the
+ * mean. A late operation does not delay the schedule, which avoids coordinated omission. Conductor's thread only.
  */
 public final class Schedule {
     private static final double NANOS = 1e9;

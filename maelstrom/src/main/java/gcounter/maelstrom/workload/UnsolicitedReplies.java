@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /**
- * Tells what the replies are that nobody waits for, counts them, and keeps the first few of each kind. Conductor's
- * thread, then any one thread.
+ * Classifies and counts replies that match no pending request. Keeps the first ten of each kind. Conductor's thread,
+ * then any one thread.
  *
- * <p>A node that was stopped by a signal while a request lay in its pipe can't know how long it lay there. So
- * a late reply is excused when its node was paused at any moment from the request to the reply.
+ * <p>A late reply is excused if its node was paused between request and reply, because the node can't know how long the
+ * request waited in its pipe.
  */
 public final class UnsolicitedReplies {
     private static final int MOST_KEPT = 10;
@@ -30,15 +30,14 @@ public final class UnsolicitedReplies {
     }
 
     /**
-     * Takes a reply that is not the one that its client waits for.
+     * Records a reply that its client is not waiting for.
      *
-     * @param client whom it is for; null when there never was such a client
+     * @param client the reply's destination, or null if that client never existed
      */
     void take(int node, Reply reply, Client client, long time) {
         add(new UnsolicitedReply(kind(reply, client), node, "c" + reply.client(), reply.inReplyTo(), time));
     }
 
-    /** A client that gave up its last request may still get its first answer. */
     private Kind kind(Reply reply, Client client) {
         if (client == null || reply.inReplyTo() < 1 || reply.inReplyTo() > client.requests) {
             return Kind.UNKNOWN;
@@ -65,7 +64,7 @@ public final class UnsolicitedReplies {
         return counts[kind.ordinal()];
     }
 
-    /** The first of a kind. */
+    /** The first ten replies of a kind. */
     public List<UnsolicitedReply> first(Kind kind) {
         return first.get(kind);
     }

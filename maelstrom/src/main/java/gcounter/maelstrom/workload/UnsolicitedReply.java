@@ -1,19 +1,19 @@
 package gcounter.maelstrom.workload;
 
 /**
- * A reply that nobody waited for.
+ * A reply that matches no pending request.
  *
- * @param node   who sent it, by its place among the nodes
- * @param client whom it was for
- * @param id     the request that it names, or {@code Reply.NONE}
+ * @param node   the index of the sender
+ * @param client the destination
+ * @param id     its {@code in_reply_to}, or {@code Reply.NONE}
  * @param time   when it came, in nanoseconds since the test began
  */
 public record UnsolicitedReply(Kind kind, int node, String client, long id, long time) {
-    /** What is wrong with such a reply. */
+    /** The reasons why no request was pending. */
     public enum Kind {
-        /** Its client has given up after its five seconds. */
+        /** The request had timed out. */
         LATE,
-        /** As late as that, but the node, or the workbench, had been stopped in the meantime, or the node killed. */
+        /** The reply is late, but the node was paused or killed, or the workbench stalled. */
         EXCUSED,
         /** Its request was answered before. */
         SECOND,

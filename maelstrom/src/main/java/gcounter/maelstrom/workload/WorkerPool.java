@@ -4,8 +4,7 @@ import java.util.BitSet;
 import java.util.random.RandomGenerator;
 
 /**
- * The workers that have nothing to do, as far as their nodes are up: worker {@code w} talks to node {@code w mod n}.
- * Conductor's thread only.
+ * The pool of free workers whose nodes are up. Worker {@code w} talks to node {@code w mod n}. Conductor's thread only.
  */
 final class WorkerPool {
     /** No node. */
@@ -17,7 +16,7 @@ final class WorkerPool {
     private final int[] free;
     private int size;
 
-    /** @param random decides who is taken */
+    /** @param random picks the workers */
     WorkerPool(int workers, int nodes, RandomGenerator random) {
         this.nodes = nodes;
         this.random = random;
@@ -31,7 +30,7 @@ final class WorkerPool {
         return size == 0;
     }
 
-    /** Takes any one out, of another node than this if there is one; there has to be one. */
+    /** Removes a random worker, avoiding those of the given node if possible. The pool must not be empty. */
     int take(int node) {
         int first = random.nextInt(size);
         int place = first;
@@ -43,19 +42,18 @@ final class WorkerPool {
         return worker;
     }
 
-    /** A worker has nothing more to do. */
+    /** Returns a worker to the pool, unless its node is down. */
     void release(int worker) {
         if (!down.get(worker % nodes)) {
             free[size++] = worker;
         }
     }
 
-    /** Takes out everyone. */
     void clear() {
         size = 0;
     }
 
-    /** The node is down: no worker of it is to be taken. */
+    /** Removes the workers of a node that is down. */
     void suspend(int node) {
         down.set(node);
         int kept = 0;
@@ -66,7 +64,7 @@ final class WorkerPool {
         size = kept;
     }
 
-    /** The node is back, and none of its workers has anything to do. */
+    /** Adds all workers of a node that is up again. */
     void admit(int node) {
         if (down.get(node)) {
             down.clear(node);

@@ -1,6 +1,6 @@
 /**
- * The g-counter workload: what the clients ask, when, what they make of the answers, and the history that this makes.
- * It runs on the conductor's thread: all clients are state machines, none with a thread of its own.
- * It knows requests and replies, and nothing of processes or of how bytes reach them.
+ * The g-counter workload: the clients, their schedule, and the history of their operations. Start reading at
+ * {@code Clients}. All clients are state machines on the conductor's thread. They know nothing of processes or
+ * connections.
  */
 package gcounter.maelstrom.workload;

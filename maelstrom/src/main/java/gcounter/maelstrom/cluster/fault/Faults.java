@@ -12,17 +12,18 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * What can go wrong, and right again. Conductor's thread only.
+ * Starts faults in the network and in the nodes' processes, and returns how to heal them. Kills and pauses go through
+ * {@link NodeControl}, which {@code NodeSupervisor} implements. Conductor's thread only.
  *
- * @param loss       how many messages get lost while some do, from 0 to 1
- * @param duplicate  how many messages arrive twice while some do, from 0 to 1
+ * @param loss       the fraction of messages that the loss fault drops
+ * @param duplicate  the fraction of messages that the duplicate fault delivers twice
  */
 public record Faults(List<String> nodes, List<String> services, Disturbances disturbances, NodeControl control,
                      double loss, double duplicate) {
-    /** More names than these would be too many for a summary. */
+    /** A summary names at most this many nodes. */
     private static final int MOST_NAMED = 5;
 
-    /** Breaks something; chance decides what. Only when nothing of this kind is broken. */
+    /** Starts a fault with random targets. No fault of this kind may be active. */
     Damage strike(FaultKind kind, Random random) {
         return switch (kind) {
             case PARTITION -> cut(random);
@@ -52,7 +53,7 @@ public record Faults(List<String> nodes, List<String> services, Disturbances dis
                 disturbances::heal);
     }
 
-    /** Does something to a {@link NodeSelection} of the nodes, by their places. */
+    /** Starts a fault on a random {@link NodeSelection}. */
     private Damage strikeNodes(FaultKind kind, Random random, IntConsumer strike, IntConsumer mend) {
         NodeSelection share = NodeSelection.draw(random);
         List<Integer> shuffled = new ArrayList<>(IntStream.range(0, nodes.size()).boxed().toList());
@@ -66,11 +67,10 @@ public record Faults(List<String> nodes, List<String> services, Disturbances dis
     }
 
     /**
-     * What is broken.
+     * A fault that has started.
      *
-     * @param summary in a few words
-     * @param details what kind, and whom it struck, as results have it
-     * @param mend    repairs it
+     * @param summary a few words for the progress bar
+     * @param details its pattern and the affected nodes, as stored in the results
      */
     record Damage(String summary, Map<String, Object> details, Runnable mend) {
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Breaks things and mends them: some faults, each in a rhythm of its own with randomness of its own, so that none has a
- * say in when and how another strikes. Conductor's thread only.
+ * Decides when faults start and heal. Each kind has its own schedule and random generator, so adding a kind to a test
+ * does not change the others. Conductor's thread only.
  */
 public final class Nemesis {
     private final List<Rhythm> rhythms = new ArrayList<>();
@@ -18,8 +18,8 @@ public final class Nemesis {
     private final double interval;
 
     /**
-     * @param interval the mean time from a fault's beginning to its end and back, in nanoseconds
-     * @param random   the randomness of each kind of fault
+     * @param interval the mean duration of a fault, and of the gap until the next, in nanoseconds
+     * @param random   a generator for each kind of fault
      */
     public Nemesis(Set<FaultKind> kinds, Faults faults, double interval, Map<FaultKind, Random> random) {
         this.faults = faults;
@@ -31,7 +31,7 @@ public final class Nemesis {
         }
     }
 
-    /** A partition is due at once, as in Maelstrom; others within the interval, so as not to come all together. */
+    /** Schedules the first faults: a partition at once, as in Maelstrom, and the others spread over one interval. */
     public void begin(long now) {
         for (Rhythm rhythm : rhythms) {
             boolean atOnce = rhythm.kind == FaultKind.PARTITION;
@@ -39,7 +39,7 @@ public final class Nemesis {
         }
     }
 
-    /** Makes the moves that are due, one for each fault at most; answers how many were. */
+    /** Starts or heals the faults that are due, and returns their number. */
     public int doWork(long now) {
         int moves = 0;
         for (Rhythm rhythm : rhythms) {
@@ -52,7 +52,7 @@ public final class Nemesis {
         return moves;
     }
 
-    /** Mends what is broken, and breaks nothing more. */
+    /** Heals all faults, and starts no more. */
     public void end(long now) {
         for (Rhythm rhythm : rhythms) {
             rhythm.next = Long.MAX_VALUE;
@@ -62,34 +62,33 @@ public final class Nemesis {
         }
     }
 
-    /** When the next move is due, or {@code Long.MAX_VALUE}. */
+    /** When the next fault starts or heals, or {@code Long.MAX_VALUE}. */
     public long nextDue() {
         return rhythms.stream().mapToLong(rhythm -> rhythm.next).min().orElse(Long.MAX_VALUE);
     }
 
-    /** What is broken now, in a few words; empty when nothing is. */
+    /** The active faults in a few words; empty if there are none. */
     public String now() {
         return rhythms.stream().filter(rhythm -> rhythm.damage != null).map(rhythm -> rhythm.damage.summary())
                 .collect(Collectors.joining(", "));
     }
 
-    /** What was broken, from first to last. */
+    /** All faults so far, in the order of their start. */
     public List<Episode> episodes() {
         return rhythms.stream().flatMap(rhythm -> rhythm.episodes.stream())
                 .sorted(Comparator.comparingLong(Episode::begin)).toList();
     }
 
     /**
-     * A fault that begins and ends in turn. The time from one move to the next is drawn evenly between nothing and
-     * twice the interval, as Jepsen's stagger does, and counts from when the move was due: so what happens and when
-     * depends on the randomness alone.
+     * Starts and heals one kind of fault in turn. Each delay is uniform between zero and twice the interval, like
+     * Jepsen's stagger. It counts from the previous due time, so the schedule depends only on the seed.
      */
     private final class Rhythm {
         private final FaultKind kind;
         private final Random random;
         private final List<Episode> episodes = new ArrayList<>();
         private long next = Long.MAX_VALUE;
-        /** Null while nothing is broken. */
+        /** Null between faults. */
         private Faults.Damage damage;
 
         Rhythm(FaultKind kind, Random random) {

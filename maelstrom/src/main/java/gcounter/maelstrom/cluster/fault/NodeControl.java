@@ -1,16 +1,16 @@
 package gcounter.maelstrom.cluster.fault;
 
-/** The nodes, as faults see them: by their places. Conductor's thread only. */
+/** The actions that faults take on a node's process, by node index. Conductor's thread only. */
 public interface NodeControl {
     /** Kills a node's process. */
     void kill(int node);
 
-    /** Starts a node again that was killed. */
+    /** Restarts a killed node. */
     void restart(int node);
 
-    /** Stops a node's process, which stays as it is and does nothing. */
+    /** Stops a node's process with SIGSTOP. */
     void pause(int node);
 
-    /** Lets a node go on that was paused; one that was killed since has nothing to go on with. */
+    /** Resumes a paused node. Does nothing if it has been killed since. */
     void resume(int node);
 }

@@ -3,12 +3,12 @@ package gcounter.maelstrom.cluster.fault;
 import java.util.Locale;
 import java.util.Random;
 
-/** How many nodes a fault strikes. Minorities, which a cluster should take easily, are the usual case. */
+/** The share of the nodes that a fault affects. Most draws are minorities, which a cluster should tolerate. */
 enum NodeSelection {
     ONE,
-    /** The most that leave a majority; one where that would be none. */
+    /** The largest minority, but at least one node. */
     MINORITY,
-    /** The fewest that are a majority. */
+    /** The smallest majority. */
     MAJORITY,
     ALL;
 
@@ -16,7 +16,7 @@ enum NodeSelection {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** How many of so many nodes it is. */
+    /** The number of affected nodes in a cluster of this size. */
     int of(int nodes) {
         return switch (this) {
             case ONE -> 1;

@@ -14,16 +14,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/**
- * The ways in which Jepsen's partition package cuts a cluster. Each draws who stops listening to whom:
- * receivers, each with the nodes whose messages it drops. Stateless.
- */
+/** Jepsen's four patterns of partition. Each draws a map from receivers to the nodes whose messages they drop. */
 enum PartitionKind {
     /** One node apart from all others. */
     ONE,
     /** A majority apart from the rest. */
     MAJORITY,
-    /** Fewer than a third apart from the rest: nobody at all in a cluster of up to three. */
+    /** Fewer than a third apart from the rest. This has no effect on up to three nodes. */
     MINORITY_THIRD,
     /** Every node hears a majority, and no two nodes the same one. */
     MAJORITIES_RING;
@@ -61,7 +58,7 @@ enum PartitionKind {
         return Maps.toMap(nodes, node -> left.contains(node) ? left : right);
     }
 
-    /** On a ring, a node hears those nearest to it, itself counted, until they are a majority. */
+    /** Places the nodes on a ring, where each hears the nearest majority, including itself. */
     private static Map<String, Set<String>> ring(List<String> nodes) {
         int majority = nodes.size() / 2 + 1;
         Map<String, Set<String>> heard = new HashMap<>();
@@ -74,9 +71,8 @@ enum PartitionKind {
     }
 
     /**
-     * Links the node with the fewest links to the one with the fewest that it isn't linked to yet, until the
-     * node with the fewest has a majority. Links go both ways; ties are broken by the nodes' shuffled order
-     * at the start, each linked node going to the end of its peers.
+     * Repeatedly links the two unlinked nodes with the fewest links, until every node hears a majority. Links go both
+     * ways. A tie goes to the node that was linked least recently, and at first by the shuffled order.
      */
     private static Map<String, Set<String>> mesh(List<String> nodes) {
         int majority = nodes.size() / 2 + 1;

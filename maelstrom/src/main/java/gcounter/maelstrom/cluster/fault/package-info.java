@@ -1,6 +1,5 @@
 /**
- * What goes wrong on purpose, and when.
- * It runs on the conductor's thread, which asks it for its next move.
- * It knows the nodes' names, a handle to kill or pause them by, and the network's disturbances; chance is handed in.
+ * Fault injection: {@code FaultKind} lists the faults, {@code Nemesis} schedules them, and {@code FaultInjector} starts
+ * them. It runs on the conductor's thread, and gets its random generators from the caller.
  */
 package gcounter.maelstrom.cluster.fault;

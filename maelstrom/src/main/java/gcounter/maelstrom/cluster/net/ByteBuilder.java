@@ -3,7 +3,7 @@ package gcounter.maelstrom.cluster.net;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A growing run of bytes with what hand-written JSON needs. One thread at a time; handed over as a whole. */
+/** A growing byte buffer for writing JSON without a generator. One thread at a time. */
 public final class ByteBuilder {
     private static final int LONGEST_NUMBER = 20;
     private static final byte[] SMALLEST = utf8("-9223372036854775808");
@@ -16,7 +16,6 @@ public final class ByteBuilder {
         bytes = new byte[capacity];
     }
 
-    /** The bytes of a text. */
     public static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
@@ -66,7 +65,7 @@ public final class ByteBuilder {
         return raw(digits, start, LONGEST_NUMBER - start);
     }
 
-    /** What was built since {@code start}, as text. */
+    /** The bytes from {@code start} on, as text. */
     public String since(int start) {
         return new String(bytes, start, length - start, StandardCharsets.UTF_8);
     }

@@ -7,9 +7,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * What stands in the way of messages between nodes and services at this moment: partitions, loss,
- * duplication, and those who are not there to receive anything. Messages of clients are never disturbed.
- * Conductor's thread only.
+ * The network's active faults: partitions, loss, duplication and disconnected receivers. They never affect messages to
+ * or from clients. Conductor's thread only.
  */
 public final class Disturbances {
     /** Receivers, each with the sources whose messages it drops. */
@@ -19,13 +18,13 @@ public final class Disturbances {
     private double loss;
     private double duplication;
 
-    /** @param random decides which messages are lost or doubled; drawn from only while some are */
+    /** @param random decides which messages are lost or duplicated; used only while such a fault is active */
     public Disturbances(RandomGenerator random) {
         this.random = random;
     }
 
     /**
-     * Adds cuts to those that there are.
+     * Adds a partition to the active ones.
      *
      * @param grudge receivers, each with the sources whose messages it drops
      */
@@ -33,27 +32,26 @@ public final class Disturbances {
         grudge.forEach((receiver, sources) -> cuts.computeIfAbsent(receiver, r -> new HashSet<>()).addAll(sources));
     }
 
-    /** Takes back all cuts. */
+    /** Heals all partitions. */
     public void heal() {
         cuts.clear();
     }
 
-    /** @param part how many of the messages sent from now on are lost, from 0 to 1 */
+    /** @param part the fraction of messages to lose from now on */
     public void loss(double part) {
         loss = part;
     }
 
-    /** @param part how many of the messages sent from now on arrive twice, from 0 to 1 */
+    /** @param part the fraction of messages to deliver twice from now on */
     public void duplication(double part) {
         duplication = part;
     }
 
-    /** From now on whatever arrives for this name is dropped. */
+    /** Drops all messages that arrive for this name from now on. */
     public void disconnect(String name) {
         disconnected.add(name);
     }
 
-    /** From now on this name receives again. */
     public void reconnect(String name) {
         disconnected.remove(name);
     }

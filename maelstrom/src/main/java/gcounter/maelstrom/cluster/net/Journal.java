@@ -9,21 +9,18 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Counts the messages that were sent and received, by the way they went and by their bodies' types. Written and read on
- * the conductor's thread only.
- */
+/** Counts sent and received messages, by link and by type. Conductor's thread only. */
 public final class Journal {
     private static final int MOST_TYPES = 64;
     private static final String OTHERS = "(other types)";
 
-    /** How many were sent: in an array of one number, so that it can be raised in place. */
+    /** Each count is an array of one element, so that it can be incremented in place. */
     private final Map<Link, Map<String, long[]>> sent = new EnumMap<>(Link.class);
     private final long[] received = new long[Link.values().length];
     private long lost;
     private long doubled;
 
-    /** A node may make up as many types as it likes: from some number on they are counted together. */
+    /** Counts a sent message. Types beyond the first 64 are counted together, to bound the memory. */
     void sent(Link link, String type) {
         Map<String, long[]> types = sent.computeIfAbsent(link, added -> new HashMap<>());
         long[] count = types.get(type);
@@ -37,22 +34,20 @@ public final class Journal {
         received[link.ordinal()]++;
     }
 
-    /** A message that was sent and is never going to arrive. */
     void lost() {
         lost++;
     }
 
-    /** A message that was sent once and is going to arrive twice. */
     void doubled() {
         doubled++;
     }
 
-    /** How many messages were lost on purpose. */
+    /** The number of messages that the loss fault dropped. */
     public long losses() {
         return lost;
     }
 
-    /** How many messages were doubled on purpose. */
+    /** The number of messages that the duplicate fault delivered twice. */
     public long duplicates() {
         return doubled;
     }
@@ -76,7 +71,7 @@ public final class Journal {
                 Stream.of(Link.values()).filter(counted).mapToLong(link -> received[link.ordinal()]).sum());
     }
 
-    /** The messages that were sent: by the way they went, and there from the most frequent type to the least. */
+    /** The counts of sent messages, ordered by link and then by descending count. */
     public List<TypeCount> types() {
         List<TypeCount> all = new ArrayList<>();
         sent.forEach((link, types) -> types.forEach((type, count) -> all.add(new TypeCount(link, type, count[0]))));
@@ -85,11 +80,11 @@ public final class Journal {
         return all;
     }
 
-    /** A pair of totals. Every message is sent once, so the messages are as many as were sent. */
+    /** The numbers of sent and received messages. A duplicate is sent once and received twice. */
     public record Count(long sent, long received) {
     }
 
-    /** How many messages of a type went one way. */
+    /** The number of messages of one type on one link. */
     public record TypeCount(Link link, String type, long messages) {
     }
 }

@@ -3,18 +3,18 @@ package gcounter.maelstrom.cluster.net;
 import java.util.random.RandomGenerator;
 
 /**
- * How long messages between nodes and services take. Immutable; drawn from on the conductor's thread.
+ * The latency distribution of messages between nodes and services. Immutable.
  *
- * @param mean  their mean in milliseconds before the fraction is cut off, zero or more
+ * @param mean  the mean in milliseconds, before each latency is rounded down; zero or more
  */
 public record Latency(Shape shape, long mean) {
     /** The distributions that Maelstrom offers. */
     public enum Shape {
         /** Always the mean. */
         constant,
-        /** Any whole number of milliseconds below twice the mean, all alike. */
+        /** Every whole number of milliseconds below twice the mean is equally likely. */
         uniform,
-        /** Exponential: many short ones, a few very long. */
+        /** Many short latencies, and a few very long ones. */
         exponential
     }
 

@@ -2,7 +2,7 @@ package gcounter.maelstrom.cluster.net;
 
 import java.util.Locale;
 
-/** The ways that messages go, by who is at either end. */
+/** The direction of a message, by the roles of its sender and its receiver. */
 public enum Link {
     CLIENT_TO_NODE,
     NODE_TO_CLIENT,

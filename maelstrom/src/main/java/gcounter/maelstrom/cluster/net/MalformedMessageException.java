@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cluster.net;
 
-/** Says in one clause why a line is no message. Thrown on the reader's thread; carries no stack trace. */
+/** Thrown when a line is not a message. Its text is a clause that gives the reason; there is no stack trace. */
 public final class MalformedMessageException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
  *
  * @param type  the body's type; empty when it has none
  * @param body  the body, a JSON object, byte for byte as the sender wrote it
- * @param reply what a client needs to know of the body; null unless {@code dest} has a client's name
+ * @param reply the parsed body if {@code dest} is a client, otherwise null
  */
 public record Message(String src, String dest, String type, byte[] body, Reply reply) {
     private static final byte[] ID = ByteBuilder.utf8("{\"id\":");
@@ -21,7 +21,7 @@ public record Message(String src, String dest, String type, byte[] body, Reply r
         this(src, dest, type, body, null);
     }
 
-    /** An answer to a client whose text need not be kept, since {@code reply} is all that it says. */
+    /** A plain reply to a client. Its bytes are not kept, because {@code reply} can rebuild them. */
     Message(String src, Reply reply) {
         this(src, null, reply.type(), null, reply);
     }
@@ -36,14 +36,12 @@ public record Message(String src, String dest, String type, byte[] body, Reply r
         return body == null ? reply.body() : body;
     }
 
-    /**
-     * Appends it as the line that a node gets on its stdin. Names need no escaping, since only known ones get this far.
-     */
+    /** Appends the message as a line for a node's stdin. Only known names get here, so they need no escaping. */
     public void writeTo(ByteBuilder out, long id) {
         out.raw(ID).number(id).raw(SRC).text(src).raw(DEST).text(dest()).raw(BODY).raw(body()).raw(END);
     }
 
-    /** The body as text, for people. */
+    /** The body as text. */
     public String text() {
         return new String(body(), StandardCharsets.UTF_8);
     }

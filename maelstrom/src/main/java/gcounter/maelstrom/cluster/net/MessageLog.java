@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Keeps the first messages of a test, with the times at which they were sent and arrived, and prints all of them for
- * those who asked to see them. Conductor's thread while the test runs, then any one thread.
+ * Keeps the first messages of a test with their times, and prints all messages for {@code --log-net-send} and
+ * {@code --log-net-recv}. Conductor's thread while the test runs, then any one thread.
  */
 public final class MessageLog {
     private final int most;
@@ -16,8 +16,8 @@ public final class MessageLog {
 
     /**
      * @param most     how many messages to keep
-     * @param sends    is shown each message as it is sent; null when nobody wants to see them
-     * @param receipts is shown each message as it is received, or null
+     * @param sends    receives a line for each sent message, or null
+     * @param receipts receives a line for each delivered message, or null
      */
     public MessageLog(int most, Consumer<String> sends, Consumer<String> receipts) {
         this.most = most;
@@ -25,12 +25,12 @@ public final class MessageLog {
         this.receipts = receipts;
     }
 
-    /** Nothing is kept, and nothing printed. */
+    /** A log that keeps and prints nothing. */
     public static MessageLog off() {
         return new MessageLog(0, null, null);
     }
 
-    /** Whether anyone looks at the next message: spares the making of text that nobody reads. */
+    /** Whether the next message will be kept or printed. If not, the caller need not build it. */
     boolean isOn() {
         return sends != null || receipts != null || !isFull();
     }
@@ -53,7 +53,7 @@ public final class MessageLog {
         }
     }
 
-    /** It arrived, and nobody took it. */
+    /** Records that a message was dropped on arrival. */
     void dropped(long id, long now) {
         if (id < entries.size()) {
             entries.get((int) id).dropped.add(now);
@@ -64,7 +64,7 @@ public final class MessageLog {
         return message.src() + " -> " + message.dest() + " " + message.text();
     }
 
-    /** The messages in the order in which they were sent: the number of each is its place here. */
+    /** The messages in the order in which they were sent. A message's id is its index. */
     public List<Entry> entries() {
         return List.copyOf(entries);
     }
@@ -75,11 +75,10 @@ public final class MessageLog {
     }
 
     /**
-     * A message, and what became of it. One that neither arrived nor was dropped got lost, or is under way. Times
-     * are on the conductor's clock.
+     * A message with its times on the conductor's clock. If both lists are empty, it was lost or is still in flight.
      *
-     * @param received when it arrived: more than once when it was doubled
-     * @param dropped  when it arrived and nobody took it, because of a partition or because nobody was there
+     * @param received when it was delivered; twice for a duplicate
+     * @param dropped  when it was dropped, because of a partition or a disconnected receiver
      */
     public record Entry(long id, long sent, Message message, List<Long> received, List<Long> dropped) {
     }

@@ -11,11 +11,11 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Turns a line of a node's stdout into a message, whose body's bytes are kept as they are. Each node's reader thread
- * has one of its own.
+ * Parses a line of a node's stdout into a message, and keeps the body's bytes unchanged. Each reader thread has its own
+ * parser.
  *
- * <p>The envelope is held to Maelstrom's rules: {@code src}, {@code dest} and {@code body} are needed, an
- * integer {@code id} may be there, and nothing else.
+ * <p>The envelope must have {@code src}, {@code dest} and {@code body}. The only other field allowed is an integer
+ * {@code id}.
  */
 public final class MessageParser {
     private static final ObjectMapper JSON = new ObjectMapper();

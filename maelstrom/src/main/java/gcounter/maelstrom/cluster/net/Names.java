@@ -3,9 +3,9 @@ package gcounter.maelstrom.cluster.net;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a name on the network says about its bearer. Stateless, for any thread. */
+/** Recognises clients and services by their names. Stateless. */
 public final class Names {
-    /** What {@link #clientNumber} answers for a name that no client has. */
+    /** The result of {@link #clientNumber} for other names. */
     public static final int NO_CLIENT = -1;
 
     private static final Set<String> SERVICES = Set.of("seq-kv", "lin-kv", "lww-kv", "lin-tso");
@@ -14,7 +14,7 @@ public final class Names {
     private Names() {
     }
 
-    /** Whether messages from or to this name count as a client's: by its first letter, as in Maelstrom. */
+    /** Whether this is a client's name. As in Maelstrom, the first letter decides. */
     public static boolean isClient(String name) {
         return !name.isEmpty() && name.charAt(0) == 'c';
     }
@@ -24,7 +24,7 @@ public final class Names {
         return SERVICES.contains(name);
     }
 
-    /** The number in {@code c<number>}, which has no zero before it, or {@link #NO_CLIENT}. */
+    /** The number in a name such as {@code c17}, or {@link #NO_CLIENT}. Leading zeros are not allowed. */
     public static int clientNumber(String name) {
         return CLIENT.matcher(name).matches() ? Integer.parseInt(name.substring(1)) : NO_CLIENT;
     }

@@ -6,10 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Carries messages: each waits for its latency, and whichever is due first arrives first, so that messages
- * overtake each other. Whether a message gets lost or arrives twice is decided when it is sent; whether a
- * partition swallows it, or nobody is there to take it, when it arrives, as in Maelstrom. Conductor's thread
- * only; the time is handed in, in nanoseconds from zero on.
+ * The simulated network, which delivers each message after its own latency. So messages can overtake each other. Loss
+ * and duplication apply when a message is sent. Partitions apply when it arrives, as in Maelstrom. Times are
+ * nanoseconds on the conductor's clock. Conductor's thread only.
  */
 public final class Network {
     private final Latency latency;
@@ -31,7 +30,7 @@ public final class Network {
         this.random = random;
     }
 
-    /** Takes over a message between nodes and services. */
+    /** Sends a message between nodes and services. */
     public void send(Message message, long now) {
         long id = nextId++;
         journal.sent(Link.between(message.src(), message.dest()), message.type());
@@ -52,7 +51,7 @@ public final class Network {
         underway.add(new Envelope(now + delay, id, message));
     }
 
-    /** Hands over every message that is due, in order of their due times; answers how many were due. */
+    /** Delivers the due messages in the order of their due times, and returns how many were due. */
     public int deliver(long now, Receiver receiver) {
         latest = now;
         int due = 0;
@@ -72,7 +71,7 @@ public final class Network {
     }
 
     /**
-     * Counts a request that needs no carrying: it comes from a client, and arrives in the moment it is sent.
+     * Counts a client's request, which bypasses the network.
      *
      * @return its id
      */
@@ -80,7 +79,7 @@ public final class Network {
         return count(Link.CLIENT_TO_NODE, type);
     }
 
-    /** Counts and shows a message to a client, which needs no carrying either. */
+    /** Counts and logs a reply to a client, which bypasses the network. */
     public void countReply(Message message, long now) {
         trace(count(Link.NODE_TO_CLIENT, message.type()), now, message);
     }
@@ -91,12 +90,12 @@ public final class Network {
         return nextId++;
     }
 
-    /** Whether anyone wants to see requests, which come here without their text otherwise. */
+    /** Whether requests should be passed to {@link #trace}. */
     public boolean isTraced() {
         return log.isOn();
     }
 
-    /** Shows a request, as of the last time that messages were delivered. */
+    /** Logs a request, with the time of the last call of {@link #deliver}. */
     public void trace(long id, Message message) {
         trace(id, latest, message);
     }
@@ -112,7 +111,7 @@ public final class Network {
         return first == null ? Long.MAX_VALUE : first.due;
     }
 
-    /** Takes what arrives. */
+    /** Receives the delivered messages. */
     @FunctionalInterface
     public interface Receiver {
         void receive(long id, Message message);

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The fields of a body that decide what an answer to a client means. Immutable, for any thread.
+ * The parsed body of a reply to a client. Immutable.
  *
  * @param client    the number in the client's name
  * @param inReplyTo the request that it answers, or {@link #NONE}
  * @param type      the body's type, or an empty string when it has none
- * @param code      the error code, or {@link #NONE} when it is missing or no integer
- * @param integral  whether {@code value} is there and is an integer in the range of a long
+ * @param code      the error code, or {@link #NONE} if it is missing or not an integer
+ * @param integral  whether the body has a {@code value} that is an integer and fits a long
  * @param value     the body's value when it is {@code integral}
  * @param extras    how many fields the body has beside its type, {@code in_reply_to} and a {@code msg_id}
- * @param text      what an error says for people; empty when it says nothing
+ * @param text      the text of an error, or an empty string
  */
 public record Reply(int client, long inReplyTo, String type, long code, boolean integral, long value, int extras,
                     String text) {
@@ -24,7 +24,6 @@ public record Reply(int client, long inReplyTo, String type, long code, boolean 
         this(client, inReplyTo, type, code, integral, value, extras, "");
     }
 
-    /** What a body says to a client. */
     static Reply of(int client, JsonNode body) {
         long value = number(body, "value");
         boolean integral = isLong(body.path("value"));
@@ -42,17 +41,15 @@ public record Reply(int client, long inReplyTo, String type, long code, boolean 
         return value.isIntegralNumber() && value.canConvertToLong();
     }
 
-    /** An answer that an add went well. */
     static Reply addOk(int client, long inReplyTo) {
         return new Reply(client, inReplyTo, "add_ok", NONE, false, 0, 0);
     }
 
-    /** An answer to a read. */
     static Reply readOk(int client, long inReplyTo, long value) {
         return new Reply(client, inReplyTo, "read_ok", NONE, true, value, 1);
     }
 
-    /** The body that says this, for an answer without an error. */
+    /** Rebuilds the body of a successful reply. */
     byte[] body() {
         String text = "{\"in_reply_to\":" + inReplyTo + ",\"type\":\"" + type + '"';
         return (text + (integral ? ",\"value\":" + value : "") + '}').getBytes(StandardCharsets.US_ASCII);

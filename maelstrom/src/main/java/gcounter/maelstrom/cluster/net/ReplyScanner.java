@@ -1,8 +1,8 @@
 package gcounter.maelstrom.cluster.net;
 
 /**
- * Reads the answers of which there are most, that an add or a read went well, straight from their bytes, in the one
- * form in which this node and {@code counterd} write them. Whatever looks different has to be parsed.
+ * A fast path for {@code add_ok} and {@code read_ok}, in the exact form that {@code counter} and {@code counterd}
+ * write. {@link MessageParser} handles all other lines.
  */
 final class ReplyScanner {
     private static final byte[] IN_REPLY_TO = ByteBuilder.utf8("\",\"body\":{\"in_reply_to\":");
@@ -23,7 +23,7 @@ final class ReplyScanner {
         header = ByteBuilder.utf8("{\"src\":\"" + node + "\",\"dest\":\"c");
     }
 
-    /** The answer in {@code line[from, to)}; null when it has another form. */
+    /** The reply in {@code line[from, to)}, or null if the line has another form. */
     Reply scan(byte[] line, int from, int to) {
         bytes = line;
         position = from;
@@ -63,7 +63,7 @@ final class ReplyScanner {
         return true;
     }
 
-    /** A number without a sign and without zeros before it. */
+    /** Reads a number without a sign or leading zeros. */
     private long number(int mostDigits) {
         byte[] line = bytes;
         int start = position;

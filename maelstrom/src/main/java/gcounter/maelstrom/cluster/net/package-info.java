@@ -1,7 +1,5 @@
 /**
- * The network between nodes, clients and services: messages as they go over the wire, how long each takes, who can't
- * reach whom, and what is kept of them.
- * Each thread that reads or writes messages has a parser or a buffer of its own; all else is the conductor's.
- * It knows names and bytes, and nothing of what messages mean.
+ * The simulated network: messages, their parser, latency, network faults, and the records of what was sent. Each reader
+ * and writer thread has its own parser or buffer. Everything else runs on the conductor's thread.
  */
 package gcounter.maelstrom.cluster.net;

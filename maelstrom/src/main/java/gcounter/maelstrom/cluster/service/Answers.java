@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.maelstrom.cluster.net.Message;
 import java.io.UncheckedIOException;
 
-/** Makes answers. Stateless. */
+/** Builds the services' replies. Stateless. */
 public final class Answers {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -20,7 +20,7 @@ public final class Answers {
      * The message that answers a request.
      *
      * @param msgId the request's id; missing if it had none
-     * @param body  becomes part of it
+     * @param body  the reply's body, to which {@code in_reply_to} is added
      */
     @SuppressWarnings("ArgumentSelectionDefectChecker") // an answer goes the other way
     public static Message to(Message request, JsonNode msgId, ObjectNode body) {

@@ -6,20 +6,20 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Answers what nodes ask of services, at once or later. One thread submits and drains; whoever answers later wakes
- * that thread by a call of its own.
+ * A provider of services, in memory or on etcd. One thread submits requests and drains replies. An asynchronous backend
+ * wakes that thread when a reply is ready.
  */
 public interface Backend extends Closeable {
-    /** The services that there are. */
+    /** The names of its services. */
     Set<String> names();
 
-    /** Takes a request to one of the {@link #names}. It may get no answer at all. */
+    /** Submits a request to one of the {@link #names}. A reply is not guaranteed. */
     void submit(Message request);
 
-    /** Hands over the answers that have come; answers how many. */
+    /** Passes on the replies that are ready, and returns their number. */
     int drain(Consumer<Message> to);
 
-    /** Gives up what it holds; no answer comes any more. */
+    /** Releases all resources. No more replies follow. */
     @Override
     void close();
 }

@@ -5,11 +5,11 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** Services that answer each request at once. One thread only. */
+/** A backend that answers each request at once. One thread only. */
 public abstract class ImmediateBackend implements Backend {
     private final Queue<Message> answers = new ArrayDeque<>();
 
-    /** Carries out a request and answers with the reply, an error at worst. */
+    /** Executes a request, and returns its reply or an error reply. */
     public abstract Message answer(Message request);
 
     @Override

@@ -8,11 +8,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a client asks of a key-value store, and what it does to the one key that it concerns. Values and keys
- * are equal when they are the same JSON value, whatever the order of an object's fields. Immutable.
+ * A read, write or CAS of one key in a key-value store. Keys and values are compared as JSON values, so the order of
+ * fields does not matter. Immutable.
  *
- * @param keys of the adds that a cas makes, each with its delta: it takes place if none of them is known, and makes
- *             them known; empty when nobody asks for that
+ * @param keys the idempotency keys of the adds in a CAS, with their deltas; usually empty. The CAS succeeds only if all
+ *             of them are new, and then stores them
  */
 public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode to, boolean create,
         Map<String, Long> keys) {
@@ -20,10 +20,10 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
     static final int PRECONDITION_FAILED = 22;
     static final int KEYS_KNOWN = 1000;
 
-    /** What is asked. */
+    /** The types of request. */
     public enum Kind { READ, WRITE, CAS }
 
-    /** What a request comes to: the answer, and what is written to its key, or null for nothing. */
+    /** The reply to a request, and the value that it writes, or null if it writes nothing. */
     record Effect(ObjectNode answer, JsonNode written) {
     }
 
@@ -41,7 +41,7 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
         };
     }
 
-    /** Carries the request out on a key whose value is {@code current}, null if it isn't there. */
+    /** Applies the request to the key's current value, which is null for a missing key. */
     Effect on(JsonNode current) {
         return switch (kind) {
             case READ -> new Effect(current == null ? missing() : found(current), null);
@@ -50,7 +50,7 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
         };
     }
 
-    /** The answer to a read of a key that is there. */
+    /** The reply to a read of an existing key. */
     public static ObjectNode found(JsonNode current) {
         return Answers.of("read_ok").set("value", current);
     }
@@ -65,13 +65,13 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
         return new Effect(mismatch(current), null);
     }
 
-    /** The answer when the key has another value than the one that was expected. */
+    /** The reply to a CAS that found another value. */
     public ObjectNode mismatch(JsonNode current) {
         return Answers.error(PRECONDITION_FAILED, "expected " + from + ", found " + current);
     }
 
     /**
-     * The answer to a cas that would have taken place but for keys that are known.
+     * The reply to a CAS that failed only because some of its idempotency keys were used before.
      *
      * @param known these keys, with the deltas that they were used with
      */
@@ -79,7 +79,7 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
         return Answers.error(KEYS_KNOWN, "of the keys, these are known: " + known).set("value", known);
     }
 
-    /** The answer when there is no such key. */
+    /** The reply for a missing key. */
     public ObjectNode missing() {
         return Answers.error(NO_SUCH_KEY, "no key " + key + " here");
     }
@@ -93,7 +93,7 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
         return value;
     }
 
-    /** Left out, it is null, which is what those write who expect to create the key. */
+    /** A missing {@code from} is read as null, because nodes leave it out when they expect to create the key. */
     private static JsonNode from(ObjectNode body) {
         JsonNode from = body.get("from");
         return from == null ? NullNode.getInstance() : from;
@@ -118,7 +118,7 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
         return Map.copyOf(deltas);
     }
 
-    /** Everything but null and false is a yes, as in Maelstrom. */
+    /** Everything but null and false is true, as in Maelstrom. */
     private static boolean truthy(JsonNode value) {
         return !value.isMissingNode() && !value.isNull()
                 && !value.equals(JsonNodeFactory.instance.booleanNode(false));

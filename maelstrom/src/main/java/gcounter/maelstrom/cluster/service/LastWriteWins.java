@@ -8,12 +8,11 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * {@code lww-kv}: an eventually consistent store of two replicas. Before each request a replica picked at
- * random is merged into another picked at random (which may be the same), the later write of a key winning by
- * Lamport time; then a replica picked at random answers. It has no {@code create_if_not_exists}.
+ * {@code lww-kv}: an eventually consistent store with two replicas. Before each request, a random replica is merged
+ * into a random replica, and the write with the later Lamport time wins. Then a random replica answers. There is no
+ * {@code create_if_not_exists}.
  *
- * <p>That is what Maelstrom documents. Its code makes each merge and forgets it at once, so that replicas there never
- * come to agree.
+ * <p>This follows Maelstrom's documentation. Maelstrom's code discards each merge, so its replicas never converge.
  */
 final class LastWriteWins implements Service {
     private final List<Replica> replicas = List.of(new Replica(), new Replica());
@@ -55,7 +54,7 @@ final class LastWriteWins implements Service {
             return effect.answer();
         }
 
-        /** Writes of the same time: the source's wins. */
+        /** The source wins if two writes have the same time. */
         void merge(Replica source) {
             if (source == this) {
                 return;

@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** The services in memory, by their names: they answer at once. One thread only. */
+/** Runs Maelstrom's four services in memory. One thread only. */
 public final class MemoryServices extends ImmediateBackend {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, Service> services;
 
-    /** Keys of adds are known for ten minutes. */
+    /** Keeps idempotency keys for ten minutes. */
     public MemoryServices(RandomGenerator random) {
         this(random, Duration.ofMinutes(10));
     }
 
-    /** @param retention how long the stores know the keys of adds */
+    /** @param retention how long the stores keep idempotency keys */
     public MemoryServices(RandomGenerator random, Duration retention) {
         services = Map.of(
                 "seq-kv", new Sequential(Sequential.STATES, retention, Ticker.systemTicker(), random),

@@ -15,17 +15,16 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * {@code seq-kv}: a store that is sequentially consistent, and stale. An operation is tried on a state picked
- * at random between the last that its client saw and the newest. If it changes nothing there, that is its
- * answer, and the client has now seen that state; if it would change something, it runs on the newest state
- * instead, and makes the next one. Keys of adds are looked up, and become known, in the newest state only.
+ * {@code seq-kv}: a sequentially consistent store that returns stale values. An operation is first tried on a random
+ * state between its client's last state and the newest. If it changes nothing there, the client gets that reply and
+ * moves to that state. Otherwise it runs on the newest state and creates the next one. Idempotency keys exist only in
+ * the newest state.
  *
- * <p>Two corners are Maelstrom's own and are kept: writing what is there already changes nothing, so it may
- * be answered from an old state and never reach the newest; and of a client that has fallen out of the ring
- * of kept states, the picked state's place in the ring counts, so that such a client can see time run
- * backwards.
+ * <p>Two quirks of Maelstrom are kept. A write of the value that an old state already has changes nothing there, so it
+ * may never reach the newest state. And states are looked up in a ring, so a client that is more than a ring behind can
+ * see values go backwards.
  *
- * <p>With only the newest state to run on it is linearizable, and so it is {@code lin-kv}, too.
+ * <p>With only one state the store is linearizable, so this class is {@code lin-kv} too.
  */
 final class Sequential implements Service {
     /** How many states Maelstrom's {@code seq-kv} keeps. */
@@ -34,17 +33,17 @@ final class Sequential implements Service {
     private final int kept;
     /** The newest state. */
     private final Map<JsonNode, JsonNode> values = new HashMap<>();
-    /** What led to it from the oldest state that is kept, the latest change first. */
+    /** An undo log back to the oldest kept state, with the latest change first. */
     private final Deque<Change> changes = new ArrayDeque<>();
     private final Map<String, Long> seen = new HashMap<>();
-    /** The keys of the adds that were carried out, each with its delta. */
+    /** The idempotency keys of the applied adds, with their deltas. */
     private final Cache<String, Long> keys;
     private final RandomGenerator random;
     private long newest;
 
     /**
      * @param kept      how many states an operation may be tried on, the newest included
-     * @param retention how long the keys of adds are known
+     * @param retention how long idempotency keys are kept
      */
     Sequential(int kept, Duration retention, Ticker ticker, RandomGenerator random) {
         this.kept = kept;
@@ -76,7 +75,7 @@ final class Sequential implements Service {
         return effect.answer();
     }
 
-    /** The key's value so many changes ago; null when it wasn't there. */
+    /** The key's value {@code age} changes ago, or null if it had none. */
     private JsonNode before(JsonNode key, int age) {
         JsonNode value = values.get(key);
         for (Change change : Iterables.limit(changes, age)) {
@@ -85,7 +84,7 @@ final class Sequential implements Service {
         return value;
     }
 
-    /** The same effect, unless it would write and some of the request's keys are known; else they are from now on. */
+    /** Rejects a write if one of its idempotency keys was used before. Otherwise stores the keys. */
     private KeyValueRequest.Effect unlessKnown(KeyValueRequest request, KeyValueRequest.Effect effect) {
         if (effect.written() == null) {
             return effect;
@@ -99,7 +98,7 @@ final class Sequential implements Service {
         return effect;
     }
 
-    /** An operation that made a new state, and what its key had before; null for nothing. */
+    /** A changed key and its previous value, or null if it had none. */
     private record Change(JsonNode key, JsonNode before) {
     }
 }

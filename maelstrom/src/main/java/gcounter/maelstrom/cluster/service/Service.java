@@ -2,14 +2,14 @@ package gcounter.maelstrom.cluster.service;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** Something on the network that answers requests. Conductor's thread only. */
+/** One of Maelstrom's services, such as {@code seq-kv}. Conductor's thread only. */
 @FunctionalInterface
 interface Service {
     /**
-     * Carries out what a client asks for.
+     * Executes a request.
      *
-     * @return the answer's body, without {@code in_reply_to}
-     * @throws ServiceException when the request is none that this service understands
+     * @return the reply's body, without {@code in_reply_to}
+     * @throws ServiceException if the request is malformed or not supported
      */
     ObjectNode handle(String client, ObjectNode body) throws ServiceException;
 }

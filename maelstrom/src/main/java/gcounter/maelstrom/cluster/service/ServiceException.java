@@ -2,7 +2,7 @@ package gcounter.maelstrom.cluster.service;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** A request that a service can't carry out, and the error to answer it with. Carries no stack trace. */
+/** Thrown when a service rejects a request. It carries the error code, and no stack trace. */
 public final class ServiceException extends Exception {
     public static final int NOT_SUPPORTED = 10;
     public static final int UNAVAILABLE = 11;
@@ -17,7 +17,7 @@ public final class ServiceException extends Exception {
         this.code = code;
     }
 
-    /** The answer's body. */
+    /** The body of the error reply. */
     public ObjectNode body() {
         return Answers.error(code, getMessage());
     }

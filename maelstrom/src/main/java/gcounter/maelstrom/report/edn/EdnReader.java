@@ -9,11 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads EDN as a tree: keywords and symbols become strings without their colon, a ratio becomes a decimal fraction, a
- * set becomes an array, and a tagged value is the value without its tag. One text each.
+ * Parses EDN into a JSON tree. Keywords and symbols become strings without the colon, ratios become decimals, sets
+ * become arrays, and tags are dropped.
  */
 public final class EdnReader {
-    /** Commas are blanks in EDN, and {@code #tag} says no more than what kind of thing comes next. */
+    /** White space, commas, comments and tags, which are all skipped. */
     private static final Pattern BLANK = Pattern.compile("(?:[\\s,]|;[^\\n]*|#[\\p{L}][^\\s,{(\\[\"]*)+");
     private static final Pattern ATOM = Pattern.compile("(?:##|\\\\.)?[^\\s,;\"(){}\\[\\]]*");
     private static final Pattern NUMBER = Pattern.compile("([+-]?\\d+(?:\\.\\d*)?(?:[eE][+-]?\\d+)?)(?:/(\\d+))?[NM]?");
@@ -30,7 +30,7 @@ public final class EdnReader {
     /**
      * The first value of a text.
      *
-     * @throws IllegalArgumentException when it has none, or ends within it; the message names the line
+     * @throws IllegalArgumentException if the value is missing or incomplete; the message names the line
      */
     public static JsonNode read(String text) {
         return new EdnReader(text).value(0);

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes a tree as EDN, laid out as Clojure prints it: what fits stays on one line, and the rest of a collection
- * stands below its first element. Names of fields become keywords.
+ * Writes a JSON tree as EDN, in Clojure's layout. A collection stays on one line if it fits, and otherwise has one
+ * element per line. Field names become keywords.
  */
 public final class EdnWriter {
     /** Clojure's own right margin. */
@@ -22,7 +22,7 @@ public final class EdnWriter {
     }
 
     /**
-     * @param name   of the field that has this value; empty when none has it
+     * @param name   the name of the value's field, or an empty string
      * @param column where it begins
      * @param nested whether it is in a list
      */
@@ -42,7 +42,7 @@ public final class EdnWriter {
         } else if (value.isTextual()) {
             return name.equals(VALIDITY) ? keyword(value.textValue()) : quoted(value.textValue());
         }
-        // Clojure's numbers that are none, such as ##NaN, are beyond many readers.
+        // Many readers can't parse ##NaN and ##Inf.
         return value.isNull() || value.isNumber() && !Double.isFinite(value.doubleValue()) ? "nil" : value.asText();
     }
 
@@ -52,7 +52,7 @@ public final class EdnWriter {
                 : open + String.join(separator + "\n" + " ".repeat(column + 1), elements) + close;
     }
 
-    /** A keyword has no spaces; the names of options and fields have none either, but those of nodes may. */
+    /** A keyword, or a string if the name has characters that a keyword can't have. */
     private static String keyword(String name) {
         return name.matches("[\\p{L}\\d.*+!_?$%&=<>'-]+") ? ":" + name : quoted(name);
     }

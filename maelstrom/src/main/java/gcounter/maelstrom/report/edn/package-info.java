@@ -1,5 +1,5 @@
 /**
- * EDN, the notation of Clojure's data, in which Maelstrom stores results. Both ends speak of Jackson's trees, so that
- * everything else handles JSON alone. Stateless; for any thread.
+ * Reads and writes EDN, the Clojure notation in which Maelstrom stores results. Both directions use Jackson's trees, so
+ * other packages handle only JSON. For any thread.
  */
 package gcounter.maelstrom.report.edn;

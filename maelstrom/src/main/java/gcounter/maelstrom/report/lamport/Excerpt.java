@@ -11,12 +11,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Some messages to be shown together. Immutable.
+ * The messages selected for one diagram. Immutable.
  *
- * @param title        what is shown
+ * @param title        the diagram's title
  * @param messages     the messages, in the order in which they were sent
- * @param left         how many more there were
- * @param participants everyone at either end: clients, nodes, services
+ * @param left         the number of matching messages that were left out
+ * @param participants all senders and receivers: first clients, then nodes, then services
  */
 public record Excerpt(String title, List<TimedMessage> messages, long left, List<String> participants) {
     private static final Comparator<String> ORDER = Comparator.comparingInt(Excerpt::rank)
@@ -35,10 +35,9 @@ public record Excerpt(String title, List<TimedMessage> messages, long left, List
     }
 
     /**
-     * What the clients and nodes of operations said to each other, and what those nodes said and heard in the meantime.
-     * What their other clients asked is left out.
+     * The messages of some operations, and all messages that their nodes exchanged with nodes and services meanwhile.
      *
-     * @param operations as {@code history.jsonl} has them
+     * @param operations lines of {@code history.jsonl}
      */
     public static Excerpt ofOperations(String title, List<TimedMessage> all, List<JsonNode> operations, int most) {
         Set<String> clients = new HashSet<>();

@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code messages.jsonl}: a message a line, in the order in which they were sent. Stateless. */
+/** Reads and writes {@code messages.jsonl}: one message per line, in the order of sending. Stateless. */
 public final class MessageFile {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private MessageFile() {
     }
 
-    /** Writes them; where there are none, no file. */
+    /** Writes the file, unless there are no messages. */
     public static void write(List<TimedMessage> messages, Path file) throws IOException {
         if (!messages.isEmpty()) {
             try (SequenceWriter out = JSON.writer().withRootValueSeparator("\n").writeValues(file.toFile())) {

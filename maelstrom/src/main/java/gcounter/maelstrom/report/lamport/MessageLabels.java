@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
-/** What a message says, in a few letters. Stateless. */
+/** Shortens a message's body to a label for its arrow. Stateless. */
 final class MessageLabels {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int LONGEST = 30;
@@ -14,7 +14,7 @@ final class MessageLabels {
     private MessageLabels() {
     }
 
-    /** The type, and the fields that tell most. */
+    /** The type, followed by the most informative fields. */
     static String of(String body) {
         JsonNode message;
         try {
@@ -34,7 +34,7 @@ final class MessageLabels {
         return shorten(label.toString().replace("→ ", "→"), LONGEST);
     }
 
-    /** Of an object, the one field that differs from the other's says it all. */
+    /** Reduces an object to the first field in which it differs from the other. */
     private static JsonNode changed(JsonNode value, JsonNode other) {
         if (value.isObject()) {
             for (var field : value.properties()) {

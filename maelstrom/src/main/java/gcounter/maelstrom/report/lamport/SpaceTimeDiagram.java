@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Messages as a diagram: a line downwards for everyone, in which time passes, and an arrow for each message. What
- * happens at one moment stands in one row, and from row to row as much time passes as it says at the left.
+ * Draws messages as a space-time diagram, with a vertical line for each participant and an arrow for each message. Time
+ * runs downwards. It is not to scale, so the rows have their times at the left.
  */
 public final class SpaceTimeDiagram {
     private static final int TIME_WIDTH = 92;
@@ -33,7 +33,7 @@ public final class SpaceTimeDiagram {
     private final int column;
     private final List<Html> drawn = new ArrayList<>();
 
-    /** When one end of an arrow was, in the order in which those of one moment happen. */
+    /** One end of an arrow. Ends at the same time are drawn in the order of the enum. */
     private record End(long time, TimedMessage message, What what) {
         enum What { SENT, RECEIVED, DROPPED }
     }
@@ -71,7 +71,7 @@ public final class SpaceTimeDiagram {
         return ends;
     }
 
-    /** Draws all, each end in a new row unless it is the other one of a message that took no time; answers the last. */
+    /** Draws the arrows, and returns the last row's y. Each end gets a new row, unless its message took no time. */
     private int arrows() {
         Map<Long, Integer> sent = new HashMap<>();
         int y = TOP - ROW / 2;
@@ -105,7 +105,7 @@ public final class SpaceTimeDiagram {
                 : Names.isService(message.src()) || Names.isService(message.dest()) ? "teal" : "purple";
     }
 
-    /** From its sender; a red one ends in a cross, where it was lost or nobody took it. */
+    /** Draws an arrow from the sender. A red one ends in a cross, where the message was lost or dropped. */
     private void arrow(String color, TimedMessage message, int fromY, int toX, int toY) {
         int fromX = x(message.src());
         drawn.add(line(color, fromX, fromY, toX, toY));

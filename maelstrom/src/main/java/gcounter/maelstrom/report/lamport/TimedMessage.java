@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A message on its way. Times are microseconds since the test began.
+ * A message with the times at which it was sent and arrived, in microseconds since the test began.
  *
  * @param body     the body, a JSON object
- * @param received when it arrived: never, once, or more often
- * @param dropped  when it arrived and nobody took it
+ * @param received when it was delivered; twice for a duplicate
+ * @param dropped  when it was dropped on arrival
  */
 public record TimedMessage(long id, String src, String dest, @JsonRawValue String body, long sent, List<Long> received,
                            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Long> dropped) {
@@ -45,7 +45,7 @@ public record TimedMessage(long id, String src, String dest, @JsonRawValue Strin
         return TimeUnit.NANOSECONDS.toMicros(nanos);
     }
 
-    /** Whether nobody ever got it: lost, or under way to the end. */
+    /** Whether it was lost, or still in flight when the test ended. */
     boolean lost() {
         return received.isEmpty() && dropped.isEmpty();
     }

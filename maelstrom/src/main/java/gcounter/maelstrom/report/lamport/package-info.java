@@ -1,6 +1,5 @@
 /**
- * Who said what to whom and when: messages as space-time diagrams, after Lamport's.
- * It runs after a test, on the one thread that makes a report or carries out a command.
- * It knows messages and how to draw, and nothing of how the messages came about.
+ * Stores a test's messages, and draws them as Lamport's space-time diagrams. It runs on one thread after the test, for
+ * the report and for {@code maelstrom lamport}.
  */
 package gcounter.maelstrom.report.lamport;
