@@ -6,7 +6,7 @@ import gcounter.maelstrom.program.NodeJvm;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** The JVMs of a test's nodes, as far as they are not their launcher's own matter. Main thread. */
+/** The flags that choose the JDK, the JVM options and the profiler for a test's nodes. Main thread. */
 public final class JvmFlags {
     @Option(names = "--jdk", paramLabel = "DIR",
             description = "Run the nodes on this JDK (their JAVA_HOME). Default: the one that their launcher finds")
@@ -14,19 +14,19 @@ public final class JvmFlags {
 
     @Option(names = {"--java-opts", "--jvm-opts"}, paramLabel = "OPTIONS",
             description = "More options for the nodes' JVMs, quoted as one word: --java-opts='-Xint -Xmx64m'. "
-                + "Default: none")
+                + "They replace conflicting options of maelstrom/counter, such as its collector. Default: none")
     private String options = "";
 
     @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
-            description = "Draw a flame graph for each node that runs on a JVM. cpu: processor time. alloc: allocated "
-                + "memory. lock: time spent waiting for locks. Default: none")
+            description = "Draw a flame graph for each node that runs on a JVM. cpu: CPU time. alloc: allocated "
+                + "bytes. lock: time spent waiting for locks. Default: none")
     private Profile profile;
 
     NodeJvm jvm() {
         return new NodeJvm(jdk == null ? null : jdk("--jdk", jdk), options.strip());
     }
 
-    /** A JDK's directory as a node's launcher takes it. */
+    /** Checks that a flag names a JDK, and returns its absolute path. */
     public static Path jdk(String flag, Path directory) {
         OptionRules.require(Jdk.version(directory).isPresent(), flag + " is '" + directory
                 + "', and there is no JDK: a directory with bin/java in it is needed");

@@ -1,13 +1,16 @@
 package gcounter.maelstrom.profile;
 
-/** What a flame graph shows. The constants are named as people type them. */
+/** The kinds of flame graph. The constants are spelled as the values of {@code --profile}. */
 public enum Profile {
-    /** Processor time. The timer of each thread needs no permission, unlike the kernel's performance events. */
-    cpu("event=ctimer,interval=1ms"),
-    /** Bytes allocated on the heap. */
-    alloc("event=alloc,alloc=64k"),
-    /** Time spent waiting for locks. */
-    lock("event=lock,lock=10us");
+    /**
+     * CPU time, in samples. The profiler picks the best clock that the system offers. On Linux these are performance
+     * events if the user may use them, and otherwise a timer that fires at most once per kernel tick (1 to 10 ms).
+     */
+    cpu("event=cpu,interval=250us"),
+    /** Bytes allocated on the heap. Without {@code total}, a graph would show the number of samples. */
+    alloc("alloc=64k,total"),
+    /** Nanoseconds spent waiting for locks. */
+    lock("lock=0,total");
 
     private final String options;
 
@@ -15,7 +18,7 @@ public enum Profile {
         this.options = options;
     }
 
-    /** The name of a node's flame graph. */
+    /** The file name of a node's flame graph. */
     public String file(String node) {
         return node + "-" + name() + ".html";
     }

@@ -7,20 +7,25 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * async-profiler, as an agent that draws a flame graph of a JVM when that ends. Immutable.
+ * Attaches async-profiler to a JVM, which then writes a flame graph when it exits. Immutable.
  *
- * @param library its native part, in a directory without spaces, which some JVM options don't allow
+ * @param library the profiler's native library
  */
 public record Profiler(Profile profile, Path library) {
-    /** Puts the native part into a directory. */
+    /** Copies the native library for this platform to the path of a {@link ScratchDirectory}. */
     public static Profiler unpack(Profile profile, Path directory) throws IOException, Recorder.UnsupportedException {
+        if (!ScratchDirectory.isSuitable(directory)) {
+            throw new Recorder.UnsupportedException("--profile can't load the profiler from '" + directory + "'. It "
+                    + "needs a directory that is not mounted noexec, and whose path has no spaces, quotes, ',', '=' "
+                    + "or '%'. Run the command in such a directory.");
+        }
         Path file = directory.resolve("libasyncProfiler.so");
         String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-        String processor = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "x64";
-        String place = system.startsWith("mac") ? "macos" : system + "-" + processor;
-        try (InputStream in = Profiler.class.getResourceAsStream("/" + place + "/libasyncProfiler.so")) {
+        String processor = System.getProperty("os.arch").replace("aarch64", "arm64").replace("amd64", "x64");
+        String platform = system.startsWith("mac") ? "macos" : system + "-" + processor;
+        try (InputStream in = Profiler.class.getResourceAsStream("/" + platform + "/libasyncProfiler.so")) {
             if (in == null) {
-                throw new Recorder.UnsupportedException("--profile needs Linux or macOS: there is no profiler for "
+                throw new Recorder.UnsupportedException("--profile needs Linux or macOS on x64 or arm64, but this is "
                         + System.getProperty("os.name") + " on " + System.getProperty("os.arch") + ".");
             }
             Files.copy(in, file);
@@ -28,10 +33,10 @@ public record Profiler(Profile profile, Path library) {
         return new Profiler(profile, file);
     }
 
-    /** The JVM option that draws a graph with this title into a file. */
+    /** Returns the JVM option that writes a flame graph with this title to a file. */
     public String option(String title, Path file) {
-        // Warnings would go to stdout, where only messages may be.
-        return "-agentpath:" + library + "=start," + profile.options() + ",loglevel=none,title=" + title + ",file="
-                + file;
+        // By default the profiler logs to stdout, which a node reserves for messages.
+        return "-agentpath:" + library + "=start," + profile.options() + ",log=stderr,loglevel=error,title=" + title
+                + ",file=" + file;
     }
 }

@@ -12,21 +12,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Makes the JVM of each node record what the node does, and puts the recordings into the test's directory. Nodes write
- * them as they end, to a temporary directory: its path has no spaces, which JVM options in environment variables don't
- * allow. A node that is started again overwrites the recording of its earlier process. The thread that runs the test.
+ * Makes each node's JVM write a flame graph or a flight recording, and moves the files to the test's directory. A node
+ * writes them when it exits, so a restarted node overwrites those of its earlier process. Used by the test's thread.
  */
 public final class Recorder implements AutoCloseable {
-    /** For a node that writes a recording, which takes seconds on a busy machine. */
+    /** Writing a recording takes seconds on a busy machine. */
     private static final Duration GRACE = Duration.ofSeconds(15);
 
     private final Path program;
     private final Map<String, String> environment;
     private final Profile profile;
-    private final Path temporary;
+    private final ScratchDirectory scratch;
     private final Profiler profiler;
 
-    /** No profile can be made here. The message says why, in a sentence. */
+    /** The profiler can't run on this machine. The message tells the user why. */
     public static final class UnsupportedException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -36,8 +35,8 @@ public final class Recorder implements AutoCloseable {
     }
 
     /**
-     * @param program     that of all nodes
-     * @param environment what it sees
+     * @param program     the nodes' program
+     * @param environment the nodes' environment variables
      * @param profile     null for none
      */
     public Recorder(Path program, Map<String, String> environment, Profile profile)
@@ -45,8 +44,13 @@ public final class Recorder implements AutoCloseable {
         this.program = program;
         this.environment = environment;
         this.profile = profile;
-        this.temporary = isOn() ? Files.createTempDirectory("recordings") : null;
-        this.profiler = profile == null ? null : Profiler.unpack(profile, temporary);
+        this.scratch = isOn() ? ScratchDirectory.create() : null;
+        try {
+            this.profiler = profile == null ? null : Profiler.unpack(profile, scratch.path());
+        } catch (IOException | UnsupportedException e) {
+            close();
+            throw e;
+        }
     }
 
     private boolean isOn() {
@@ -55,19 +59,19 @@ public final class Recorder implements AutoCloseable {
 
     /** The environment of one node. */
     public Map<String, String> environment(String node) {
-        Map<String, String> its = new HashMap<>(environment);
+        Map<String, String> variables = new HashMap<>(environment);
         if (isOn()) {
-            its.replaceAll((name, value) -> FlightRecording.to(temporary.resolve(node + ".jfr"), value));
+            variables.replaceAll((name, value) -> FlightRecording.to(scratch.path().resolve(node + ".jfr"), value));
         }
         if (profile != null) {
             Map.Entry<String, String> variable = JvmOptions.of(program,
-                    profiler.option(node, temporary.resolve(profile.file(node))), its);
-            its.put(variable.getKey(), variable.getValue());
+                    profiler.option(node, scratch.path().resolve(profile.file(node))), variables);
+            variables.put(variable.getKey(), variable.getValue());
         }
-        return its;
+        return variables;
     }
 
-    /** How long a node may take to end. */
+    /** Returns the time that a node may take to exit. */
     public Duration grace(Duration usual) {
         return isOn() ? GRACE : usual;
     }
@@ -75,35 +79,30 @@ public final class Recorder implements AutoCloseable {
     /**
      * Moves the recordings to a directory, once the nodes have ended.
      *
-     * @return a sentence on nodes that left no flame graph; empty when all did, or none was asked for
+     * @return a warning that names the nodes whose flame graph is missing, or an empty string
      */
     public String collect(List<String> nodes, Path directory) throws IOException {
         if (!isOn()) {
             return "";
         }
-        try (Stream<Path> files = Files.list(temporary)) {
+        try (Stream<Path> files = Files.list(scratch.path())) {
             for (Path file : files.filter(one -> profiler == null || !one.equals(profiler.library())).toList()) {
                 Files.createDirectories(directory);
                 Files.move(file, directory.resolve(file.getFileName().toString()),
                         StandardCopyOption.REPLACE_EXISTING);
             }
         }
-        List<String> without = nodes.stream().filter(node -> profile != null
+        List<String> missing = nodes.stream().filter(node -> profile != null
                 && !Files.exists(directory.resolve(profile.file(node)))).toList();
-        return without.isEmpty() ? "" : "There is no flame graph of " + String.join(", ", without)
-                + ": only a node that runs on a JVM, and ends when its stdin does, writes one.";
+        return missing.isEmpty() ? "" : "There is no flame graph of " + String.join(", ", missing)
+                + ": only a node that runs on a JVM, and exits when its stdin closes, writes one.";
     }
 
-    /** Deletes what is left. */
+    /** Deletes the profiler and any recordings that were not collected. */
     @Override
     public void close() throws IOException {
-        if (temporary != null) {
-            try (Stream<Path> files = Files.list(temporary)) {
-                for (Path file : files.toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
-            Files.deleteIfExists(temporary);
+        if (scratch != null) {
+            scratch.close();
         }
     }
 }

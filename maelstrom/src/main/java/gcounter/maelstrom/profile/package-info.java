@@ -1,6 +1,5 @@
 /**
- * What nodes on a JVM record about themselves while a test runs: flame graphs and flight recordings.
- * The thread that runs the test.
- * It knows environment variables and files, and nothing of tests.
+ * Flame graphs and flight recordings of nodes that run on a JVM. Used by the thread that runs the test.
+ * The package works with environment variables and files, and does not depend on tests.
  */
 package gcounter.maelstrom.profile;

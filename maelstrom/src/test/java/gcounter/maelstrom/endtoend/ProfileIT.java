@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What nodes record about themselves while a test runs. */
+/** Tests the flame graphs, flight recordings and conditions that a test stores. */
 @Execution(ExecutionMode.CONCURRENT)
 class ProfileIT extends WorkbenchTest {
     @Test
@@ -21,7 +21,7 @@ class ProfileIT extends WorkbenchTest {
     }
 
     @Test
-    void saysWhichNodesHaveNone() throws Exception {
+    void namesTheNodesWithoutAFlameGraph() throws Exception {
         Path shell = Programs.write(directory.resolve("node"), """
                 #!/bin/sh
                 while read -r line; do
@@ -38,14 +38,14 @@ class ProfileIT extends WorkbenchTest {
     @Test
     void keepsAFlightRecordingOfEachNode() {
         assertThat(workbench.run("correct", "--init-timeout", "120",
-                "--java-opts=-Xlog:disable -XX:StartFlightRecording=filename=all.jfr"))
+                "--java-opts=-XX:StartFlightRecording=filename=all.jfr"))
                 .as(workbench.err.toString()).isZero();
         assertThat(workbench.store().resolve("profile/n0.jfr")).isNotEmptyFile();
         assertThat(workbench.store().resolve("profile/n1.jfr")).isNotEmptyFile();
     }
 
     @Test
-    void recordsWhatATestWasMeasuredWith() throws Exception {
+    void recordsTheConditionsOfATest() throws Exception {
         assertThat(workbench.run("correct", "--java-opts=-Dsome=thing")).as(workbench.err.toString()).isZero();
         assertThat(workbench.results().at("/conditions/JAVA_TOOL_OPTIONS").asText()).isEqualTo("-Dsome=thing");
         assertThat(workbench.results().at("/conditions/program-hash").asText()).hasSize(16);
