@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Runs a short command and reads what it prints. Stateless. */
+/** Runs a short command and captures its output. Stateless. */
 final class Command {
     private Command() {
     }
 
-    /** The command ended with another status than 0, or could not be started. The message is what it printed. */
+    /** The command could not start, or exited with a non-zero status. The message is its output. */
     static final class Failed extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -20,7 +20,7 @@ final class Command {
         }
     }
 
-    /** Answers what the command printed, without the line feed at the end. */
+    /** Returns the command's stdout and stderr, without surrounding white space. */
     static String run(Path directory, Map<String, String> environment, List<String> words)
             throws Failed, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true);

@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a measurement was made with: the program and a hash of its files, the commit, the JDK, the processors, and the
- * environment variables that change how programs run. Figures compare when these are the same. Immutable.
+ * The conditions of a measurement: the program and a hash of its files, the commit, the JDK, the processors, and the
+ * environment variables that change how programs run. Figures are comparable if these are equal. Immutable.
  *
- * @param all by name, for people and programs
+ * @param all the value of each condition, by name
  */
 public record Conditions(Map<String, String> all) {
-    /** The name under which results have them. */
+    /** The key of the conditions in {@code results.json}. */
     public static final String NAME = "conditions";
 
     private static final Pattern VARIABLES = Pattern.compile(
@@ -40,6 +40,7 @@ public record Conditions(Map<String, String> all) {
         all.put("commit", built.isPresent() ? built.get() : commit(program.toAbsolutePath().getParent()));
         all.put("jdk", Jdk.version(environment));
         all.put("processors", Integer.toString(Runtime.getRuntime().availableProcessors()));
+        CpuQuota.current().ifPresent(quota -> all.put("cpu-quota", quota.toString()));
         new TreeMap<>(environment).forEach((name, value) -> {
             if (VARIABLES.matcher(name).matches() && !value.isBlank()) {
                 all.put(name, value.strip());
@@ -49,7 +50,7 @@ public record Conditions(Map<String, String> all) {
         return new Conditions(all);
     }
 
-    /** The commit that a directory is at, with a word when files differ from it; empty outside of a repository. */
+    /** Returns the checked-out commit, marked if files have changed, or an empty string outside a repository. */
     private static String commit(Path directory) throws InterruptedException {
         try {
             String commit = Command.run(directory, Map.of(), List.of("git", "rev-parse", "--short=10", "HEAD"));
@@ -61,12 +62,12 @@ public record Conditions(Map<String, String> all) {
         }
     }
 
-    /** Whether results that were measured under other conditions can stand for these: all but names are the same. */
+    /** Returns whether results that were measured under the other conditions are valid for these. */
     public boolean areLike(Conditions others) {
         return differences(others).isEmpty();
     }
 
-    /** The names of the conditions that are others, apart from those that only describe. */
+    /** Returns the names of the conditions that differ. Path and commit don't count, because the hash does. */
     public Set<String> differences(Conditions others) {
         Map<String, String> ours = decisive();
         Map<String, String> theirs = others.decisive();

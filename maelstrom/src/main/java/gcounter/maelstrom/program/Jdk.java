@@ -9,19 +9,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The JDK that a launcher finds: that of JAVA_HOME, or of the first java on the PATH. Stateless. */
+/** Reads the version of a JDK without starting it. Stateless. */
 public final class Jdk {
     private static final Pattern FIELD = Pattern.compile("(?m)^(?:JAVA_RUNTIME_VERSION|JAVA_VERSION)=\"([^\"]*)\"");
 
     private Jdk() {
     }
 
-    /** The JDK's version, as its file {@code release} has it; empty when there is no JDK. */
+    /** Returns the version that a launcher finds through JAVA_HOME or the PATH, or an empty string. */
     static String version(Map<String, String> environment) {
         return home(environment).flatMap(Jdk::version).orElse("");
     }
 
-    /** The version of the JDK in a directory; empty when there is none. */
+    /** Returns the version of the JDK in a directory, if it holds one. */
     public static Optional<String> version(Path home) {
         try {
             String release = Files.readString(home.resolve("release"));

@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a node's JVM gets beside what its launcher gives it. Immutable.
+ * The JDK and the JVM options that the user chose for a node. Immutable.
  *
  * @param jdk     the JDK's directory; null for the one that the launcher finds
  * @param options more JVM options, separated by spaces; empty for none
  */
 public record NodeJvm(Path jdk, String options) {
-    /** The environment of a node's program. It is that of this process, with the JDK and the options added. */
+    /** Returns this process's environment, with the JDK and the options added. */
     public Map<String, String> environment(Path program) {
         Map<String, String> environment = new HashMap<>(System.getenv());
         if (jdk != null) {

@@ -17,8 +17,8 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
- * The files that a program consists of: its own, and when that is a script, those that the script names, such as
- * {@code "$home/target/node.jar"}. Names count from the script's directory or one of the three above it. Immutable.
+ * The files of a program: the executable and, for a script, the files that it names, such as
+ * {@code "$home/target/node.jar"}. They are looked up in the script's directory and the three above it. Immutable.
  */
 record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int DIGITS = 16;
@@ -65,12 +65,12 @@ record ProgramFiles(Path program, String script, Set<Path> files) {
         return script.startsWith("#!") && script.contains(variable);
     }
 
-    /** The modules whose jars the program runs, as Maven takes them; empty when it runs none. */
+    /** The modules whose jars the program runs, in the format of Maven's {@code -pl}; empty if there are none. */
     String modules() {
         return JAR.matcher(script).results().map(match -> match.group(1)).distinct().collect(Collectors.joining(","));
     }
 
-    /** A hash of what is in the files, as far as they can be read. */
+    /** A hash of the contents of the readable files. */
     String hash() {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -85,13 +85,13 @@ record ProgramFiles(Path program, String script, Set<Path> files) {
         }
     }
 
-    /** Leaves out the manifests of jars, because they have the commit, and many commits change no program. */
+    /** Skips a jar's manifest, because it names the commit, and many commits leave the program unchanged. */
     private static void digest(Path file, MessageDigest digest) throws IOException {
         try (ZipFile jar = new ZipFile(file.toFile())) {
             jar.stream().filter(entry -> !entry.getName().equals(JarFile.MANIFEST_NAME))
                     .map(entry -> entry.getName() + " " + entry.getCrc() + "\n").sorted()
                     .forEach(entry -> digest.update(entry.getBytes(StandardCharsets.UTF_8)));
-        } catch (ZipException e) { // another kind of file
+        } catch (ZipException e) { // not a jar
             digest.update(Files.readAllBytes(file));
         }
     }

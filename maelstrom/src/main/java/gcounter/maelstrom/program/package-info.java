@@ -1,6 +1,5 @@
 /**
- * The program that a node is: what it was measured with, and how another revision of it is built.
- * Any thread; nothing here keeps state.
- * It knows files, git and Maven, and nothing of tests.
+ * A node's program: its files, its JVM and options, the conditions that it runs under, and builds of other revisions.
+ * The classes keep no state, so any thread may use them. They do not depend on tests.
  */
 package gcounter.maelstrom.program;

@@ -1,12 +1,13 @@
 package gcounter.maelstrom.report;
 
+import gcounter.maelstrom.program.CpuQuota;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** What a test ran on, in a line. Stateless. */
+/** Describes this machine in one line: processors, CPU quota, operating system and JDK. Stateless. */
 public final class Machine {
     private static final Path PROCESSORS = Path.of("/proc/cpuinfo");
     private static final String MODEL = "model name";
@@ -17,11 +18,12 @@ public final class Machine {
     public static String describe() {
         int processors = Runtime.getRuntime().availableProcessors();
         return processors + (processors == 1 ? " processor" : " processors") + model() + ", "
+                + CpuQuota.current().map(quota -> "CPU quota of " + quota + ", ").orElse("")
                 + System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
                 + System.getProperty("os.arch") + ", Java " + Runtime.version();
     }
 
-    /** Only Linux tells. */
+    /** Returns the processor's model in parentheses on Linux, and an empty string elsewhere. */
     private static String model() {
         if (!Files.isReadable(PROCESSORS)) {
             return "";

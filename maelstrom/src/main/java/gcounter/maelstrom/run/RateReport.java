@@ -35,7 +35,8 @@ final class RateReport {
     private final List<String> nodes;
     private final Saturation saturation;
     private final CpuUse cpu;
-    private final int cores;
+    /** The cores that the test may use: the machine's, or a CPU quota. */
+    private final double cores;
     private final List<Double> waits;
     private final Map<String, Object> results = new LinkedHashMap<>();
     private String remark = "";
@@ -53,7 +54,7 @@ final class RateReport {
         this.nodes = options.nodes().names();
         this.saturation = saturation;
         this.cpu = cpu;
-        this.cores = cores;
+        this.cores = cpu.quota() == null ? cores : cpu.quota().processors();
         results.put("asked", options.load().rate());
         if (began >= 0 && seconds > 0) {
             compare(began / seconds, behind / seconds);
@@ -72,7 +73,10 @@ final class RateReport {
         results.put("clients-all-waiting", saturation.starved());
         results.put("unread", IntStream.range(0, nodes.size()).mapToObj(saturation::backlogged).toList());
         Map<String, Object> used = new LinkedHashMap<>();
-        used.put("machine", cores);
+        used.put("machine", (int) Math.ceil(cores));
+        if (cpu.quota() != null) {
+            used.put("quota", cores);
+        }
         used.put("workbench", cpu.workbench());
         used.put("workbench-thread", cpu.thread());
         used.put("nodes", cpu.nodes());
@@ -82,9 +86,16 @@ final class RateReport {
             remark = text("The rate fell short by %.1f %%: %,.0f operations a second of %,.0f. The limit was %s%s.",
                     missing * 100, achieved, options.load().rate(), limit.reason(),
                     options.network().nemesis().isEmpty() ? "" : "; faults had their part in it");
-            remark += !noCoreLeft() ? "" : text(" The machine's %d cores were busy: the workbench used %.1f, the nodes "
-                    + "%.1f, other programs %.1f.", cores, cpu.workbench(), cpu.ofNodes(), cpu.others());
+            remark += noCoreLeft() ? coreUse() : "";
         }
+    }
+
+    private String coreUse() {
+        return cpu.quota() == null
+                ? text(" The machine's %.0f cores were busy: the workbench used %.1f, the nodes %.1f, other programs "
+                        + "%.1f.", cores, cpu.workbench(), cpu.ofNodes(), cpu.others())
+                : text(" The CPU quota of %s was used up: the workbench used %.2f, the nodes %.2f, other programs "
+                        + "%.2f.", cpu.quota(), cpu.workbench(), cpu.ofNodes(), cpu.others());
     }
 
     private record Limit(String name, String reason) {
@@ -100,7 +111,7 @@ final class RateReport {
             return new Limit("node", text("node %s, which kept %.1f cores busy and left messages unread %.0f %% of the "
                     + "time", nodes.get(slowest), cores(slowest), saturation.backlogged(slowest) * 100));
         } else if (noCoreLeft() && cpu.workbench() + cpu.ofNodes() >= SHARE * cores) {
-            return new Limit("machine", "the machine");
+            return new Limit("machine", cpu.quota() == null ? "the machine" : "the CPU quota");
         }
         int latest = IntStream.range(0, waits.size()).boxed().max(Comparator.comparingDouble(waits::get)).orElseThrow();
         if (waits.get(latest) > QUICK + HOPS * options.network().latency().mean()) {

@@ -3,8 +3,8 @@ package gcounter.maelstrom.run;
 import java.util.function.IntPredicate;
 
 /**
- * What held things up while operations were asked for: for how long operations were due and no client was free to
- * ask for them, and for how long each node left messages unread. Conductor's thread, then any one thread.
+ * Measures two signs of overload: how long operations were due while no client was free, and how long each node left
+ * messages unread. The conductor's thread writes it, and any one thread reads it afterwards.
  */
 final class Saturation {
     private final long[] backlogged;
@@ -12,7 +12,7 @@ final class Saturation {
     private long total;
     private long starved;
 
-    /** @param hasBacklog whether a node has messages unread, which it probably had since the last duty cycle */
+    /** @param hasBacklog whether a node has unread messages now; this counts for the whole last duty cycle */
     Saturation(int nodes, IntPredicate hasBacklog) {
         backlogged = new long[nodes];
         this.hasBacklog = hasBacklog;
@@ -21,7 +21,7 @@ final class Saturation {
     /**
      * Accounts for the time from one duty cycle to the next.
      *
-     * @param starving whether the first left an operation undone for want of a client
+     * @param starving whether the earlier cycle found no free client for an operation that was due
      */
     void passed(long time, boolean starving) {
         total += time;
@@ -31,17 +31,17 @@ final class Saturation {
         }
     }
 
-    /** The part of the time in which every client was waiting and an operation was due. */
+    /** The fraction of the time in which every client was waiting and an operation was due. */
     double starved() {
-        return part(starved);
+        return fraction(starved);
     }
 
-    /** The part of the time in which the node left messages unread. */
+    /** The fraction of the time in which the node left messages unread. */
     double backlogged(int node) {
-        return part(backlogged[node]);
+        return fraction(backlogged[node]);
     }
 
-    private double part(long time) {
+    private double fraction(long time) {
         return total == 0 ? 0 : (double) time / total;
     }
 }

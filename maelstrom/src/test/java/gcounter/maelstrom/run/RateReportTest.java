@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.cli.ParsedOptions;
 import gcounter.maelstrom.cluster.process.CpuUse;
+import gcounter.maelstrom.program.CpuQuota;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -91,6 +93,15 @@ class RateReportTest {
         assertThat(report.results()).containsEntry("limit", "machine");
         assertThat(report.remark()).endsWith("The limit was the machine. The machine's 4 cores were busy: the "
                 + "workbench used 0.5, the nodes 0.6, other programs 2.9.");
+    }
+
+    @Test
+    void aCpuQuotaThatIsUsedUpIsTheLimit() {
+        RateReport report = report(5, saturation(1, 0.1),
+                new CpuUse(0.2, 0.1, List.of(0.05, 0.05), 0, new CpuQuota(0.3, Path.of("group"))));
+        assertThat(report.remark()).endsWith("The limit was the CPU quota. The CPU quota of 0.3 processors was used "
+                + "up: the workbench used 0.20, the nodes 0.10, other programs 0.00.");
+        assertThat(report.results().get("cores")).hasFieldOrPropertyWithValue("quota", 0.3);
     }
 
     @Test

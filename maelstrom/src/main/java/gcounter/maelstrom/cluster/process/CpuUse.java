@@ -1,20 +1,24 @@
 package gcounter.maelstrom.cluster.process;
 
+import gcounter.maelstrom.program.CpuQuota;
 import java.util.List;
 
 /**
- * How many of the machine's cores were used between two moments, by the workbench, by each node
- * and by all other programs. Immutable.
+ * The number of cores that the workbench, each node and all other programs kept busy during a test. Immutable.
  *
- * @param workbench cores that the workbench kept busy
- * @param thread    the part of a core that the busiest thread of the workbench did
- * @param nodes     cores that each node kept busy, with the processes that it had started; 0 for one that was
- *                  killed in between
- * @param others    cores that other programs kept busy, as far as the system tells
+ * @param thread the workbench's busiest thread
+ * @param nodes  each node with its child processes; 0 for a node that was killed
+ * @param others other programs; under a quota, only as far as they took cores that the test could have used
+ * @param quota  the limit on workbench and nodes together, or null if they may use all cores
  */
-public record CpuUse(double workbench, double thread, List<Double> nodes, double others) {
-    /** Nobody has looked. */
+public record CpuUse(double workbench, double thread, List<Double> nodes, double others, CpuQuota quota) {
+    /** Nothing was measured. */
     static final CpuUse UNKNOWN = new CpuUse(0, 0, List.of(), 0);
+
+    /** The use of a machine without a quota. */
+    public CpuUse(double workbench, double thread, List<Double> nodes, double others) {
+        this(workbench, thread, nodes, others, null);
+    }
 
     /** The cores that the nodes kept busy together. */
     public double ofNodes() {

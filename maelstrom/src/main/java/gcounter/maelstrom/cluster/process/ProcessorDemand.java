@@ -8,14 +8,14 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** For how long a process has used processors or, where the system tells, waited for one. Stateless. */
+/** Reads a process's CPU time. On Linux, adds the time that it has waited for a processor. Stateless. */
 final class ProcessorDemand {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private ProcessorDemand() {
     }
 
-    /** In seconds, the sum of all threads; 0 for a process that has ended. */
+    /** Returns the sum over all threads, or 0 for a process that has exited. */
     static double seconds(ProcessHandle process) {
         try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
             return threads.mapToDouble(ProcessorDemand::ofThread).sum() / NANOS;
@@ -24,11 +24,11 @@ final class ProcessorDemand {
         }
     }
 
-    /** The file has the time on a processor, the time in the queue for one, and a count. */
+    /** The file starts with the nanoseconds on a processor and the nanoseconds in the run queue. */
     private static double ofThread(Path thread) {
         try {
-            String[] figures = Files.readString(thread.resolve("schedstat")).split(" ");
-            return Double.parseDouble(figures[0]) + Double.parseDouble(figures[1]);
+            String[] fields = Files.readString(thread.resolve("schedstat")).split(" ");
+            return Double.parseDouble(fields[0]) + Double.parseDouble(fields[1]);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
