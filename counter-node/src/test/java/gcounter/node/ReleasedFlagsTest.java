@@ -6,12 +6,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** The flags that commit b89b819 released, which later versions take as well. */
+/** The flags that commits b89b819 and ca01803 released, which later versions take as well. */
 class ReleasedFlagsTest {
     @ParameterizedTest
     @ValueSource(strings = {"--ack=durable", "--ack=local", "--read=view", "--read=fresh", "--idle=park",
         "--idle=yield", "--idle=spin", "--max-waiting=100", "--gossip-interval=300", "--lookup-interval=1000",
-        "--stats=5", "--help", "--version"})
+        "--stats=5", "--flusher=combining", "--flusher=thread", "--slots=64", "--help", "--version"})
     void takesEachFlag(String flag) {
         NodeOptions options = new NodeOptions();
         new CommandLine(options).parseArgs(flag.split("="));

@@ -6,21 +6,22 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What commit b89b819 released still works: its flags, its results, and the exit statuses. */
+/** The flags, results and exit statuses of the releases b89b819 and ca01803 still work. */
 class ReleasedTest {
-    private static final Path RUNS = Path.of("../maelstrom/src/test/released/b89b819/store/bench").toAbsolutePath();
-    private static final String BEFORE = RUNS.resolve("before/results.json").toString();
-    private static final String AFTER = RUNS.resolve("after/results.json").toString();
-
     @TempDir
     private Path directory;
 
     private final ByteArrayOutputStream text = new ByteArrayOutputStream();
+
+    private static String results(String release, String run) {
+        return Path.of("../maelstrom/src/test/released", release, "store/bench", run, "results.json").toAbsolutePath()
+                .toString();
+    }
 
     private int bench(String... args) {
         PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
@@ -32,21 +33,25 @@ class ReleasedTest {
     @ValueSource(strings = {"quick --out dir", "full --out dir", "list", "report results.json",
         "report --out dir results.json", "compare old.json new.json", "compare --threshold 5 old.json new.json",
         "compare --all old.json new.json", "readme --table speed --table add-path",
-        "readme --from a.json --from b.json"})
+        "readme --from a.json --from b.json", "full --budget 30m", "resume dir",
+        "calibrate --same 20 --slower 10 --percent 5 --budget 90s --out dir"})
     void takesEachFlag(String line) {
         assertThat(bench(line.replaceFirst(" |$", " --unknown ").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("Unknown option: '--unknown'");
     }
 
-    @Test
-    void comparesResults() {
-        assertThat(bench("compare", AFTER, BEFORE)).isEqualTo(1);
-        assertThat(text.toString(StandardCharsets.UTF_8)).contains("1 slower, 0 faster");
+    @ParameterizedTest
+    @CsvSource({"b89b819,1", "ca01803,2"})
+    void comparesResults(String release, int slower) {
+        assertThat(bench("compare", results(release, "after"), results(release, "before"))).isEqualTo(1);
+        assertThat(text.toString(StandardCharsets.UTF_8)).contains(slower + " slower, 0 faster");
     }
 
-    @Test
-    void reportsOnResults() {
-        assertThat(bench("report", "--out", directory.toString(), BEFORE)).as(text.toString()).isZero();
-        assertThat(directory.resolve("report.txt")).content().contains("b89b819");
+    @ParameterizedTest
+    @ValueSource(strings = {"b89b819", "ca01803"})
+    void reportsOnResults(String release) {
+        assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(text.toString())
+                .isZero();
+        assertThat(directory.resolve("report.txt")).content().contains(release);
     }
 }

@@ -3,7 +3,12 @@ package gcounter.bench.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.maelstrom.cli.Main;
+import gcounter.maelstrom.program.Conditions;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -49,18 +54,37 @@ class ReleasedSweepTest {
 
     /** The program is there, but it is no node: a test that ran again would fail. */
     @ParameterizedTest
-    @CsvSource({"true,0", "false,1", "\"unknown\",2"})
-    void sweepKeepsThePointsThatWereRun(String valid, int status) throws IOException {
-        copyStore();
+    @CsvSource({"b89b819,true,0,51.5,38.6", "b89b819,false,1,51.5,38.6", "b89b819,\"unknown\",2,51.5,38.6",
+        "ca01803,true,0,54.5,3.21", "ca01803,false,1,54.5,3.21", "ca01803,\"unknown\",2,54.5,3.21"})
+    void sweepKeepsThePointsThatWereRun(String release, String valid, int status, String rate, String latency)
+            throws IOException, InterruptedException {
+        copyStore(RELEASES.resolve(release));
         Path program = Files.writeString(directory.resolve("node"), "#!/bin/sh\nexit 1\n").toRealPath();
         assertThat(program.toFile().setExecutable(true)).isTrue();
         replace("grid.json", NODE, program.toString());
+        measuredHere("001-ours-50-1", program);
+        measuredHere("002-ours-100-1", program);
         replace("001-ours-50-1/results.json", "{\n  \"valid?\" : true", "{\n  \"valid?\" : " + valid);
 
         assertThat(run("sweep", "--name", "sample", "--bin", "ours=" + program, "--node-count", "1", "--rate",
                 "50,100", "--concurrency", "4n", "--time-limit", "2", "--warm-up", "1", "--recovery-time", "0"))
                 .as(out.toString()).isEqualTo(status);
-        assertThat(out.toString()).contains("51.5", "38.6");
+        assertThat(out.toString()).contains(rate, latency);
+    }
+
+    /** Gives the recorded conditions this machine's values, because a sweep repeats tests from other machines. */
+    private void measuredHere(String point, Path program) throws IOException, InterruptedException {
+        File file = directory.resolve("store/sweep/sample/" + point + "/results.json").toFile();
+        ObjectMapper json = new ObjectMapper();
+        JsonNode results = json.readTree(file);
+        if (results.path(Conditions.NAME) instanceof ObjectNode recorded) {
+            Conditions.of(program, System.getenv()).all().forEach((name, value) -> {
+                if (recorded.has(name) || System.getenv(name) != null) {
+                    recorded.put(name, value);
+                }
+            });
+            json.writerWithDefaultPrettyPrinter().writeValue(file, results);
+        }
     }
 
     private void replace(String name, String before, String after) throws IOException {
@@ -74,8 +98,7 @@ class ReleasedSweepTest {
         return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(args);
     }
 
-    private void copyStore() throws IOException {
-        Path release = RELEASES.resolve("b89b819");
+    private void copyStore(Path release) throws IOException {
         try (Stream<Path> files = Files.walk(release.resolve("store"))) {
             for (Path file : files.toList()) {
                 Files.copy(file, directory.resolve(release.relativize(file)), LinkOption.NOFOLLOW_LINKS);

@@ -23,10 +23,18 @@ import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Clients and dashboards of the released counterd get from today's what they got from that one. */
+/** Clients and dashboards that were written for a released counterd still get the same answers. */
+@ParameterizedClass
+@EnumSource(Release.class)
 class DaemonTest {
-    private final Daemons daemons = new Daemons(1);
+    @Parameter
+    private Release release;
+
+    private final Daemons daemons = new Daemons(2);
     private final HttpClient client = HttpClient.newHttpClient();
 
     @BeforeEach
@@ -53,7 +61,7 @@ class DaemonTest {
                 BufferedReader in = new BufferedReader(
                         new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
             socket.setSoTimeout(300_000);
-            for (Iterator<String> lines = Released.lines("lines.jsonl").iterator(); lines.hasNext();) {
+            for (Iterator<String> lines = release.lines("lines.jsonl").iterator(); lines.hasNext();) {
                 String request = lines.next();
                 socket.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));
                 JsonNode reply = new ObjectMapper().readTree(in.readLine());
@@ -65,7 +73,7 @@ class DaemonTest {
 
     @Test
     void answersEachRouteWithTheSameFields() throws Exception {
-        JsonNode document = Released.json("openapi.json");
+        JsonNode document = release.json("openapi.json");
         for (var path : document.path("paths").properties()) {
             for (var operation : path.getValue().properties()) {
                 String body = operation.getValue().at("/requestBody/content/application~1json/example").toString();
@@ -91,7 +99,7 @@ class DaemonTest {
     @Test
     void promisesAllThatTheReleasedDocumentDid() throws Exception {
         JsonNode today = new ObjectMapper().readTree(ask("GET", "/openapi.json", "").body());
-        assertThat(OpenApi.missing(Released.json("openapi.json"), today))
+        assertThat(OpenApi.missing(release.json("openapi.json"), today))
                 .isSubsetOf(" /healthz get responses 503", " /metrics get responses 503");
     }
 
@@ -100,6 +108,6 @@ class DaemonTest {
         ask("POST", "/v1/counter/add", "{\"delta\":1}");
         List<String> today = ask("GET", "/metrics", "").body().lines().map(line -> line.startsWith("#") ? line
                 : line.replaceAll("=\"[^\"]*\"", "").replaceFirst(" \\S+$", "")).toList();
-        assertThat(today).containsAll(Released.lines("metrics.txt"));
+        assertThat(today).containsAll(release.lines("metrics.txt"));
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With what the workbench ends when nothing comes to a verdict. {@link StoredTestsTest} has the verdicts. */
+/** The exit statuses of commands that reach no verdict. {@link StoredTestsTest} has the verdicts. */
 class ExitStatusTest {
     @TempDir
     private Path directory;

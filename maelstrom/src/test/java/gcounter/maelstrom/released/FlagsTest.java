@@ -31,8 +31,12 @@ class FlagsTest {
     private static final Map<String, List<String>> REQUIRED = Map.of("test", List.of("--bin", "node"),
             "sweep", List.of("--bin", "node", "--rate", "1"), "load", List.of("--connect", "n0=127.0.0.1:7000"));
 
-    private static List<String> lines() throws IOException {
-        return Released.lines("flags.txt");
+    private static Set<String> lines() throws IOException {
+        Set<String> lines = new TreeSet<>();
+        for (Release release : Release.values()) {
+            lines.addAll(release.lines("flags.txt"));
+        }
+        return lines;
     }
 
     private static void parse(List<String> words) {
@@ -60,13 +64,19 @@ class FlagsTest {
     @ParameterizedTest
     @ValueSource(strings = {"test", "sweep", "compare", "lamport", "serve", "load", "counterd"})
     void triesEachFlagOfTheHelp(String command) throws IOException {
-        String help = String.join("\n", Released.lines("help/"
+        for (Release release : Release.values()) {
+            assertEachFlagIsTried(release, command);
+        }
+    }
+
+    private static void assertEachFlagIsTried(Release release, String command) throws IOException {
+        String help = String.join("\n", release.lines("help/"
                 + (command.equals("counterd") ? "" : "maelstrom-") + command + ".txt")).replace("--[no-]", "--no-");
         Set<String> named = FLAGS.matcher(help).results().flatMap(line -> FLAG.matcher(line.group(1)).results())
                 .map(flag -> flag.group()).collect(Collectors.toCollection(TreeSet::new));
         named.removeAll(EVERYWHERE);
         assertThat(named).isNotEmpty();
-        assertThat(lines().stream().filter(line -> line.startsWith(command + " "))
+        assertThat(release.lines("flags.txt").stream().filter(line -> line.startsWith(command + " "))
                 .flatMap(line -> Stream.of(line.split(" ")))).containsAll(named);
     }
 }

@@ -26,7 +26,7 @@ class ResultsIT {
                 + "' gcounter.node.CounterNode\n");
     }
 
-    /** Each field by its path; what is in a list stands for any number of the like. */
+    /** The paths of all fields, except those inside lists. */
     private static Stream<String> fields(String at, JsonNode part) {
         return part.properties().stream().flatMap(field -> Stream.concat(Stream.of(at + "/" + field.getKey()),
                 fields(at + "/" + field.getKey(), field.getValue())));
@@ -40,7 +40,9 @@ class ResultsIT {
                 "--recovery-time", "0", "--nemesis", "loss", "--no-report");
         assertThat(status).as(out.toString()).isBetween(0, 2);
         JsonNode today = new ObjectMapper().readTree(directory.resolve("store/latest/results.json").toFile());
-        JsonNode released = Released.json("store/g-counter/20261217T224213.567Z/results.json");
-        assertThat(fields("", today)).containsAll(fields("", released).toList());
+        for (Release release : Release.values()) {
+            JsonNode released = release.json("store/" + release.test + "/results.json");
+            assertThat(fields("", today)).as(release.name()).containsAll(fields("", released).toList());
+        }
     }
 }

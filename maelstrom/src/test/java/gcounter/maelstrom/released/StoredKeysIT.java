@@ -16,10 +16,14 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** What two nodes of the released counterd left in etcd: 7 from each, 4 of them by an add with a key. */
+/**
+ * A daemon continues from the keys that two nodes of a release left in etcd. Each had added 4 with a key. The nodes of
+ * ca01803 were killed while they used eight slots each, and their largest totals are not in their main slots.
+ */
 class StoredKeysIT {
     @TempDir
     private Path directory;
@@ -32,8 +36,8 @@ class StoredKeysIT {
     }
 
     /** Writes the keys by etcd's own HTTP, which takes them as it gave them: in Base64. */
-    private void restore(EtcdMembers members) throws IOException, InterruptedException {
-        for (JsonNode pair : Released.json("etcd.json").path("kvs")) {
+    private void restore(Release release, EtcdMembers members) throws IOException, InterruptedException {
+        for (JsonNode pair : release.json("etcd.json").path("kvs")) {
             HttpResponse<String> answer = post(members.uris().get(0).resolve("v3/kv/put"), "{\"key\":"
                     + pair.path("key") + ",\"value\":" + pair.path("value") + "}");
             assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
@@ -55,10 +59,11 @@ class StoredKeysIT {
         }
     }
 
-    @Test
-    void countOn() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"B89B819,14", "CA01803,6008"})
+    void countOn(Release release, long stored) throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory)) {
-            restore(members);
+            restore(release, members);
             HostAndPort address = Daemons.freeAddress();
             DaemonProcess daemon = new DaemonProcess("n0", directory, List.of("--http", address.toString(), "--store",
                     members.flag()));
@@ -70,7 +75,8 @@ class StoredKeysIT {
                 assertThat(post(adds, "{\"delta\":5,\"key\":\"invoice-n0\"}").statusCode()).isEqualTo(422);
                 assertThat(post(adds, "{\"delta\":2}").body()).isEqualTo("{\"added\":2}");
                 HttpRequest read = HttpRequest.newBuilder(adds.resolve("/v1/counter?read=fresh")).build();
-                assertThat(client.send(read, BodyHandlers.ofString()).body()).isEqualTo("{\"value\":16}");
+                assertThat(client.send(read, BodyHandlers.ofString()).body())
+                        .isEqualTo("{\"value\":" + (stored + 2) + "}");
                 assertThat(daemon.stop()).isZero();
             } finally {
                 daemon.kill();

@@ -15,10 +15,20 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tests and sweeps that the released version stored still open. */
+@ParameterizedClass
+@CsvSource({"B89B819,116,22.3", "CA01803,174,18.7"})
 class StoredTestsTest {
-    private static final String TEST = "g-counter/20261217T224213.567Z";
+    @Parameter(0)
+    private Release release;
+    @Parameter(1)
+    private String testLatency;
+    @Parameter(2)
+    private String testRate;
 
     @TempDir
     private Path directory;
@@ -27,7 +37,7 @@ class StoredTestsTest {
 
     @BeforeEach
     void copy() throws IOException {
-        Released.copyStore(directory.resolve("store"));
+        release.copyStore(directory.resolve("store"));
     }
 
     private int run(String... args) {
@@ -40,16 +50,16 @@ class StoredTestsTest {
 
     @Test
     void compareReadsThem() {
-        assertThat(run("compare", stored(TEST), stored("sweep/sample/001-ours-50-1/store/latest"))).isZero();
-        assertThat(out.toString()).contains("p99", "116").doesNotContain("Exception");
+        assertThat(run("compare", stored(release.test), stored("sweep/sample/001-ours-50-1/store/latest"))).isZero();
+        assertThat(out.toString()).contains("p99", testLatency).doesNotContain("Exception");
     }
 
     @Test
     void lamportDrawsTheirMessages() {
         Path drawing = directory.resolve("drawing.svg");
-        assertThat(run("lamport", stored(TEST), "--operation", "17", "-o", drawing.toString())).as(out.toString())
-                .isZero();
-        assertThat(drawing).content().contains("<svg", "add");
+        assertThat(run("lamport", stored(release.test), "--operation", "17", "-o", drawing.toString()))
+                .as(out.toString()).isZero();
+        assertThat(drawing).content().contains("<svg", "Operation 17: ", "_ok");
     }
 
     @Test
@@ -57,10 +67,12 @@ class StoredTestsTest {
         try (WebServer server = new WebServer(directory.resolve("store"), new InetSocketAddress("localhost", 0),
                 null)) {
             server.start();
-            assertThat(page(server, "")).contains(TEST, "2 of 2 done", "ours: 100/s", "AddPathBenchmark.handlers1");
-            assertThat(page(server, "test/" + TEST)).contains("<strong>valid</strong>", "22.3 of 20 operations/s");
-            assertThat(page(server, "stream/" + TEST)).contains("data: {", "event: end");
-            assertThat(page(server, "store/" + TEST + "/results.json")).contains("\"valid?\"");
+            assertThat(page(server, ""))
+                    .contains(release.test, "2 of 2 done", "ours: 100/s", "AddPathBenchmark.handlers1");
+            assertThat(page(server, "test/" + release.test))
+                    .contains("<strong>valid</strong>", testRate + " of 20 operations/s");
+            assertThat(page(server, "stream/" + release.test)).contains("data: {", "event: end");
+            assertThat(page(server, "store/" + release.test + "/results.json")).contains("\"valid?\"");
         }
     }
 
