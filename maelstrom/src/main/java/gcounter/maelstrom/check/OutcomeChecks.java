@@ -60,7 +60,7 @@ public final class OutcomeChecks {
         if (demanded == null || fraction >= demanded) {
             return Finding.valid(details);
         }
-        String part = exact < demanded ? ", fewer" : "; in single precision, as Maelstrom has it, that is "
+        String part = exact < demanded ? ", fewer" : "; in single precision, which Maelstrom uses, that is "
                 + (double) fraction + ", less";
         return new Finding(Validity.INVALID, ok + " of " + history.size() + " operations succeeded" + part
                 + " than --availability demands.", details);

@@ -13,22 +13,20 @@ import java.util.Map;
  * client.
  */
 final class ReadCheck implements History.Visitor {
-    /** What a read must not answer. Each has its name in the results, and the end of a sentence. */
+    /** The bounds of a read. Each has the clause that explains a violation. */
     enum Rule {
-        /** Less than a read had answered at that node before it began. */
-        MONOTONIC("reads-going-down", "a read there had answered %2$d before it began."),
-        /** Less than that node had acknowledged before it began. */
-        OWN_ADDS("reads-below-own-adds", "%1$s had acknowledged adds of %2$d before it began."),
-        /** More than all that had been asked for when it ended, not counting adds that failed for certain. */
-        ALL_ASKED("reads-above-all-adds", "adds of no more than %2$d had begun when it ended."),
-        /** Less than all nodes had acknowledged before it began. */
-        ALL_ADDS("stale-reads", "adds of %2$d had been acknowledged before it began.");
+        /** At least the highest read that its node answered before it began. */
+        MONOTONIC("a read there had answered %2$d before it began."),
+        /** At least the sum that its node acknowledged before it began. */
+        OWN_ADDS("%1$s had acknowledged adds of %2$d before it began."),
+        /** At most the sum of the adds that began before it ended, except those that definitely failed. */
+        ALL_ASKED("adds of no more than %2$d had begun when it ended."),
+        /** At least the sum that all nodes acknowledged before it began. */
+        ALL_ADDS("adds of %2$d had been acknowledged before it began.");
 
-        final String label;
         private final String why;
 
-        Rule(String label, String why) {
-            this.label = label;
+        Rule(String why) {
             this.why = why;
         }
     }
@@ -55,8 +53,9 @@ final class ReadCheck implements History.Visitor {
         Arrays.fill(raisedBy, Violations.NO_ROW);
     }
 
-    Rule rule() {
-        return rule;
+    Finding check() {
+        history.replay(this);
+        return violations.finding(Map.of("reads", checked));
     }
 
     /** The index of the bound that applies to an operation. */
@@ -114,10 +113,5 @@ final class ReadCheck implements History.Visitor {
                 : String.format(Locale.ROOT, rule.why, node, broken);
         violations.add(() -> "Read " + row + " at " + node + " answered " + history.value(row) + ", though " + why,
                 row, against);
-    }
-
-    /** The result, after the replay. */
-    Finding finding() {
-        return violations.finding(Map.of("reads", checked));
     }
 }

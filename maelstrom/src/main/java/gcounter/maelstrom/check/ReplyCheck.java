@@ -1,6 +1,5 @@
 package gcounter.maelstrom.check;
 
-import com.google.common.collect.ImmutableMap;
 import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
@@ -25,23 +24,17 @@ final class ReplyCheck {
         this.unsolicited = unsolicited;
     }
 
-    /** The findings by their names. */
-    Map<String, Finding> findings() {
-        return ImmutableMap.of(
-                "late-replies", finding(Kind.LATE, Map.of("excused-count", unsolicited.count(Kind.EXCUSED))),
-                "second-replies", finding(Kind.SECOND, Map.of()),
-                "unknown-replies", finding(Kind.UNKNOWN, Map.of()));
-    }
-
-    private Finding finding(Kind kind, Map<String, Object> details) {
+    /** Reports the unsolicited replies of one kind as violations. */
+    Finding check(Kind kind) {
         Violations violations = new Violations(history, nodes);
         List<UnsolicitedReply> first = unsolicited.first(kind);
         for (UnsolicitedReply reply : first) {
             int row = kind == Kind.UNKNOWN ? Violations.NO_ROW : row(reply);
             violations.add(() -> sentence(reply, row), row, Violations.NO_ROW);
         }
-        violations.addUntold(unsolicited.count(kind) - first.size());
-        return violations.finding(details);
+        violations.addUndescribed(unsolicited.count(kind) - first.size());
+        return violations.finding(
+                kind == Kind.LATE ? Map.of("excused-count", unsolicited.count(Kind.EXCUSED)) : Map.of());
     }
 
     /** The row of the client's n-th operation, where n is the request's id. */
@@ -52,7 +45,7 @@ final class ReplyCheck {
     }
 
     /** Explains why a reply matches no request. */
-    private String stranger(UnsolicitedReply reply) {
+    private String mismatch(UnsolicitedReply reply) {
         if (reply.id() != Reply.NONE) {
             return ", which had not made that request: in_reply_to was " + reply.id() + ".";
         }
@@ -74,7 +67,7 @@ final class ReplyCheck {
             case LATE, EXCUSED -> String.format(Locale.ROOT, "%s answered %s%s, %.3f s after it had begun.",
                     node, which, when, (reply.time() - history.invoked(row)) / NANOS);
             case SECOND -> node + " answered " + which + " once more" + when + ".";
-            case UNKNOWN -> node + " answered " + reply.client() + when + stranger(reply);
+            case UNKNOWN -> node + " answered " + reply.client() + when + mismatch(reply);
         };
     }
 }

@@ -43,11 +43,11 @@ public enum Validity {
         };
     }
 
-    /** The last line of Maelstrom's output for this verdict, which scripts look for. */
+    /** The last line of Maelstrom's output for this verdict, which scripts look for. Empty if unknown. */
     public String inMaelstrom() {
         return switch (this) {
-            case VALID -> "Everything looks good!";
-            case INVALID -> "Analysis invalid!";
+            case VALID -> "Everything looks good! ヽ(‘ー`)ノ";
+            case INVALID -> "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻";
             case UNKNOWN -> "";
         };
     }

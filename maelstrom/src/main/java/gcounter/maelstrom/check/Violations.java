@@ -35,7 +35,7 @@ final class Violations {
     }
 
     /** Counts violations without describing them. */
-    void addUntold(long more) {
+    void addUndescribed(long more) {
         count += more;
     }
 

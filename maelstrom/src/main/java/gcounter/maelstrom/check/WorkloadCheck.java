@@ -25,28 +25,16 @@ public final class WorkloadCheck {
 
     public Finding check(History history, UnsolicitedReplies unsolicited) {
         Finding counter = new CounterCheck(nodes, rules != RuleSet.MAELSTROM).check(history);
-        if (rules == RuleSet.MAELSTROM) {
-            return counter;
-        }
+        List<Check> checks = Stream.of(Check.values()).filter(check -> check.isIn(rules)).toList();
+        // In parallel, because a check may replay millions of operations, and shares no state with the others.
+        List<Finding> results = checks.parallelStream().map(check -> check.run(history, nodes, unsolicited))
+                .toList();
         Map<String, Object> details = new LinkedHashMap<>(counter.details());
-        Finding worst = counter;
-        for (Map.Entry<String, Finding> entry : findings(history, unsolicited).entrySet()) {
-            details.put(entry.getKey(), entry.getValue().results());
-            worst = worst.orWorse(entry.getValue());
+        for (int i = 0; i < checks.size(); i++) {
+            details.put(checks.get(i).toString(), results.get(i).results());
         }
+        Finding worst = results.stream().reduce(counter, Finding::orWorse);
         return new Finding(worst.valid(), worst.reason(), details);
-    }
-
-    private Map<String, Finding> findings(History history, UnsolicitedReplies unsolicited) {
-        List<ReadCheck> checks = Stream.of(ReadCheck.Rule.values())
-                .filter(rule -> rule != ReadCheck.Rule.ALL_ADDS || rules == RuleSet.ALL_AND_FRESH)
-                .map(rule -> new ReadCheck(rule, history, nodes)).toList();
-        // In parallel, because each check replays millions of operations and shares no state.
-        checks.parallelStream().forEach(history::replay);
-        Map<String, Finding> findings = new LinkedHashMap<>();
-        checks.forEach(check -> findings.put(check.rule().label, check.finding()));
-        findings.putAll(new ReplyCheck(history, nodes, unsolicited).findings());
-        return findings;
     }
 
     /** Warns if so many adds are in doubt that even large deltas may hide a wrong sum. Empty otherwise. */

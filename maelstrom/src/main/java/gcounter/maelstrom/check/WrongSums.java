@@ -5,6 +5,7 @@ import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 
 /**
  * Explains final reads that can't be a sum of the adds: something was counted twice, was lost, or had not reached every
@@ -40,14 +41,14 @@ final class WrongSums {
             return some + "can't be a sum of the adds: a node answered " + figure(least) + ".";
         }
         String low = some + (wrong.size() == 1 ? "lacks" : "lack") + " acknowledged adds. ";
-        if (reads.stream().mapToLong(history::value).distinct().count() > 1 || stillGrew(history, wrong)) {
-            return low + String.format(Locale.ROOT, "The nodes had not converged yet: they answered %,d to %,d, and "
-                    + "the adds come to %,d. They had %.1f s to agree, and --recovery-time gives them more.",
-                    reads.stream().mapToLong(history::value).min().orElseThrow(),
-                    reads.stream().mapToLong(history::value).max().orElseThrow(), sums.lowest(),
-                    recovery(history, reads));
-        }
         double recovery = recovery(history, reads);
+        LongSummaryStatistics values = reads.stream().mapToLong(history::value).summaryStatistics();
+        if (values.getMin() < values.getMax() || stillGrew(history, wrong)) {
+            return low + String.format(Locale.ROOT, "The nodes did not converge within %.1f s: they answered %,d to "
+                    + "%,d, and the adds come to %,d. Each add has to reach every node. Under faults, messages may be "
+                    + "lost for good, so nodes have to repeat them.", recovery, values.getMin(), values.getMax(),
+                    sums.lowest()) + (recovery >= LONG ? "" : " If they are only slow, raise --recovery-time.");
+        }
         String unless = recovery >= LONG ? "" : String.format(Locale.ROOT, ", unless nodes take longer than %.1f s to "
                 + "agree (--recovery-time)", recovery);
         return low + "They were lost" + unless + ": every final read answered " + figure(least)

@@ -15,7 +15,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code maelstrom compare}. Main thread. */
+/** {@code maelstrom compare}: compares two stored tests. Main thread. */
 @Command(name = "compare", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
         customSynopsis = "maelstrom compare A B [OPTIONS]",
         description = {"Compares two tests: the differences between their settings, the ratio of each figure, and "
@@ -39,12 +39,12 @@ final class CompareCommand implements Callable<Integer> {
 
     private final Path directory;
 
-    /** @param directory where the store is */
+    /** @param directory the parent of {@code store/} */
     CompareCommand(Path directory) {
         this.directory = directory;
     }
 
-    /** A test's report, or its directory where it has none, as seen from a page. */
+    /** A relative link to a test's report, or to its directory if it has no report. */
     private static String link(Path page, Path test) {
         Path report = test.resolve("report.html");
         try {

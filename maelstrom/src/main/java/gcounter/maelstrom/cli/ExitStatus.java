@@ -2,7 +2,7 @@ package gcounter.maelstrom.cli;
 
 import gcounter.maelstrom.check.Validity;
 
-/** With what the workbench ends: Maelstrom's statuses, and a few more. Stateless. */
+/** The workbench's exit statuses: those of Maelstrom, and one for Ctrl-C. */
 public final class ExitStatus {
     public static final int INTERRUPTED = 130;
     public static final int BAD_ARGUMENTS = 254;

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code maelstrom lamport}: draws messages of a stored test. Main thread. */
 @Command(name = "lamport", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
-        customSynopsis = "maelstrom lamport [STORE] [--operation N | --from SECONDS --to SECONDS] [-o FILE]",
+        customSynopsis = "maelstrom lamport [STORE] [OPTIONS]",
         description = {"Draws the messages of a stored test as a space-time diagram: time runs downwards, and each "
             + "message is an arrow. A test stores its first 50,000 messages. It stores none with --no-report or "
             + "with a --rate of 20,000 or more, because writing them would slow it down.", ""},
@@ -103,7 +103,7 @@ final class LamportCommand implements Callable<Integer> {
             Optional<String> line = lines.skip(operation).findFirst();
             OptionRules.require(line.isPresent(),
                     "--operation is " + operation + ", but the test had fewer operations");
-            // No constant: each launch loads this class, and Jackson's would take it a third longer.
+            // Not a constant: every command loads this class, and loading Jackson makes the start a third slower.
             return new ObjectMapper().readTree(line.orElseThrow());
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -123,7 +123,7 @@ final class LamportCommand implements Callable<Integer> {
                     + "' is damaged: it has a line that is not JSON in UTF-8.");
         } catch (NoSuchFileException e) {
             throw new OptionRules.InvalidOptionException("There is no " + file + ": either '" + store
-                    + "' is no test's directory, or that test was too fast or too long to keep it, or made no report.");
+                    + "' is not a test's directory, or the test did not store this file (see --help).");
         } catch (IOException e) {
             throw new OptionRules.InvalidOptionException("The test can't be read: " + e + ".");
         }

@@ -22,22 +22,19 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code maelstrom load}: its flags, and what they come to. Main thread. */
+/** {@code maelstrom load}: puts load on running daemons, and checks their counter. Main thread. */
 @Command(name = "load", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
         customSynopsis = "maelstrom load --connect NAME=HOST:PORT [--connect ...] [OPTIONS]",
         description = {"Sends adds and reads to a counter on a real network (counterd), and checks the results as "
             + "a test does.", ""},
         footer = {"",
-            "This command injects no faults: kill, disconnect and restart nodes yourself while",
-            "it runs. When a connection is lost, its operations count as in doubt, or are",
-            "repeated with --retry. The node's clients pause until it is reachable again, and",
-            "the final reads wait for all nodes. With TLS, each node's certificate must",
-            "contain the node's name.", "",
-            "The counter may start at any value, but no other client may add to it during the",
-            "load. Results are written to store/load/TIME/. maelstrom serve shows them, and",
-            "the load while it runs.", "",
-            "Exit status: 0 valid, 1 not valid, 2 can't tell, 254 bad arguments,",
-            "255 the nodes could not be reached."})
+            "This command injects no faults: kill, disconnect and restart nodes yourself while it runs. When a "
+                + "connection is lost, its operations count as in doubt, or are repeated with --retry. The node's "
+                + "clients pause until it is reachable again, and the final reads wait for all nodes. With TLS, each "
+                + "node's certificate must contain the node's name.", "",
+            "The counter may start at any value, but no other client may add to it during the load. Results are "
+                + "written to store/load/TIME/. \"maelstrom serve\" shows them, even while the load runs.", "",
+            "Exit status: 0 valid, 1 not valid, 2 can't tell, 254 bad arguments, 255 the nodes could not be reached."})
 final class LoadCommand implements Callable<Integer> {
     private static final int MOST_CONNECTIONS = 1000;
     private static final int MOST_CLIENTS = 4096;
@@ -86,7 +83,7 @@ final class LoadCommand implements Callable<Integer> {
 
     private final Path directory;
 
-    /** @param directory where the store goes */
+    /** @param directory the parent of {@code store/} */
     LoadCommand(Path directory) {
         this.directory = directory;
     }
@@ -113,7 +110,7 @@ final class LoadCommand implements Callable<Integer> {
         return ExitStatus.COULD_NOT_RUN;
     }
 
-    /** Runs the load where all can see it: on the terminal, and in the store as it goes on. */
+    /** Runs the load, reports its progress, and stores its results. */
     private Finding run(LoadOptions options, Console console) throws IOException {
         LoadRun run = new LoadRun(options, console::line);
         TestDirectory store = store();
@@ -142,9 +139,9 @@ final class LoadCommand implements Callable<Integer> {
     }
 
     /**
-     * What the flags ask for, once it is known to make sense.
+     * Validates the flags, and returns them as options.
      *
-     * @throws OptionRules.InvalidOptionException when it does not
+     * @throws OptionRules.InvalidOptionException if a flag is invalid
      */
     LoadOptions options() {
         OptionRules.requireRange("--rate", rate, 0.001, 1e9);

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cli;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST;
 
 import gcounter.maelstrom.run.TestException;
@@ -23,12 +24,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The workbench's entry point: parses the command line, runs the command, and exits with its status. Main thread. */
 @Command(name = "maelstrom", mixinStandardHelpOptions = true, versionProvider = Main.Version.class,
         synopsisSubcommandLabel = "COMMAND", commandListHeading = "%nCommands (each has a --help of its own):%n",
-        description = "A workbench for Maelstrom's g-counter workload. It runs a cluster of node processes on a "
-                + "simulated network, sends them adds and reads, injects faults, and checks the counter.",
+        description = "A reimplementation of Jepsen's Maelstrom for the g-counter workload. It runs a cluster of "
+                + "node processes on a simulated network, sends them adds and reads, injects faults, and checks the "
+                + "counter.",
         footer = {"", "For example:",
-            "  maelstrom test -w g-counter --bin maelstrom/counter --node-count 3 --rate 100",
-            "      --time-limit 20 --nemesis partition",
-            "Results and a report are written to store/g-counter/TIME/. store/latest links to them."})
+            "  maelstrom test -w g-counter --bin maelstrom/counter --node-count 3 \\",
+            "      --rate 100 --time-limit 20 --nemesis partition", "",
+            "Results and a report are written to store/g-counter/TIME/.", "store/latest links to them."})
 public final class Main implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -40,10 +42,12 @@ public final class Main implements Runnable {
         System.exit(commandLine(Path.of("")).execute(args));
     }
 
-    /** @param directory where the store goes */
+    /** @param directory the parent of {@code store/} */
     public static CommandLine commandLine(Path directory) {
         CommandLine commandLine = new CommandLine(new Main());
-        commandLine.addSubcommand(inSections(new TestCommand(directory), TestFlags.SECTIONS));
+        CommandLine test = inSections(new TestCommand(directory), TestFlags.SECTIONS);
+        test.getHelpSectionMap().put(SECTION_KEY_FOOTER, TestHelp::render);
+        commandLine.addSubcommand(test);
         commandLine.addSubcommand(ServiceLoader.load(SweepProvider.class).findFirst()
                 .map(provider -> provider.command(directory)).orElseGet(SweepPlaceholder::new));
         commandLine.addSubcommand(new CompareCommand(directory));
@@ -137,12 +141,12 @@ public final class Main implements Runnable {
             command.getErr().println(e.getMessage());
             return ExitStatus.COULD_NOT_RUN;
         }
-        command.getErr().println("The workbench itself failed, which it should not do whatever a node does:");
+        command.getErr().println("The workbench itself failed. This is a bug in it, not in your node:");
         e.printStackTrace(command.getErr());
         return ExitStatus.COULD_NOT_RUN;
     }
 
-    /** The version of this module's programs, each with its name. */
+    /** Prints the program's name and version for {@code --version}. */
     static final class Version implements IVersionProvider {
         @Spec
         private CommandSpec command;

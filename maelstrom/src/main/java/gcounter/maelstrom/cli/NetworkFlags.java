@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** The values of flags that have to do with a real network. Every complaint is a sentence. Stateless. */
+/** Parses and validates flags that hold network addresses. Stateless. */
 final class NetworkFlags {
     private static final String ETCD = "etcd=";
 
@@ -24,13 +24,13 @@ final class NetworkFlags {
                 return address;
             }
         } catch (IllegalArgumentException e) {
-            // The sentence below says it all.
+            // Reported below.
         }
         throw new OptionRules.InvalidOptionException(flag + ": '" + text + "' is not HOST:PORT, such as 127.0.0.1:7000 "
                 + "or [::1]:7000, with a port from 0 to 65535.");
     }
 
-    /** What comes of a flag's value, which is refused with a clause that says why if it is unfit. */
+    /** Runs a parser, and reports its {@link IllegalArgumentException} as an invalid flag. */
     static <T> T sound(String flag, Supplier<T> made) {
         try {
             return made.get();
@@ -39,14 +39,14 @@ final class NetworkFlags {
         }
     }
 
-    /** Where etcd's members are, by a flag that may also ask for a store in memory. */
+    /** Parses {@code etcd=URL,...} into the addresses of etcd's members. */
     static List<URI> etcd(String flag, String text) {
         OptionRules.require(text.startsWith(ETCD), flag + " is '" + text + "', but has to be memory or "
                 + "etcd=http://HOST:PORT,... with etcd's members");
         return sound(flag, () -> EtcdOptions.members(text.substring(ETCD.length())));
     }
 
-    /** Nodes and where they are, from {@code NAME=HOST:PORT} each. */
+    /** Parses values of the form {@code NAME=HOST:PORT}. */
     static Map<String, HostAndPort> addresses(String flag, List<String> texts) {
         Map<String, HostAndPort> addresses = new LinkedHashMap<>();
         for (String text : texts) {
@@ -63,8 +63,8 @@ final class NetworkFlags {
     }
 
     /**
-     * The etcd that takes the part of Maelstrom's services; null for those in memory. Tests that use the same etcd
-     * don't meet each other's keys.
+     * Parses {@code --kv}, and returns null for {@code memory}. Each test gets its own key prefix, so tests can share
+     * an etcd.
      */
     static EtcdOptions kv(String text) {
         if (text.equals("memory")) {

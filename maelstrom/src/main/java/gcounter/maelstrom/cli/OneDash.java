@@ -9,8 +9,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Rejects a long flag that was typed with one dash. It reads as a short flag joined to its value: {@code -nemesis} is
- * {@code -n emesis}. For every short flag that takes a value. Main thread.
+ * Rejects a long flag that was typed with one dash. Otherwise {@code -nemesis} would be read as {@code -n emesis}.
+ * Every short flag that takes a value needs it.
  */
 final class OneDash implements IParameterPreprocessor {
     @Override

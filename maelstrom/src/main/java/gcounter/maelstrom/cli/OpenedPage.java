@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 
-/** The page of a test that runs in this process, in the desktop's browser. Main thread. */
+/** Serves the running test's page, and opens it in the desktop's browser for {@code --open}. Main thread. */
 final class OpenedPage implements AutoCloseable {
     /** How long the browser has to fetch the report, when the test is over. */
     private static final long FETCH_MILLIS = 3000;
@@ -18,13 +18,13 @@ final class OpenedPage implements AutoCloseable {
     private final Console console;
     private WebServer server;
 
-    /** @param directory where the store goes */
+    /** @param directory the parent of {@code store/} */
     OpenedPage(Path directory, Console console) {
         this.directory = directory;
         this.console = console;
     }
 
-    /** Opens it, or says why it can't. */
+    /** Opens the page, or prints why it can't. */
     void show() {
         if (GraphicsEnvironment.isHeadless() || !Desktop.isDesktopSupported()
                 || !Desktop.getDesktop().isSupported(Desktop.Action.BROWSE)) {

@@ -17,13 +17,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** What flags' values have to be, and what they come to. Every complaint is a sentence. Stateless. */
+/** Validates and converts the values of flags. Stateless. */
 public final class OptionRules {
     static final double MOST_SECONDS = 1e6;
 
     private static final Pattern CONCURRENCY = Pattern.compile("(\\d{1,7})(n?)");
     private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}");
-    /** A return before the end of the line belongs to the name. */
+    /** A carriage return counts as part of the interpreter's name, as it does for the kernel. */
     private static final Pattern INTERPRETER = Pattern.compile("#![ \t]*(/[!-~\r]+)(?:[ \t\n]|$)");
     private static final int LONGEST_INTERPRETER = 256;
     private static final List<String> DEFAULT_NODES = List.of("n1", "n2", "n3", "n4", "n5");
@@ -33,7 +33,7 @@ public final class OptionRules {
     private OptionRules() {
     }
 
-    /** A complaint about a flag, in a sentence. */
+    /** Thrown for an invalid flag. The message is a sentence for the user. */
     public static final class InvalidOptionException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -53,7 +53,7 @@ public final class OptionRules {
                 + plain(least) + " to " + plain(most));
     }
 
-    /** Without a fraction when there is none. */
+    /** Formats a number without a trailing ".0". */
     public static String plain(double value) {
         return value == Math.rint(value) && Math.abs(value) < 1e15 ? Long.toString((long) value)
                 : Double.toString(value);
@@ -63,7 +63,7 @@ public final class OptionRules {
     public static Path program(Path bin) {
         require(!bin.toString().isEmpty(), "--bin is empty, but has to be a program");
         require(Files.exists(bin), "--bin is '" + bin + "', and there is no such file");
-        require(!Files.isDirectory(bin), "--bin is '" + bin + "', which is a directory and no program");
+        require(!Files.isDirectory(bin), "--bin is '" + bin + "', which is a directory, not a program");
         require(Files.isExecutable(bin), "--bin is '" + bin + "', which is not executable: try chmod +x");
         String interpreter = interpreter(bin);
         require(Files.exists(Path.of(interpreter)), "--bin is '" + bin + "', whose #! line asks for '"
@@ -75,7 +75,7 @@ public final class OptionRules {
         }
     }
 
-    /** What is to run a script; empty for other programs, and for those that may be run but not read. */
+    /** The interpreter in a script's #! line. Empty for binaries and unreadable files. */
     private static String interpreter(Path program) {
         try (InputStream in = Files.newInputStream(program)) {
             Matcher script = INTERPRETER.matcher(new String(in.readNBytes(LONGEST_INTERPRETER),
@@ -86,7 +86,7 @@ public final class OptionRules {
         }
     }
 
-    /** The nodes' names: so many, or those given, or the default ones. */
+    /** The nodes' names from {@code --node-count}, or else the given names, or else the default ones. */
     static List<String> nodes(Integer count, List<String> listed, List<String> single) {
         if (count != null) {
             requireRange("--node-count", count, 1, MOST_NODES);
@@ -122,20 +122,18 @@ public final class OptionRules {
         }
     }
 
-    /** How many clients {@code 10} or {@code 4n} are. */
+    /** Converts {@code 10} or {@code 4n} to a number of clients. */
     static int clients(String concurrency, int nodes) {
         Matcher matcher = CONCURRENCY.matcher(concurrency);
         require(matcher.matches(), "--concurrency is '" + concurrency
-                + "', but has to be a whole number of clients, or one with an n for so many for each node");
+                + "', but has to be a whole number of clients, or a number per node such as 4n");
         long clients = Long.parseLong(matcher.group(1)) * (matcher.group(2).isEmpty() ? 1 : nodes);
         require(clients > 0 && clients <= MOST_CLIENTS, "--concurrency comes to " + clients
                 + " clients, but has to come to 1 at least and " + MOST_CLIENTS + " at most");
         return (int) clients;
     }
 
-    /**
-     * How many messages a fault strikes; a part that was asked for makes sense only together with the fault.
-     */
+    /** The fraction of messages that a fault affects. Its flag is valid only together with the fault. */
     static double part(String flag, Double part, double otherwise, FaultKind fault, Set<FaultKind> faults) {
         if (part == null) {
             return otherwise;
@@ -146,7 +144,7 @@ public final class OptionRules {
         return part;
     }
 
-    /** The part that has to succeed; null for no demand. */
+    /** The fraction of operations that has to succeed, or null if the flag is not given. */
     static Double availability(String text) {
         if (text == null) {
             return null;
@@ -157,7 +155,7 @@ public final class OptionRules {
                 return part;
             }
         } catch (NumberFormatException e) {
-            // The sentence below says it all.
+            // Reported below.
         }
         throw new InvalidOptionException("--availability is '" + text
                 + "', but has to be total or a number from 0 to 1.");

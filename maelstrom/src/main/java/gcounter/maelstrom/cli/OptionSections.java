@@ -14,7 +14,7 @@ final class OptionSections implements IHelpSectionRenderer {
     /**
      * Some options, under a heading.
      *
-     * @param flags a name of each
+     * @param flags one name of each option
      */
     record Section(String heading, List<String> flags) {
         static Section of(String heading, String... flags) {

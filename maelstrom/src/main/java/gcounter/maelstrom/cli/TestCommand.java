@@ -16,13 +16,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code maelstrom test}: runs what its {@link TestFlags} ask for, once or several times. Main thread. */
+/** {@code maelstrom test}: runs a test once or several times. Main thread. */
 @Command(name = "test", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
         customSynopsis = "maelstrom test --bin PATH [OPTIONS] [-- ARGUMENTS]",
         description = {"Runs a cluster of nodes while clients add to and read its counter, and injects faults. "
             + "Then it heals the faults, waits for recovery, reads the counter through every client, and checks "
-            + "the results.", ""},
-        footer = TestHelp.FOOTER)
+            + "the results.", ""})
 final class TestCommand implements Callable<Integer> {
     private static final double MOST_TESTS = 1e6;
     private static final long MIB = 1 << 20;
@@ -45,7 +44,7 @@ final class TestCommand implements Callable<Integer> {
 
     private final Path directory;
 
-    /** @param directory where the store goes */
+    /** @param directory the parent of {@code store/} */
     TestCommand(Path directory) {
         this.directory = directory;
     }
@@ -64,7 +63,7 @@ final class TestCommand implements Callable<Integer> {
         List<String> stray = flags.strayWords(typed);
         if (!stray.isEmpty()) {
             spec.commandLine().getErr().println("Each node gets these words as arguments, because they belong to no "
-                    + "flag: " + String.join(" ", stray) + ". (After a -- they go there without this line.)");
+                    + "flag: " + String.join(" ", stray) + ". Put them after -- to avoid this warning.");
         }
         Console console = new Console(spec.commandLine().getErr());
         options.memoryWarning(Runtime.getRuntime().maxMemory()).ifPresent(console::line);
@@ -74,8 +73,8 @@ final class TestCommand implements Callable<Integer> {
             }
             return runAll(options, console);
         } catch (OutOfMemoryError e) {
-            console.line("The test was given up: the workbench ran out of memory with a heap of "
-                    + Runtime.getRuntime().maxMemory() / MIB + " MiB. Ask for fewer operations, or give it more by "
+            console.line("The test was aborted: the workbench ran out of memory with a heap of "
+                    + Runtime.getRuntime().maxMemory() / MIB + " MiB. Ask for fewer operations, or raise the heap with "
                     + "MAELSTROM_JAVA_OPTS=-Xmx8g.");
             return ExitStatus.COULD_NOT_RUN;
         }
@@ -96,9 +95,9 @@ final class TestCommand implements Callable<Integer> {
     }
 
     /**
-     * What the flags ask for, once it is known to make sense.
+     * Validates the flags, and returns them as options.
      *
-     * @throws OptionRules.InvalidOptionException when it does not
+     * @throws OptionRules.InvalidOptionException if a flag is invalid
      */
     TestOptions options() {
         OptionRules.requireRange("--test-count", testCount, 1, MOST_TESTS);

@@ -24,14 +24,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** What a test is asked to be: Maelstrom's flags, with Maelstrom's defaults, and a few more. Main thread. */
+/** The flags of {@code maelstrom test}: Maelstrom's own with their defaults, and a few more. Main thread. */
 final class TestFlags {
     /** One of the flags that have no effect and take a value. */
     static final String IGNORED = "--topology";
     /** One of the flags that have no effect and take none. */
     static final String IGNORED_SWITCH = "--no-ssh";
 
-    /** How the help lists them. */
+    /** The sections of the help. Every flag has to be in one. */
     static final List<Section> SECTIONS = List.of(
             Section.of("The cluster:", "--bin", "--node-count", "--nodes", "--node", "--nodes-file"),
             Section.of("Operations:", "--workload", "--rate", "--concurrency", "--time-limit", "--deltas"),
@@ -110,8 +110,8 @@ final class TestFlags {
 
     @Option(names = "--nemesis", paramLabel = "FAULTS", split = ",", hideParamSyntax = true,
             converter = FaultName.class,
-            description = "Faults to inject, separated by commas: partition, kill, pause, loss, duplicate, "
-                + "kv-outage; all but the first are not in Maelstrom. Default: none")
+            description = "Faults to inject, separated by commas: ${COMPLETION-CANDIDATES}. Maelstrom has only "
+                + "the first. Default: none")
     private List<FaultKind> nemesis = List.of();
 
     @Option(names = "--nemesis-interval", paramLabel = "SECONDS", defaultValue = "10",
@@ -154,13 +154,13 @@ final class TestFlags {
     private String availability;
 
     @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "0",
-            description = "Leave the first seconds out of the latencies. Their operations are still checked (not in "
-                + "Maelstrom). Default: ${DEFAULT-VALUE}")
+            description = "Leave the first seconds out of the latencies (not in Maelstrom). Their operations are "
+                + "still checked. Default: ${DEFAULT-VALUE}")
     private double warmUp;
 
     @Option(names = "--init-timeout", paramLabel = "SECONDS", defaultValue = "10",
-            description = "How long a node may take to answer init. A node that is using the processor gets more time "
-                + "(always 10 in Maelstrom). Default: ${DEFAULT-VALUE}")
+            description = "How long a node may take to answer init (always 10 in Maelstrom). A node that is using "
+                + "the processor gets more time. Default: ${DEFAULT-VALUE}")
     private long initTimeout;
 
     @Option(names = "--seed", paramLabel = "NUMBER",
@@ -188,7 +188,7 @@ final class TestFlags {
     @Mixin
     private final JvmFlags jvms = new JvmFlags();
 
-    /** What people paste from Maelstrom. */
+    /** Accepted so that command lines copied from Maelstrom work. */
     @Option(names = {IGNORED, "--consistency-models", "--key-count", "--max-txn-length", "--max-writes-per-key",
         "--username", "--password", "--ssh-private-key"}, arity = "0..1", paramLabel = "X",
             description = "Flags of Maelstrom for other workloads, and of Jepsen for other machines: accepted, and "
@@ -204,10 +204,10 @@ final class TestFlags {
     private List<String> arguments = List.of();
 
     /**
-     * What the flags ask for, once it is known to make sense.
+     * Validates the flags, and returns them as options.
      *
-     * @param command what was typed
-     * @throws OptionRules.InvalidOptionException when it does not
+     * @param command the command line as typed
+     * @throws OptionRules.InvalidOptionException if a flag is invalid
      */
     TestOptions options(String command) {
         List<String> names = nodeNames();
@@ -221,7 +221,7 @@ final class TestFlags {
         OptionRules.requireRange("--warm-up", warmUp, 0, timeLimit);
         OptionRules.requireRange("--init-timeout", initTimeout, 1, OptionRules.MOST_SECONDS);
         OptionRules.require(!checkFresh || checks == Checks.all,
-                "--check-fresh is no check of Maelstrom's: it needs --checks all");
+                "--check-fresh is not one of Maelstrom's checks: it needs --checks all");
         Set<FaultKind> faults = EnumSet.noneOf(FaultKind.class);
         faults.addAll(nemesis);
         RuleSet all = checkFresh ? RuleSet.ALL_AND_FRESH : RuleSet.ALL;
@@ -240,18 +240,16 @@ final class TestFlags {
     }
 
     /**
-     * The words among the flags that belong to none of them: arguments of the node, if that is what they are meant to
-     * be.
+     * The words before {@code --} that belong to no flag. They become arguments of the node, which may be a mistake.
      *
      * @param typed the whole command line
-     * @throws OptionRules.InvalidOptionException for one that is a fault
+     * @throws OptionRules.InvalidOptionException if one of them names a fault, as in {@code --nemesis kill pause}
      */
     List<String> strayWords(List<String> typed) {
         int end = typed.indexOf("--");
         List<String> stray = arguments.subList(0, arguments.size() - (end < 0 ? 0 : typed.size() - end - 1));
         for (String word : stray) {
-            boolean fault = Arrays.stream(word.split(",")).allMatch(part -> Arrays.stream(FaultKind.values())
-                    .anyMatch(kind -> kind.toString().equals(part)));
+            boolean fault = Arrays.stream(word.split(",")).allMatch(part -> FaultKind.named(part).isPresent());
             OptionRules.require(!fault || nemesis.isEmpty(), "'" + word + "' belongs to no flag: --nemesis takes its "
                     + "faults in one word, as in --nemesis " + nemesis.stream().map(FaultKind::toString)
                     .collect(Collectors.joining(",")) + "," + word + ", and the node's arguments go after a --");
@@ -268,11 +266,11 @@ final class TestFlags {
         return OptionRules.nodes(nodeCount, names, node);
     }
 
-    /** A fault by the name that people know it by. */
+    /** Parses the name of a fault. */
     private static final class FaultName implements ITypeConverter<FaultKind> {
         @Override
         public FaultKind convert(String text) {
-            return Arrays.stream(FaultKind.values()).filter(kind -> kind.toString().equals(text.strip())).findFirst()
+            return FaultKind.named(text.strip())
                     .orElseThrow(() -> new TypeConversionException("expected one of "
                             + Arrays.toString(FaultKind.values()) + " (case-sensitive) but was '" + text + "'"));
         }

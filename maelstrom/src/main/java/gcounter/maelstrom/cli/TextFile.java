@@ -10,24 +10,21 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Reads text as people's editors save it: UTF-8, or UTF-16 as Windows has it, with or without a byte-order mark.
- * Stateless.
- */
+/** Reads a text file in UTF-8 or UTF-16, with or without a byte-order mark. Stateless. */
 final class TextFile {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private TextFile() {
     }
 
-    /** @throws java.nio.charset.CharacterCodingException when it is neither */
+    /** @throws java.nio.charset.CharacterCodingException if the file is in neither encoding */
     static String read(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         return text.isEmpty() || text.charAt(0) != BYTE_ORDER_MARK ? text : text.substring(1);
     }
 
-    /** By the first two bytes: a mark, or the half of an ASCII character that is zero. */
+    /** Guesses the encoding from the first two bytes: a byte-order mark, or the zero byte of an ASCII character. */
     private static Charset charset(byte[] bytes) {
         if (bytes.length < 2) {
             return UTF_8;

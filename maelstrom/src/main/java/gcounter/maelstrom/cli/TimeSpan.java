@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads times as people write them: {@code 90s}, {@code 5m}, {@code 1h}, or a number of seconds. Stateless. */
+/** Parses a duration: {@code 90s}, {@code 5m}, {@code 1h}, or a number of seconds. Stateless. */
 public final class TimeSpan implements ITypeConverter<Duration> {
     private static final Pattern TEXT = Pattern.compile("(\\d{1,6})\\s*(s|m|min|h|)");
     private static final Map<String, Integer> SECONDS = Map.of("", 1, "s", 1, "m", 60, "min", 60, "h", 3600);

@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code maelstrom serve}: the store as pages for a browser, until it is interrupted. Main thread. */
+/** {@code maelstrom serve}: shows the store in a browser until it is interrupted. Main thread. */
 @Command(name = "serve", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
         customSynopsis = "maelstrom serve [OPTIONS]",
         description = {"Shows the results in ./store in a browser: tests with their reports and files, running tests "
@@ -53,7 +53,7 @@ final class WebCommand implements Callable<Integer> {
 
     private final Path directory;
 
-    /** @param directory where the store is */
+    /** @param directory the parent of {@code store/} */
     WebCommand(Path directory) {
         this.directory = directory;
     }
@@ -62,7 +62,8 @@ final class WebCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         OptionRules.requireRange("--port", port, 0, MOST_PORT);
         InetSocketAddress address = new InetSocketAddress(host, port);
-        OptionRules.require(!address.isUnresolved(), "--host is '" + host + "', which is no address of this machine");
+        OptionRules.require(!address.isUnresolved(), "--host is '" + host
+                + "', which is not an address of this machine");
         OptionRules.require(!allowRuns || address.getAddress().isLoopbackAddress(), "--host is '" + host
                 + "', which other machines can reach: --allow-runs is for loopback only");
         Console console = new Console(spec.commandLine().getErr());

@@ -1,6 +1,5 @@
 /**
- * The command line: a class for each command, and what their options have to be.
- * The main thread runs it.
- * It may know every other package; none knows it.
+ * The command line: a class for each command, and the validation of flags. Start reading at {@code Main}. It runs on
+ * the main thread. No other package of this module depends on it.
  */
 package gcounter.maelstrom.cli;

@@ -2,11 +2,11 @@ package gcounter.maelstrom.load;
 
 import gcounter.maelstrom.check.Finding;
 import gcounter.maelstrom.cluster.net.ByteBuilder;
-import gcounter.maelstrom.cluster.net.Disturbances;
 import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.Network;
+import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.console.Snapshot;
 import gcounter.maelstrom.remote.RenewedTls;
@@ -90,7 +90,7 @@ public final class LoadRun {
         // Nodes remember keys from one run to the next, even one with the same seed.
         repeats = options.retry() ? new Repeats(UUID.randomUUID() + "-") : null;
         seeds = new SplittableRandom(options.seed());
-        Network counting = new Network(new Latency(Latency.Shape.constant, 0), new Disturbances(seeds.split()),
+        Network counting = new Network(new Latency(Latency.Shape.constant, 0), new NetworkFaults(seeds.split()),
                 new Journal(), MessageLog.off(), seeds.split());
         ClientRegistry registry = new ClientRegistry();
         RequestWriter requests = new RequestWriter(names, counting, this::out);

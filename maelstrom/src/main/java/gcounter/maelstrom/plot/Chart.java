@@ -35,7 +35,7 @@ public record Chart(String title, Axis x, Axis y, List<Series> series, List<Span
     record Series(String name, Kind kind, String color, List<BigDecimal> x, List<BigDecimal> y) {
     }
 
-    record Span(String name, double from, double to) {
+    record Span(String name, String color, double from, double to) {
     }
 
     public Chart(String title, Axis x, Axis y) {
@@ -95,9 +95,9 @@ public record Chart(String title, Axis x, Axis y, List<Series> series, List<Span
                 .stripTrailingZeros() : null).toList();
     }
 
-    /** A time during which something was broken, by the name of the fault, which decides the colour. */
-    public Chart span(String name, double from, double to) {
-        spans.add(new Span(name, from, to));
+    /** Marks a span of time with a bar above the chart. Spans with the same name share a lane. */
+    public Chart span(String name, String color, double from, double to) {
+        spans.add(new Span(name, color, from, to));
         return this;
     }
 

@@ -56,7 +56,7 @@ public final class JepsenLog {
         write(directory, start, command, log -> {
             log.operations(history, results);
             log.line(log.nanos, "test runner", "core", EdnWriter.write(results));
-            log.out.println("\n" + (valid.inMaelstrom() + " " + valid.verdict(reason)).strip());
+            log.out.println("\n" + (valid.verdict(reason) + "\n" + valid.inMaelstrom()).strip());
         });
     }
 
@@ -87,10 +87,10 @@ public final class JepsenLog {
         out.println(time + "\tINFO\t[jepsen " + thread + "] jepsen." + logger + ": " + text);
     }
 
-    private record Fault(long time, String text) {
+    private record FaultEvent(long time, String text) {
         /** The start of a fault, and its end if it was healed. */
-        static Stream<Fault> of(JsonNode fault) {
-            return Stream.of("begin", "end").filter(fault::has).map(edge -> new Fault(
+        static Stream<FaultEvent> of(JsonNode fault) {
+            return Stream.of("begin", "end").filter(fault::has).map(edge -> new FaultEvent(
                     (long) (fault.path(edge).doubleValue() * NANOS), ":nemesis\t:info\t:"
                     + (edge.equals("begin") ? "start-" : "stop-") + fault.path("fault").asText() + "\tnil"));
         }
@@ -102,8 +102,8 @@ public final class JepsenLog {
             line(0, "test runner", "core", "The " + history.size() + " operations are not listed here.");
             return;
         }
-        Deque<Fault> faults = new ArrayDeque<>(StreamSupport.stream(results.path("faults").spliterator(), false)
-                .flatMap(Fault::of).sorted(Comparator.comparingLong(Fault::time)).toList());
+        Deque<FaultEvent> faults = new ArrayDeque<>(StreamSupport.stream(results.path("faults").spliterator(), false)
+                .flatMap(FaultEvent::of).sorted(Comparator.comparingLong(FaultEvent::time)).toList());
         history.replay(new History.Visitor() {
             @Override
             public void begun(int row) {

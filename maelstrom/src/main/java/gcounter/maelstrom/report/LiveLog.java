@@ -97,7 +97,7 @@ public final class LiveLog {
     }
 
     /** The latest progress line of a running test. */
-    public static String standing(Path directory) {
+    public static String progress(Path directory) {
         return last(directory).path("text").asText("starting");
     }
 }

@@ -43,7 +43,7 @@ public final class MaelstromResults {
         try {
             JsonNode results = EdnReader.read(Files.readString(file));
             if (!results.has("valid?") || !results.has("workload")) {
-                throw new NotATestException(name + " is not what a test leaves behind");
+                throw new NotATestException(name + " does not hold a test's results");
             }
             return new StoredResults(results);
         } catch (IllegalArgumentException e) {

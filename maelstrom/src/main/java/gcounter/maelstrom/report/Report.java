@@ -20,10 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Writes {@code report.html}, one page that tells the whole of a test. The thread that runs the test, when the verdict
- * is known.
- */
+/** Writes {@code report.html}: a test's figures, violations, charts, faults and options on one page. */
 public final class Report {
     private static final double LITTLE = 0.001;
     private static final long NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -35,9 +32,9 @@ public final class Report {
     private final List<String> nodes;
 
     /**
-     * @param page     tells the verdict already
-     * @param results  the results map
-     * @param messages the first ones
+     * @param page     a page that already has the verdict
+     * @param results  the content of {@code results.json}
+     * @param messages the messages that were kept
      */
     public Report(Page page, Map<String, Object> results, History history, List<TimedMessage> messages) {
         this.page = page;
@@ -56,10 +53,10 @@ public final class Report {
         RunCharts charts = new RunCharts(page, analysis, nodes, results);
         page.section("Over time");
         if (!results.path("faults").isEmpty()) {
-            page.paragraph("Bars above a chart show what was broken and when; their shadows lie behind the curves.");
+            page.paragraph("Bars above a chart show when each fault was active. These times are shaded.");
         }
         charts.overTime();
-        page.section("All in all");
+        page.section("Over the whole test");
         charts.distribution();
         messages();
         faults();
@@ -74,25 +71,27 @@ public final class Report {
         rows.add(List.of("operations", figure(stats.path("count")), "final reads included"));
         rows.add(List.of("ok", figure(stats.path("ok-count")), ""));
         rows.add(List.of("fail", figure(stats.path("fail-count")), "certainly did not happen"));
-        rows.add(List.of("info", figure(stats.path("info-count")), "may have happened"));
-        if (results.path("rate").has("achieved")) {
-            rows.add(List.of("operations per second", figure(results.at("/rate/achieved")),
-                    "over the " + results.at("/test/time-limit").asText() + " s in which clients asked"));
-        }
+        rows.add(List.of("info", figure(stats.path("info-count")), "in doubt: may have happened"));
+        addFigure(rows, Figure.THROUGHPUT, "operations over " + results.at("/test/time-limit").asText() + " s");
         rows.add(latency("add"));
         rows.add(latency("read"));
-        if (results.has("node-cpu")) {
-            JsonNode cpu = results.path("node-cpu");
-            rows.add(List.of("node CPU per operation", figure(cpu.path("us-per-op")) + " µs",
-                    figure(cpu.path("seconds")) + " s from the nodes' start to the final reads"));
-        }
+        addFigure(rows, Figure.NODE_CPU,
+                figure(results.at("/node-cpu/seconds")) + " s from the nodes' start to the final reads");
+        addFigure(rows, Figure.MESSAGES, "between nodes and services");
         rows.add(List.of("sum of the acknowledged adds", Numbers.format(acknowledged), ""));
-        page.section("In figures").table(List.of("what", "#how much", ""), rows);
+        page.section("Figures").table(List.of("figure", "#value", ""), rows);
+    }
+
+    private void addFigure(List<List<String>> rows, Figure figure, String note) {
+        double value = figure.of(new StoredResults(results));
+        if (!Double.isNaN(value)) {
+            rows.add(List.of(figure.noun(), figure.text(value), note));
+        }
     }
 
     private void errors() {
         if (!results.path("errors").isEmpty()) {
-            page.section("What clients got in place of an ok").table(List.of("#how often", "#code", "error", "text",
+            page.section("Errors that clients received").table(List.of("#count", "#code", "error", "text",
                     "from"), results.path("errors").valueStream().map(error -> List.of(figure(error.path("count")),
                             error.path("code").asText(), error.path("name").asText(), error.path("text").asText(),
                             StoredResults.plain(error.path("nodes")))).toList());
@@ -104,7 +103,7 @@ public final class Report {
         String figures = latency.path("count").asLong() == 0 ? "–" : Stream.of("p50", "p99", "p99.9", "max")
                 .map(name -> figure(latency.path(name))).collect(Collectors.joining(" / ")) + " ms";
         return List.of("latency of " + operation + "s, p50 / p99 / p99.9 / max", figures,
-                "from when it was due to its answer");
+                "from the scheduled start to the reply");
     }
 
     private static String figure(JsonNode number) {
@@ -112,7 +111,7 @@ public final class Report {
     }
 
     private void messages() {
-        Bars bars = new Bars("Messages per operation", "by the type of their bodies; behind it, how many there were",
+        Bars bars = new Bars("Messages per operation", "by type, with the total count in parentheses",
                 false);
         String link = "";
         for (JsonNode type : results.at("/net/types")) {
@@ -133,7 +132,7 @@ public final class Report {
 
     private void faults() {
         if (!results.path("faults").isEmpty()) {
-            page.section("Faults").table(List.of("fault", "what", "#from (s)", "#to (s)"), results.path("faults")
+            page.section("Faults").table(List.of("fault", "target", "#from (s)", "#to (s)"), results.path("faults")
                     .valueStream().map(fault -> List.of(fault.path("fault").asText(),
                             StoredResults.plain(fault.has("nodes") ? fault.path("nodes") : fault.path("kind")),
                             figure(fault.path("begin")), Numbers.format(RunCharts.end(results, fault)))).toList());

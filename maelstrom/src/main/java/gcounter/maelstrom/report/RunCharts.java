@@ -1,6 +1,7 @@
 package gcounter.maelstrom.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.plot.Chart;
 import gcounter.maelstrom.plot.Chart.Axis;
 import gcounter.maelstrom.plot.Chart.Scale;
@@ -17,19 +18,21 @@ record RunCharts(Page page, Analysis analysis, List<String> nodes, JsonNode resu
 
     void overTime() {
         throughput();
-        latency("add", analysis.adds(), " Where an interval has few operations, its high percentiles are its slowest "
-                + "one. What failed, or got no answer within 5 s, is not here but below, under availability.");
+        latency("add", analysis.adds(), " In an interval with few operations, the high percentiles equal the "
+                + "slowest one. Failures and timeouts are shown below, under availability.");
         latency("read", analysis.reads(), "");
         page.chart(overTime("Availability", new Axis("succeeded (%)", Scale.LINEAR))
                 .line("succeeded", "green", times(), analysis.throughput().availability()),
-                "The part of the operations due that succeeded, " + perInterval());
+                "The share of the due operations that succeeded, " + perInterval());
         convergence();
     }
 
     private Chart overTime(String title, Axis y) {
         Chart chart = new Chart(title, new Axis("time since the test began (s)", Scale.LINEAR), y);
-        results.path("faults").forEach(fault ->
-                chart.span(fault.path("fault").asText(), fault.path("begin").asDouble(), end(results, fault)));
+        for (JsonNode fault : results.path("faults")) {
+            FaultKind kind = FaultKind.named(fault.path("fault").asText()).orElseThrow();
+            chart.span(kind.toString(), kind.color(), fault.path("begin").asDouble(), end(results, fault));
+        }
         return chart;
     }
 
@@ -70,8 +73,8 @@ record RunCharts(Page page, Analysis analysis, List<String> nodes, JsonNode resu
             chart.line(percentile == 100 ? "slowest" : "p" + Numbers.format(percentile), PERCENTILES[i], times(),
                     latencies.percentile(i));
         }
-        page.chart(chart, shown + " successful " + operation + "s as points, from the moment in which each was due to "
-                + "its answer; percentiles " + perInterval() + more);
+        page.chart(chart, shown + " successful " + operation + "s as points, measured from the scheduled start to the "
+                + "reply. The lines are percentiles " + perInterval() + more);
     }
 
     private void convergence() {
@@ -85,20 +88,20 @@ record RunCharts(Page page, Analysis analysis, List<String> nodes, JsonNode resu
                 chart.line(nodes.get(node), Chart.color(node), times(), lags.at(node));
             }
         }
-        page.chart(chart, "Acknowledged anywhere when a read began, less what it answered; the largest " + perInterval()
-                + " It goes back to zero when a node has heard of everything.");
+        page.chart(chart, "The sum of acknowledged adds that a read did not include; the maximum " + perInterval()
+                + " It returns to zero when a node has caught up.");
     }
 
     void distribution() {
         double[][] adds = analysis.adds().distribution();
         double[][] reads = analysis.reads().distribution();
         page.chart(distribution("Latency distribution").line("adds", "blue", adds[0], adds[1])
-                .line("reads", "orange", reads[0], reads[1]), "The part of the operations that took no longer. Every "
-                + "step to the right is ten times rarer: at 99 %, one operation in a hundred took longer.");
+                .line("reads", "orange", reads[0], reads[1]), "Latency by percentile. The axis stretches the tail: "
+                + "one operation in 100 took longer than the value at 99 %, and one in 1,000 longer than at 99.9 %.");
     }
 
     /** An empty chart with the axes of a latency distribution. */
     static Chart distribution(String title) {
-        return new Chart(title, new Axis("part of the operations", Scale.RARITY), LATENCY);
+        return new Chart(title, new Axis("percentile", Scale.RARITY), LATENCY);
     }
 }

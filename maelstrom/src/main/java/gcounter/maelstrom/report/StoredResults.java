@@ -20,14 +20,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a test has left as its results, for those who come later.
+ * The results of a stored test, read from {@code results.json} or {@code results.edn}.
  *
- * @param json the results; of a test that runs still, its options alone
+ * @param json the results; only the options if the test is still running
  */
 public record StoredResults(JsonNode json) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> FIGURES = List.of("rate", "node-cpu", "latency", "stats", "availability", "net");
-    /** The judgement at length has every sum that would do, of which there may be millions. */
+    /** Skips the details of the checks, which may list millions of acceptable sums. */
     private static final TokenFilter SHORT = new TokenFilter() {
         @Override
         public TokenFilter includeProperty(String name) {
@@ -35,7 +35,12 @@ public record StoredResults(JsonNode json) {
         }
     };
 
-    /** Where a test has left its results; Maelstrom's own tests have only {@code results.edn}. */
+    /** Wraps results that are still in memory. */
+    public static StoredResults of(Map<String, Object> results) {
+        return new StoredResults(JSON.valueToTree(results));
+    }
+
+    /** The file with a test's results. Maelstrom's own tests have only {@code results.edn}. */
     public static Path file(Path directory) {
         Path own = directory.resolve("results.json");
         Path edn = directory.resolve(MaelstromResults.NAME);
@@ -43,10 +48,10 @@ public record StoredResults(JsonNode json) {
     }
 
     /**
-     * Reads what {@link #file} returned.
+     * Reads the file that {@link #file} returned.
      *
-     * @param name how to call the file
-     * @throws NotATestException when it is not one of a test's
+     * @param name the file's name in error messages
+     * @throws NotATestException if the file is unreadable or does not hold a test's results
      */
     public static StoredResults read(Path file, String name) throws NotATestException {
         if (file.endsWith(MaelstromResults.NAME)) {
@@ -56,11 +61,11 @@ public record StoredResults(JsonNode json) {
                 TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true)) {
             JsonNode json = JSON.readTree(parser);
             if (json == null || !json.has("valid?") || !json.path("test").isObject()) {
-                throw new NotATestException(name + " is not what a test leaves behind");
+                throw new NotATestException(name + " does not hold a test's results");
             }
             return new StoredResults(json);
         } catch (JsonProcessingException e) {
-            throw new NotATestException(name + " ends early or is no JSON, as its line " + e.getLocation().getLineNr()
+            throw new NotATestException(name + " ends early or is not JSON, as its line " + e.getLocation().getLineNr()
                     + " shows");
         } catch (IOException e) {
             throw new NotATestException(name + " can't be read: " + e);
@@ -71,7 +76,7 @@ public record StoredResults(JsonNode json) {
         return Validity.ofLabel(json.path("valid?").asText());
     }
 
-    /** The number at a JSON pointer, or NaN if there is none. The percentiles of no operations are NaN too. */
+    /** The number at a JSON pointer. NaN if it is missing, or is a percentile of zero operations. */
     public double figure(String pointer) {
         JsonPointer place = JsonPointer.compile(pointer);
         boolean noLatencies = pointer.startsWith("/latency/") && !pointer.endsWith("/count")
@@ -79,12 +84,12 @@ public record StoredResults(JsonNode json) {
         return noLatencies ? Double.NaN : json.at(place).asDouble(Double.NaN);
     }
 
-    /** Of the latency of an operation, in milliseconds; NaN where none was answered. */
+    /** A percentile of an operation's latency in milliseconds, or NaN if none succeeded. */
     public double latency(String operation, String figure) {
         return figure("/latency/" + operation + "/" + figure);
     }
 
-    /** What was counted and measured, by where it stands in the results. */
+    /** All measured numbers, by their paths in the results. */
     public Map<String, Double> figures() {
         Map<String, Double> figures = new LinkedHashMap<>();
         FIGURES.forEach(name -> collect(name, json.path(name), figures));
@@ -98,6 +103,14 @@ public record StoredResults(JsonNode json) {
         node.properties().forEach(field -> collect(name + " " + field.getKey(), field.getValue(), figures));
     }
 
+    /** The number of faults of each kind, such as "2 kill, 1 pause". Empty if there were none. */
+    public String faults() {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        json.path("faults").forEach(fault -> counts.merge(fault.path("fault").asText(), 1, Integer::sum));
+        return counts.entrySet().stream().map(count -> count.getValue() + " " + count.getKey())
+                .collect(Collectors.joining(", "));
+    }
+
     /** The node's program and its arguments. */
     public String node() {
         String bin = json.at("/test/bin").asText();
@@ -105,7 +118,7 @@ public record StoredResults(JsonNode json) {
                 json.at("/test/arguments").valueStream().map(JsonNode::asText)).collect(Collectors.joining(" "));
     }
 
-    /** What the test was asked to be, by the options' names. */
+    /** The test's options, by name. */
     public Map<String, String> options() {
         Map<String, String> options = new TreeMap<>();
         json.path("test").properties().forEach(field -> options.put(field.getKey(), field.getKey().equals("nodes")
@@ -113,7 +126,7 @@ public record StoredResults(JsonNode json) {
         return options;
     }
 
-    /** What the test was measured with, by name; empty for a test of a version that did not record it. */
+    /** The conditions of the measurement, by name. Empty for tests of older versions. */
     public Map<String, String> conditions() {
         Map<String, String> conditions = new LinkedHashMap<>();
         json.path(Conditions.NAME).properties().forEach(field -> conditions.put(field.getKey(),

@@ -10,7 +10,7 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
 
 /**
- * A test's directory, as far as it is of interest beside another's. Immutable.
+ * The results and latencies of a stored test, for {@code compare}. Immutable.
  *
  * @param latencies by operation, in nanoseconds
  */
@@ -33,18 +33,18 @@ record StoredTest(Path directory, StoredResults results, Map<String, Histogram> 
         }
     }
 
-    /** Older tests have none. */
+    /** Reads the histograms. Tests of older versions have none. */
     private static Map<String, Histogram> latencies(Path file) throws IOException, NotATestException {
         Map<String, Histogram> histograms = new LinkedHashMap<>();
         if (Files.exists(file)) {
             try (HistogramLogReader log = new HistogramLogReader(file.toFile())) {
                 for (EncodableHistogram next = log.nextIntervalHistogram(); next != null;
                         next = log.nextIntervalHistogram()) {
-                    // Only those of one kind of operation have a tag; in older files, that of all has one too.
+                    // The histogram of all operations has no tag, except in older files.
                     histograms.put(next.getTag() == null ? "all" : next.getTag(), (Histogram) next);
                 }
             } catch (RuntimeException e) {
-                // Each way in which such a log can be damaged has an exception of its own.
+                // HdrHistogram throws many types of exception for a damaged log.
                 throw new NotATestException("'" + file + "' is damaged: no latencies can be read from it");
             }
         }
@@ -56,7 +56,7 @@ record StoredTest(Path directory, StoredResults results, Map<String, Histogram> 
         return results.valid().remark();
     }
 
-    /** The latencies of an operation, as a curve of how rare it was to take longer; empty when none were kept. */
+    /** The latency distribution of an operation. Empty if none was stored. */
     double[][] latencies(String operation) {
         return Latencies.distribution(latencies.getOrDefault(operation, new Histogram(1)));
     }

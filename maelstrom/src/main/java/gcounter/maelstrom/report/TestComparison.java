@@ -15,16 +15,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Two tests side by side, as text and as a page. */
+/** Compares two stored tests, as text and as a page. */
 public final class TestComparison {
     private static final List<String> OPTIONS = List.of("option", "A", "B");
     private static final List<String> CONDITIONS = List.of("measured with", "A", "B");
     private static final List<String> FIGURES = List.of("figure", "#A", "#B", "#B / A");
-    /** The figures that a page begins with, and how it calls them. */
-    private static final Map<String, String> MAIN = Map.of("rate achieved", "operations per second",
-            "latency add p50", "latency of adds, p50 ms", "latency add p99", "latency of adds, p99 ms",
-            "latency read p99", "latency of reads, p99 ms", "node-cpu us-per-op", "node CPU per operation, µs",
-            "net servers msgs-per-op", "messages between servers per operation");
 
     private final StoredTest a;
     private final StoredTest b;
@@ -69,7 +64,7 @@ public final class TestComparison {
         return Stream.concat(some.keySet().stream(), others.keySet().stream()).distinct();
     }
 
-    /** For a terminal. */
+    /** The comparison for a terminal. */
     public String text() {
         List<List<String>> options = options();
         List<List<String>> conditions = conditions();
@@ -80,26 +75,25 @@ public final class TestComparison {
     }
 
     /**
-     * For a browser.
+     * The comparison for a browser.
      *
-     * @param link where the page of a test's directory is
+     * @param link returns the link for a test's directory
      */
     public Page page(Function<Path, String> link) {
         Page page = new Page("Two tests side by side").table(List.of("", "test", "verdict"),
                 List.of(row("A", a, link), row("B", b, link)));
-        page.section("Ratios").table(List.of("figure", "#B / A", "#A", "#B"), figures().stream()
-                .filter(row -> MAIN.containsKey(row.get(0)))
-                .map(row -> List.of(MAIN.get(row.get(0)), row.get(3), row.get(1), row.get(2))).toList());
+        page.section("Ratios").table(List.of("figure", "#B / A", "#A", "#B"),
+                Stream.of(Figure.values()).flatMap(figure -> ratio(figure).stream()).toList());
         List<List<String>> options = options();
-        page.section("What was asked differently");
+        page.section("Options that differ");
         if (options.isEmpty()) {
-            page.paragraph("Nothing: both had the same options.");
+            page.paragraph("None: both had the same options.");
         } else {
             page.table(OPTIONS, options);
         }
         List<List<String>> conditions = conditions();
         if (!conditions.isEmpty()) {
-            page.section("What was different around them").table(CONDITIONS, conditions);
+            page.section("Conditions that differ").table(CONDITIONS, conditions);
         }
         page.section("Over time");
         Axis time = new Axis("time (s)", Scale.LINEAR);
@@ -117,12 +111,20 @@ public final class TestComparison {
         return page;
     }
 
+    /** A row of the table of ratios. Empty if neither test measured the figure. */
+    private Optional<List<String>> ratio(Figure figure) {
+        double left = figure.of(a.results());
+        double right = figure.of(b.results());
+        return Double.isNaN(left) && Double.isNaN(right) ? Optional.empty() : Optional.of(
+                List.of(figure.noun(), Numbers.format(right / left), figure.text(left), figure.text(right)));
+    }
+
     private static List<Object> row(String name, StoredTest test, Function<Path, String> link) {
         return List.of(name, Html.of("<a href=\"%s\">%s</a>", link.apply(test.directory()), test.directory()),
                 test.verdict());
     }
 
-    /** Of both tests, as far as they have kept them. */
+    /** Adds a chart with one curve for each test. */
     private void curves(Page page, Chart chart, Function<StoredTest, double[][]> curve) {
         double[][] left = curve.apply(a);
         double[][] right = curve.apply(b);

@@ -118,9 +118,9 @@ record ViolationSection(Page page, List<TimedMessage> messages) {
             excerpt = both.left() > 0 ? excerpt : both;
         }
         if (!excerpt.messages().isEmpty()) {
-            page.figure(SpaceTimeDiagram.of(excerpt), "What clients and nodes of the operations "
-                    + "in the title said to each other, and what these nodes said to others and heard from them in the "
-                    + "meantime." + (excerpt.left() == 0 ? "" : " " + excerpt.left() + " more messages are left out."));
+            page.figure(SpaceTimeDiagram.of(excerpt), "The messages of these operations, and all messages that their "
+                    + "nodes exchanged with nodes and services meanwhile."
+                    + (excerpt.left() == 0 ? "" : " " + excerpt.left() + " more messages are left out."));
         }
     }
 

@@ -66,7 +66,7 @@ final class Conductor implements AutoCloseable {
             clock.update();
             bed.handshake.begin(clock.now());
             await(bed.handshake::isComplete);
-            ask();
+            runWorkload();
             phase = "finishing";
             await(() -> clients.outstanding() == 0);
             recover();
@@ -93,7 +93,7 @@ final class Conductor implements AutoCloseable {
     }
 
     /** Runs clients and faults until the time limit. */
-    private void ask() throws TestException {
+    private void runWorkload() throws TestException {
         long start = clock.startTest();
         long end = start + TimeUnit.SECONDS.toNanos(options.load().timeLimit());
         Schedule schedule = new Schedule(options.load().rate(), start, bed.intervals);
@@ -107,7 +107,7 @@ final class Conductor implements AutoCloseable {
                 int work = bed.doWork() + clients.issue(schedule, now) + bed.nemesis.doWork(now);
                 boolean free = clients.anyFree();
                 boolean starving = !free && schedule.next() <= now;
-                rest(work, Math.min(Math.min(end, bed.nemesis.nextDue()), free ? schedule.next() : NEVER));
+                endCycle(work, Math.min(Math.min(end, bed.nemesis.nextDue()), free ? schedule.next() : NEVER));
                 saturation.passed(clock.now() - now, starving);
             }
         } finally {
@@ -125,18 +125,18 @@ final class Conductor implements AutoCloseable {
         await(bed.supervisor::allUp);
         long end = clock.now() + (long) (options.load().recoveryTime() * NANOS);
         while (clock.now() < end) {
-            rest(bed.doWork(), end);
+            endCycle(bed.doWork(), end);
         }
     }
 
     private void await(BooleanSupplier condition) throws TestException {
         while (!condition.getAsBoolean()) {
-            rest(bed.doWork(), NEVER);
+            endCycle(bed.doWork(), NEVER);
         }
     }
 
     /** Ends a duty cycle: flushes the nodes' input, and waits for work if this cycle had none. */
-    private void rest(int work, long due) throws TestException {
+    private void endCycle(int work, long due) throws TestException {
         bed.flush();
         progress.update(clock.now(), snapshots);
         if (interrupted) {
@@ -166,15 +166,15 @@ final class Conductor implements AutoCloseable {
     }
 
     /** Everything that has been recorded so far. */
-    TestOutcome outcome() {
+    TestRecord recorded() {
         List<String> unfinished = IntStream.range(0, options.nodes().names().size())
                 .mapToObj(cluster::unfinishedLine).toList();
-        return new TestOutcome(clock.start(), clock.began(), asked / NANOS, behind / NANOS,
+        return new TestRecord(clock.start(), clock.began(), asked / NANOS, behind / NANOS,
                 interrupted && !done, interrupted ? null : bed.crash(), bed.history,
                 bed.unsolicited, bed.router.protocolErrors(), FrequentError.of(options.nodes().names(),
                         bed.router.errors(), bed.history, unfinished), bed.journal,
                 bed.messages,
-                bed.nemesis.episodes(), saturation, cluster.cpuUse(), cluster.cpuSeconds());
+                bed.nemesis.faults(), saturation, cluster.cpuUse(), cluster.cpuSeconds());
     }
 
     @Override

@@ -12,7 +12,7 @@ final class CycleClock {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A longer gap between two cycles is a stall. The readers get the same time to empty the pipes afterwards. */
-    private static final long STANDSTILL = TimeUnit.SECONDS.toNanos(1);
+    private static final long STALL = TimeUnit.SECONDS.toNanos(1);
 
     private final LongSupplier source;
     private long now;
@@ -31,7 +31,7 @@ final class CycleClock {
     void update() {
         long before = now;
         now = source.getAsLong();
-        if (now - before > STANDSTILL) {
+        if (now - before > STALL) {
             resumed = now;
         }
     }
@@ -41,13 +41,13 @@ final class CycleClock {
         return now;
     }
 
-    boolean stoodStillSince(long time) {
+    boolean stalledSince(long time) {
         return resumed >= time;
     }
 
     /** When the workbench will have read the replies that piled up during its last stall. */
-    long caughtUp() {
-        return resumed + STANDSTILL;
+    long backlogReadAt() {
+        return resumed + STALL;
     }
 
     /** Starts the test at the exact current time, not that of the cycle, and returns that time. */

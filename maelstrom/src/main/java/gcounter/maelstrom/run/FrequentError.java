@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record FrequentError(String name, Long code, String text, long count, List<String> nodes) {
+    private static final String NO_ANSWER = "no-answer";
     private static final int MOST = 10;
     private static final int MOST_NAMED = 3;
 
@@ -36,35 +37,36 @@ record FrequentError(String name, Long code, String text, long count, List<Strin
     static List<FrequentError> of(List<String> nodes, ErrorReplies replies, History history, List<String> unfinished) {
         List<FrequentError> errors = new ArrayList<>();
         for (ErrorReplies.Kind kind : replies.mostFrequent(MOST)) {
-            boolean misfit = kind.code() == Reply.NONE;
-            errors.add(new FrequentError(misfit ? "malformed-reply" : ErrorCodes.name(kind.code()),
-                    misfit ? null : kind.code(), kind.text(), kind.count(),
+            boolean malformed = kind.code() == Reply.NONE;
+            errors.add(new FrequentError(malformed ? "malformed-reply" : ErrorCodes.name(kind.code()),
+                    malformed ? null : kind.code(), kind.text(), kind.count(),
                     kind.nodes().mapToObj(nodes::get).toList()));
         }
-        silences(history, unfinished).forEach((text, silent) -> errors.add(new FrequentError("no-answer", null, text,
+        timeouts(history, unfinished).forEach((text, silent) -> errors.add(new FrequentError(NO_ANSWER, null, text,
                 silent.size(), silent.stream().distinct().sorted().map(nodes::get).toList())));
         errors.sort(Comparator.comparingLong(FrequentError::count).reversed());
         return errors.subList(0, Math.min(MOST, errors.size()));
     }
 
     /** Groups the timeouts by their explanation. A list has one node index for each timeout. */
-    private static Map<String, List<Integer>> silences(History history, List<String> unfinished) {
-        Map<String, List<Integer>> silences = new TreeMap<>();
+    private static Map<String, List<Integer>> timeouts(History history, List<String> unfinished) {
+        Map<String, List<Integer>> timeouts = new TreeMap<>();
         String text = "no answer within " + TimeUnit.NANOSECONDS.toSeconds(Clients.TIMEOUT) + " s";
         for (int row = 0; row < history.size(); row++) {
             if (history.outcome(row) == Outcome.INFO && history.code(row) == History.TIMED_OUT) {
                 String line = unfinished.get(history.node(row));
                 String reason = line == null || line.isBlank() ? text : text + "; the node printed this without a line "
                         + "feed at its end, and Maelstrom reads whole lines: " + line;
-                silences.computeIfAbsent(reason, added -> new ArrayList<>()).add(history.node(row));
+                timeouts.computeIfAbsent(reason, added -> new ArrayList<>()).add(history.node(row));
             }
         }
-        return silences;
+        return timeouts;
     }
 
     String sentence() {
         String who = nodes.size() <= MOST_NAMED ? " from " + String.join(", ", nodes) : "";
-        return Numbers.format(count) + " × " + (code == null ? "" : "error " + code + " (" + name + ")" + who + ": ")
-                + (text.isEmpty() ? "without a text" : text) + (code == null ? who : "");
+        String what = code != null ? "error " + code + " (" + name + ")"
+                : name.equals(NO_ANSWER) ? "timeout" : "malformed reply";
+        return Numbers.format(count) + " × " + what + who + ": " + (text.isEmpty() ? "without a text" : text);
     }
 }

@@ -8,6 +8,7 @@ import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.NodeEvent;
 import gcounter.maelstrom.cluster.service.Backend;
 import gcounter.maelstrom.console.Console;
+import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.ErrorReplies;
@@ -32,6 +33,9 @@ final class MessageRouter {
     private static final String IGNORED_NODE = "nodes-no-longer-heard";
     private static final long REPORTED = 5;
     private static final int MOST_NAMED = 5;
+    /** How many characters of a malformed reply are quoted in the summary, and on stderr. */
+    private static final int SHORT_QUOTE = 60;
+    private static final int LONG_QUOTE = 1000;
 
     private final List<String> nodes;
     private final Map<String, Integer> places = new HashMap<>();
@@ -100,7 +104,7 @@ final class MessageRouter {
                 clients.receiveForNobody(node, message.dest(), now);
             }
             report(UNKNOWN_DESTINATION, "Node " + nodes.get(node) + " sent a message to '"
-                    + message.dest() + "', and there is nobody of that name. " + suggestion(message.dest()));
+                    + message.dest() + "', which does not exist. " + suggestion(message.dest()));
         }
     }
 
@@ -108,9 +112,11 @@ final class MessageRouter {
     private void answer(int node, Message message, long now) {
         Reply reply = message.reply();
         if (!clients.receive(node, reply, now)) {
-            String sentence = "answered with " + message.text() + ", but " + clients.expected(reply);
-            errors.add(node, Reply.NONE, sentence);
-            report(MALFORMED_REPLY, "Node " + nodes.get(node) + " " + sentence + ".");
+            String body = message.text();
+            String expected = ", but " + clients.expected(reply) + (body.contains("null") ? ", not even as null" : "");
+            errors.add(node, Reply.NONE, "answered with " + Text.shorten(body, SHORT_QUOTE) + expected);
+            report(MALFORMED_REPLY, "Node " + nodes.get(node) + " answered with " + Text.shorten(body, LONG_QUOTE)
+                    + expected + ".");
         } else if (reply.type().equals("error")) {
             errors.add(node, reply.code(), reply.text());
         }
@@ -124,7 +130,7 @@ final class MessageRouter {
                 .orElseGet(() -> "There are the nodes " + String.join(", ", nodes.subList(0, Math.min(MOST_NAMED,
                         nodes.size()))) + (nodes.size() > MOST_NAMED ? ", …" : "") + ", the services "
                         + services.names().stream().sorted().collect(Collectors.joining(", "))
-                        + ", and clients, who can only be answered.");
+                        + ", and the clients that have sent requests.");
     }
 
     private static String plain(String name) {
@@ -143,8 +149,7 @@ final class MessageRouter {
     private void ignore(int node) {
         if (!ignored.get(node)) {
             ignored.set(node);
-            report(IGNORED_NODE, "As in Maelstrom, nothing that node " + nodes.get(node)
-                    + " says is heard from now on.");
+            report(IGNORED_NODE, "As in Maelstrom, all further output of node " + nodes.get(node) + " is ignored.");
         }
     }
 
@@ -161,7 +166,7 @@ final class MessageRouter {
     }
 
     static String describe(NodeEvent.Unparsable unparsable) {
-        return "printed a line on stdout that is no message (" + unparsable.reason()
+        return "printed a line on stdout that is not a message (" + unparsable.reason()
                 + "). Only messages may go to stdout, and everything else to stderr: " + unparsable.line();
     }
 
@@ -171,7 +176,7 @@ final class MessageRouter {
         if (count <= REPORTED) {
             console.line(sentence);
         } else if (count == REPORTED + 1) {
-            console.line("(More of this kind follows, and is only counted.)");
+            console.line("(Further errors of this kind are only counted.)");
         }
     }
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the nodes' processor time comes to for each operation. It counts from the start of their processes, init
- * included, to just after the final reads. Stateless.
+ * Computes the nodes' CPU time per operation. It counts from the start of their processes to just after the final
+ * reads. Stateless.
  */
 final class NodeCpu {
     private static final double MICROS = 1e6;
@@ -16,10 +16,10 @@ final class NodeCpu {
     }
 
     /**
-     * The figures for all nodes and for each, whose time is divided by the operations that it was asked for.
+     * The figures for the whole cluster and for each node.
      *
-     * @param seconds of each node; NaN where it is not known
-     * @return null when it is not known of one of them
+     * @param seconds each node's CPU time, or NaN if it is unknown
+     * @return null if any node's time is unknown
      */
     static Map<String, Object> results(List<String> nodes, List<Double> seconds, History history) {
         double all = seconds.stream().mapToDouble(Double::doubleValue).sum();

@@ -1,8 +1,8 @@
 package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.cluster.fault.NodeControl;
-import gcounter.maelstrom.cluster.net.Disturbances;
 import gcounter.maelstrom.cluster.net.Message;
+import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.InitHandshake;
@@ -21,7 +21,7 @@ final class NodeSupervisor implements NodeControl {
 
     private final List<String> nodes;
     private final Cluster cluster;
-    private final Disturbances disturbances;
+    private final NetworkFaults networkFaults;
     private final InitHandshake handshake;
     private final Clients clients;
     private final CycleClock clock;
@@ -31,11 +31,11 @@ final class NodeSupervisor implements NodeControl {
     private final BitSet paused = new BitSet();
     private final long[] resumed;
 
-    NodeSupervisor(List<String> nodes, Cluster cluster, Disturbances disturbances, InitHandshake handshake,
+    NodeSupervisor(List<String> nodes, Cluster cluster, NetworkFaults networkFaults, InitHandshake handshake,
                    Clients clients, CycleClock clock) {
         this.nodes = nodes;
         this.cluster = cluster;
-        this.disturbances = disturbances;
+        this.networkFaults = networkFaults;
         this.handshake = handshake;
         this.clients = clients;
         this.clock = clock;
@@ -52,7 +52,7 @@ final class NodeSupervisor implements NodeControl {
         killed.set(node);
         resume(node);
         handshake.forget(node);
-        disturbances.disconnect(nodes.get(node));
+        networkFaults.disconnect(nodes.get(node));
         clients.suspend(node, clock.now());
     }
 
@@ -69,7 +69,7 @@ final class NodeSupervisor implements NodeControl {
     void started(int node) {
         starting.clear(node);
         killed.clear(node);
-        disturbances.reconnect(nodes.get(node));
+        networkFaults.reconnect(nodes.get(node));
         handshake.begin(node, clock.now());
     }
 
@@ -112,6 +112,6 @@ final class NodeSupervisor implements NodeControl {
 
     /** Whether the node was paused, or the workbench stalled, since the given time on the conductor's clock. */
     boolean wasPaused(int node, long since) {
-        return clock.stoodStillSince(since) || paused.get(node) || resumed[node] != NEVER && resumed[node] >= since;
+        return clock.stalledSince(since) || paused.get(node) || resumed[node] != NEVER && resumed[node] >= since;
     }
 }

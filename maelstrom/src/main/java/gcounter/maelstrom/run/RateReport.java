@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Whether as many operations began as were asked for, and if not, who was the limit. That is, the first of these
- * that holds:
+ * Compares the achieved rate with the requested one, and names the bottleneck if it fell short. The bottleneck is the
+ * first of these that applies:
  * <ol>
  * <li>the workbench, when one of its threads kept a core busy;
  * <li>a node, when it kept a core busy, or left messages unread half of the time or more;
  * <li>the machine, when all of its cores were busy, a good part of them with the test;
  * <li>the node whose answers took longest, when the network's latency does not explain it;
- * <li>concurrency: every client was waiting for an answer, and nobody was short of anything.
+ * <li>concurrency: all clients were waiting for replies, and no resource was exhausted.
  * </ol>
  */
 final class RateReport {
@@ -25,9 +25,9 @@ final class RateReport {
     private static final double FULL = 0.9;
     private static final double UNREAD = 0.5;
     private static final double ALL_CORES = 0.95;
-    /** Whoever wants a processor gets a share of it, even where other programs keep all of them busy. */
+    /** A test that needs processors gets at least this share, even if other programs keep all of them busy. */
     private static final double SHARE = 0.2;
-    /** Milliseconds that an answer may take anyhow, and messages on its way that may each take the mean latency. */
+    /** A normal reply takes at most QUICK milliseconds, plus the mean latency of HOPS messages. */
     private static final double QUICK = 10;
     private static final double HOPS = 6;
 
@@ -42,8 +42,8 @@ final class RateReport {
     private String remark = "";
 
     /**
-     * @param began   how many operations began, the final reads not counted; -1 when a node cut the test short
-     * @param seconds how long clients asked for them
+     * @param began   the number of operations without the final reads, or -1 if a node crashed
+     * @param seconds how long clients sent operations
      * @param behind  how many seconds the operations were behind their schedule in the end
      * @param waits   how long each node's answers took on average, in milliseconds
      */
@@ -63,7 +63,7 @@ final class RateReport {
 
     /**
      * @param achieved operations a second
-     * @param missing  the part of the time that the operations were behind their schedule in the end
+     * @param missing  the final backlog, as a fraction of the test's duration
      */
     private void compare(double achieved, double missing) {
         Limit limit = missing > TOLERATED ? limit(achieved) : null;
@@ -85,7 +85,7 @@ final class RateReport {
         if (limit != null) {
             remark = text("The rate fell short by %.1f %%: %,.0f operations a second of %,.0f. The limit was %s%s.",
                     missing * 100, achieved, options.load().rate(), limit.reason(),
-                    options.network().nemesis().isEmpty() ? "" : "; faults had their part in it");
+                    options.network().nemesis().isEmpty() ? "" : ". Faults may have lowered the rate too");
             remark += noCoreLeft() ? coreUse() : "";
         }
     }
@@ -120,15 +120,17 @@ final class RateReport {
                     Numbers.format(waits.get(latest)), cores(latest)));
         }
         return new Limit("concurrency", text("concurrency: all %d clients were waiting for answers %.0f %% of the "
-                + "time, each for %s ms on average, and more of them may reach more", options.load().concurrency(),
-                saturation.starved() * 100, Numbers.format(1000 * options.load().concurrency() / achieved)));
+                + "time, each for %s ms on average. Raise --concurrency, for example to %d",
+                options.load().concurrency(),
+                saturation.starved() * 100, Numbers.format(1000 * options.load().concurrency() / achieved),
+                10L * options.load().concurrency()));
     }
 
     private boolean noCoreLeft() {
         return cpu.all() >= ALL_CORES * cores;
     }
 
-    /** How near a node was to being the limit: 1 for one that was. */
+    /** A node's load, scaled so that 1 or more makes it the bottleneck. */
     private double load(int node) {
         return Math.max(cores(node) / FULL, saturation.backlogged(node) / UNREAD);
     }
@@ -145,7 +147,7 @@ final class RateReport {
         return results;
     }
 
-    /** A sentence or two for people when the rate was not reached, or nothing. */
+    /** Explains why the rate was not reached. Empty if it was. */
     String remark() {
         return remark;
     }

@@ -16,16 +16,16 @@ final class ReportWriter {
     }
 
     /** Writes both files. A failure is printed, and does not change the verdict. */
-    static void write(TestOptions options, TestOutcome outcome, TestResults results, TestDirectory store,
+    static void write(TestOptions options, TestRecord recorded, TestResults results, TestDirectory store,
                       Console console) {
         try {
-            List<TimedMessage> messages = TimedMessage.of(outcome.messages(), outcome.start());
+            List<TimedMessage> messages = TimedMessage.of(recorded.messages(), recorded.start());
             MessageFile.write(messages, store.messages());
             Page page = new Page("A test of a grow-only counter").verdict(
                     results.valid().name().toLowerCase(Locale.ROOT), results.valid().headline(), results.reason());
             results.remarks().forEach(page::paragraph);
             page.listing(options.command());
-            new Report(page, results.map(), outcome.history(), messages).write(store.directory());
+            new Report(page, results.map(), recorded.history(), messages).write(store.directory());
         } catch (IOException | RuntimeException | Error e) {
             // Errors too: the verdict is already printed, and the exit status has to match it.
             console.line("The report could not be made: " + e + ".");

@@ -1,61 +1,47 @@
 package gcounter.maelstrom.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.plot.Numbers;
+import gcounter.maelstrom.report.Figure;
 import gcounter.maelstrom.report.HistoryFile;
+import gcounter.maelstrom.report.StoredResults;
 import gcounter.maelstrom.report.TestDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats the summary that a test prints at its end: the verdict, the main figures, errors and files. It fits 25 lines
- * of 80 columns, except for long file names.
+ * Formats the summary that a test prints at its end: the verdict, the main figures, errors and files. Lines have at
+ * most 80 columns, except for long file names.
  */
 final class Summary {
-    /** Up to 80 columns, or a word that is longer. */
-    private static final Pattern LINE = Pattern.compile("(\\S{80,}|.{1,80})(?: |$)", Pattern.DOTALL);
-    private static final int LINES = 25;
+    private static final int WIDTH = 80;
     private static final int LABEL = 12;
     private static final int MOST_ERRORS = 3;
-    private static final int LINES_OF_ERROR = 3;
+    private static final int LINES_OF_ERROR = 4;
+    private static final int LINES_OF_VIOLATION = 5;
 
     private final TestResults results;
-    private final Map<String, Object> map;
+    private final StoredResults stored;
     private final List<String> lines = new ArrayList<>();
 
     Summary(TestResults results, boolean report, TestDirectory store) {
         this.results = results;
-        this.map = results.map();
-        List<String> verdict = wrap(results.valid().verdict(results.reason()));
+        this.stored = StoredResults.of(results.map());
+        List<String> verdict = Text.wrap(results.valid().verdict(results.reason()), WIDTH);
         // The launcher finds out whether stdout is a terminal.
         lines.addAll(Boolean.getBoolean("maelstrom.colour") ? coloured(verdict, results.valid()) : verdict);
         lines.add("");
         figures();
         errors();
-        List<String> end = new ArrayList<>();
-        violation(end);
-        Path stored = store.directory().resolve("results.json");
-        boolean isStored = Files.exists(stored);
-        end.add(label("results") + (isStored ? stored : "not stored"));
-        if (report && isStored) {
-            end.add(label("report") + store.directory().resolve("report.html"));
-        }
-        if (Files.isDirectory(store.profiles())) {
-            end.add(label("profiles") + store.profiles());
-        }
-        if (isStored && !Files.exists(store.history())) {
-            end.add(label("history") + "not written: it would have more than " + HistoryFile.LONGEST + " lines");
-        }
-        List<String> remarks = results.remarks().stream().flatMap(remark -> wrap(remark).stream()).toList();
-        lines.addAll(remarks.subList(0, Math.max(0, Math.min(remarks.size(), LINES - 1 - lines.size() - end.size()))));
-        lines.addAll(end);
+        results.remarks().forEach(remark -> lines.addAll(Text.wrap(remark, WIDTH)));
+        violation();
+        files(report, store);
         if (results.valid() != Validity.UNKNOWN) {
             lines.add(results.valid().inMaelstrom());
         }
@@ -75,83 +61,82 @@ final class Summary {
     }
 
     private void figures() {
-        Map<?, ?> stats = part(map, "stats");
-        line("operations", figure(stats, "count") + ": " + figure(stats, "ok-count") + " ok, "
-                + figure(stats, "fail-count") + " failed, " + figure(stats, "info-count") + " in doubt");
-        Map<?, ?> rate = part(map, "rate");
-        if (rate.containsKey("achieved")) {
-            line("rate", figure(rate, "achieved") + "/s of " + figure(rate, "asked") + "/s asked for");
+        line("operations", number("/stats/count") + ": " + number("/stats/ok-count") + " ok, "
+                + number("/stats/fail-count") + " failed, " + number("/stats/info-count") + " in doubt");
+        if (has(Figure.THROUGHPUT)) {
+            line("rate", text(Figure.THROUGHPUT) + " of " + text(Figure.ASKED_RATE) + " asked for");
         }
         for (String operation : List.of("add", "read")) {
-            Map<?, ?> latency = part(part(map, "latency"), operation);
-            if (latency.get("count") instanceof Long count && count > 0) {
+            if (stored.latency(operation, "count") > 0) {
                 line(operation + "s", Stream.of("p50", "p99", "p99.9", "max")
-                        .map(name -> name + " " + figure(latency, name)).collect(Collectors.joining(", ")) + " ms");
+                        .map(name -> name + " " + Numbers.format(stored.latency(operation, name)))
+                        .collect(Collectors.joining(", ")) + " ms");
             }
         }
-        line("messages", figure(part(part(map, "net"), "servers"), "msgs-per-op")
-                + " between servers for each operation");
-        line("faults", faults());
-        Map<?, ?> cpu = part(map, "node-cpu");
-        if (cpu.get("us-per-op") != null) {
-            line("node CPU", figure(cpu, "us-per-op") + " µs for each operation, " + figure(cpu, "seconds")
-                    + " s from the nodes' start on");
+        line("messages", text(Figure.MESSAGES) + " between servers for each operation");
+        line("faults", stored.faults().isEmpty() ? "none" : stored.faults());
+        if (has(Figure.NODE_CPU)) {
+            line("node CPU", text(Figure.NODE_CPU) + " for each operation, " + number("/node-cpu/seconds")
+                    + " s in all, start included");
         }
     }
 
     private void errors() {
         List<FrequentError> errors = results.errors();
         for (int i = 0; i < Math.min(MOST_ERRORS, errors.size()); i++) {
-            List<String> wrapped = wrap(label(i == 0 ? "errors" : "") + errors.get(i).sentence());
-            lines.addAll(wrapped.subList(0, Math.min(wrapped.size(), LINES_OF_ERROR)));
+            List<String> wrapped = Text.wrap(errors.get(i).sentence(), WIDTH - LABEL, LINES_OF_ERROR);
+            for (int row = 0; row < wrapped.size(); row++) {
+                line(i == 0 && row == 0 ? "errors" : "", wrapped.get(row));
+            }
         }
-    }
-
-    private String faults() {
-        Map<Object, Integer> counts = new LinkedHashMap<>();
-        for (Object fault : (List<?>) map.get("faults")) {
-            counts.merge(((Map<?, ?>) fault).get("fault"), 1, Integer::sum);
-        }
-        return counts.isEmpty() ? "none" : counts.entrySet().stream()
-                .map(fault -> fault.getValue() + " " + fault.getKey()).collect(Collectors.joining(", "));
     }
 
     /** Adds the first violation, and the command that draws it. */
-    private void violation(List<String> end) {
-        for (Object finding : part(map, "workload").values()) {
-            if (finding instanceof Map<?, ?> check && check.get("violations") instanceof List<?> violations
-                    && !violations.isEmpty() && violations.get(0) instanceof Map<?, ?> first) {
-                String what = String.valueOf(first.get("what"));
+    private void violation() {
+        for (JsonNode check : stored.json().path("workload")) {
+            JsonNode first = check.path("violations").path(0);
+            if (first.isObject()) {
+                String what = first.path("what").asText();
                 if (!results.reason().contains(what)) {
-                    List<String> sentence = wrap("First violation: " + what);
-                    end.addAll(sentence.subList(0, Math.min(sentence.size(), LINES / 5)));
+                    lines.addAll(Text.wrap("First violation: " + what, WIDTH, LINES_OF_VIOLATION));
                 }
-                if (first.get("operation") instanceof Number operation) {
-                    end.add(label("drawn by") + "maelstrom/maelstrom lamport store/latest --operation " + operation);
+                if (first.has("operation")) {
+                    line("to draw it", "maelstrom/maelstrom lamport store/latest --operation "
+                            + first.get("operation"));
                 }
                 return;
             }
         }
     }
 
+    private void files(boolean report, TestDirectory store) {
+        Path file = store.directory().resolve("results.json");
+        boolean isStored = Files.exists(file);
+        line("results", isStored ? file.toString() : "not stored");
+        if (report && isStored) {
+            line("report", store.directory().resolve("report.html").toString());
+        }
+        if (Files.isDirectory(store.profiles())) {
+            line("profiles", store.profiles().toString());
+        }
+        if (isStored && !Files.exists(store.history())) {
+            line("history", "not written: it would have more than " + HistoryFile.LONGEST + " lines");
+        }
+    }
+
     private void line(String label, String text) {
-        lines.add(label(label) + text);
+        lines.add(label + " ".repeat(LABEL - label.length()) + text);
     }
 
-    private static String label(String label) {
-        return label + " ".repeat(LABEL - label.length());
+    private boolean has(Figure figure) {
+        return !Double.isNaN(figure.of(stored));
     }
 
-    private static Map<?, ?> part(Map<?, ?> map, String name) {
-        return map.get(name) instanceof Map<?, ?> part ? part : Map.of();
+    private String text(Figure figure) {
+        return figure.text(figure.of(stored));
     }
 
-    private static String figure(Map<?, ?> map, String name) {
-        return map.get(name) instanceof Number number ? Numbers.format(number.doubleValue()) : "–";
-    }
-
-    /** Breaks lines between words. */
-    private static List<String> wrap(String text) {
-        return LINE.matcher(text).results().map(line -> line.group(1)).toList();
+    private String number(String pointer) {
+        return Numbers.format(stored.figure(pointer));
     }
 }

@@ -1,13 +1,13 @@
 package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.check.RuleSet;
+import gcounter.maelstrom.cluster.fault.FaultInjector;
 import gcounter.maelstrom.cluster.fault.FaultKind;
-import gcounter.maelstrom.cluster.fault.Faults;
 import gcounter.maelstrom.cluster.fault.Nemesis;
-import gcounter.maelstrom.cluster.net.Disturbances;
 import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.Network;
+import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.EndOfProcess;
 import gcounter.maelstrom.cluster.process.Inbox;
@@ -80,8 +80,8 @@ final class TestBed {
         messages = new MessageLog(options.output().report() && options.load().rate() < HIGH_RATE ? MESSAGES_KEPT : 0,
                 options.output().logNetSend() ? console::line : null,
                 options.output().logNetRecv() ? console::line : null);
-        Disturbances disturbances = new Disturbances(seeds.split());
-        network = new Network(options.network().latency(), disturbances, journal, messages, seeds.split());
+        NetworkFaults networkFaults = new NetworkFaults(seeds.split());
+        network = new Network(options.network().latency(), networkFaults, journal, messages, seeds.split());
         RandomGenerator staleness = seeds.split();
         services = options.network().etcd() == null ? new MemoryServices(staleness)
                 : new EtcdStore(options.network().etcd(), inbox::wake,
@@ -98,14 +98,15 @@ final class TestBed {
                 new OperationMix(mix, options.load().largeDeltas() ? large : null), seeds.split(),
                 code -> !maelstrom && ErrorCodes.isDefinite(code), unsolicited, null);
         intervals = seeds.split();
-        supervisor = new NodeSupervisor(nodes, cluster, disturbances, handshake, clients, clock);
+        supervisor = new NodeSupervisor(nodes, cluster, networkFaults, handshake, clients, clock);
         router = new MessageRouter(nodes, network, services, cluster, registry, supervisor, clients, console,
                 maelstrom);
-        Faults faults = new Faults(nodes, services.names().stream().sorted().toList(), disturbances,
+        FaultInjector injector = new FaultInjector(nodes, services.names().stream().sorted().toList(), networkFaults,
                 supervisor, options.network().loss(), options.network().duplicate());
         Map<FaultKind, Random> random = Arrays.stream(FaultKind.values())
                 .collect(Collectors.toMap(Function.identity(), kind -> new Random(seeds.nextLong())));
-        nemesis = new Nemesis(options.network().nemesis(), faults, options.network().nemesisInterval() * NANOS, random);
+        nemesis = new Nemesis(options.network().nemesis(), injector, options.network().nemesisInterval() * NANOS,
+                random);
     }
 
     private static InitHandshake.Signs signs(Cluster cluster) {
@@ -132,12 +133,12 @@ final class TestBed {
         long now = clock.now();
         int work = inbox.drain(this::take) + router.deliver(now);
         handshake.doWork(now); // after the drain, which may have brought an init_ok
-        return work + (now < clock.caughtUp() ? 0 : clients.expire(now));
+        return work + (now < clock.backlogReadAt() ? 0 : clients.expire(now));
     }
 
     /** When the next message or timeout is due, or {@code Long.MAX_VALUE}. */
     long nextDue() {
-        long timeout = Math.max(clients.nextTimeout(), clock.caughtUp());
+        long timeout = Math.max(clients.nextTimeout(), clock.backlogReadAt());
         return Math.min(Math.min(network.nextDue(), handshake.deadline()), timeout);
     }
 

@@ -99,9 +99,9 @@ public record TestOptions(Nodes nodes, Load load, Network network, Demands deman
         double operations = load.rate * load.timeLimit;
         double needed = FOR_THE_REST + operations * BYTES_PER_OPERATION;
         return needed <= heap ? Optional.empty() : Optional.of(String.format(Locale.ROOT, "The history of %,.0f "
-                + "operations takes %.1f GiB of heap, and there are %.1f: if they come to so many, the test will run "
-                + "out of memory; MAELSTROM_JAVA_OPTS=-Xmx%.0fg would do.", operations, needed / GIB, heap / GIB,
-                Math.ceil(needed / GIB)));
+                + "operations takes %.1f GiB of heap, and there are %.1f: if the nodes reach that rate, the test "
+                + "will run out of memory; MAELSTROM_JAVA_OPTS=-Xmx%.0fg would do.", operations, needed / GIB,
+                heap / GIB, Math.ceil(needed / GIB)));
     }
 
     /** The options, by the names of their flags. */

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs a test in a JVM of its own, so that no test finds its way paved by those before it: in one JVM the first
- * would be slow and the last fast, whatever the nodes do. Ends with this JVM.
+ * Runs a test in its own JVM, so that no test profits from code that earlier tests have compiled. The process ends with
+ * this JVM.
  */
 public final class TestProcess {
     private static final int MOST_SECONDS = 5;
@@ -30,7 +30,7 @@ public final class TestProcess {
 
     /**
      * @param directory where the test runs
-     * @param output    the file that takes what it prints
+     * @param output    the file for its stdout and stderr
      * @return the test's exit status
      * @throws InterruptedException when it was closed
      */
@@ -69,13 +69,15 @@ public final class TestProcess {
         return lines.isEmpty() ? "It printed nothing." : lines.get(lines.size() - 1);
     }
 
-    /** If what ended a test is a signal that is about to end this JVM too, then there is nothing to say about it. */
+    /** Waits briefly for the shutdown hook, because a signal that ended the test may be about to end this JVM too. */
     public void awaitClose() throws InterruptedException {
         Thread.sleep(SIGNAL_MILLIS);
         requireOpen();
     }
 
-    /** Ends the test that runs, with its nodes, for good; answers whether it was open. For any thread. */
+    /**
+     * Ends the running test and its nodes, and prevents further tests. Returns false if already closed. For any thread.
+     */
     public synchronized boolean close() {
         boolean wasOpen = !closed;
         closed = true;

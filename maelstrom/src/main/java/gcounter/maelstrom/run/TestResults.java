@@ -6,7 +6,7 @@ import gcounter.maelstrom.check.LatencySummary;
 import gcounter.maelstrom.check.OutcomeChecks;
 import gcounter.maelstrom.check.Validity;
 import gcounter.maelstrom.check.WorkloadCheck;
-import gcounter.maelstrom.cluster.fault.Episode;
+import gcounter.maelstrom.cluster.fault.Fault;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.workload.History;
@@ -30,58 +30,59 @@ final class TestResults {
     private static final double MILLIS = 1000;
 
     private final Map<String, Object> map = new LinkedHashMap<>();
-    private final TestOutcome outcome;
+    private final TestRecord recorded;
     private final TestOptions options;
     private final Finding workload;
     private final RateReport rate;
     private final LatencySummary latencies;
     private Finding verdict;
 
-    TestResults(TestOutcome outcome, TestOptions options) {
-        this.outcome = outcome;
+    TestResults(TestRecord recorded, TestOptions options) {
+        this.recorded = recorded;
         this.options = options;
-        rate = new RateReport(options, outcome.crash() == null ? asked() : -1, outcome.asked(), outcome.behind(),
-                outcome.saturation(), outcome.cpu(), Runtime.getRuntime().availableProcessors(), waits());
-        latencies = new LatencySummary(outcome.history(), (long) (options.load().warmUp() * NANOS));
+        rate = new RateReport(options, recorded.crash() == null ? asked() : -1, recorded.asked(), recorded.behind(),
+                recorded.saturation(), recorded.cpu(), Runtime.getRuntime().availableProcessors(), waits());
+        latencies = new LatencySummary(recorded.history(), (long) (options.load().warmUp() * NANOS));
         map.put("valid?", null);
-        if (outcome.interrupted()) {
+        if (recorded.interrupted()) {
             map.put("partial", true);
         }
         workload = new WorkloadCheck(options.nodes().names(), options.demands().rules())
-                .check(outcome.history(), outcome.unsolicited());
-        verdict = outcome.interrupted() ? interruption() : new Finding(Validity.VALID, workload.reason(), Map.of());
+                .check(recorded.history(), recorded.unsolicited());
+        verdict = recorded.interrupted() ? interruption() : new Finding(Validity.VALID, workload.reason(), Map.of());
         add("nodes", nodes());
         add("workload", workload);
-        addOfWhole("stats", OutcomeChecks.stats(outcome.history()));
-        map.put("errors", outcome.errors());
-        addOfWhole("availability", OutcomeChecks.availability(outcome.history(), options.demands().availability()));
+        addUnlessInterrupted("stats", OutcomeChecks.stats(recorded.history()));
+        map.put("errors", recorded.errors());
+        addUnlessInterrupted("availability",
+                OutcomeChecks.availability(recorded.history(), options.demands().availability()));
         add("net", net());
         map.put("latency", latencies.results());
         map.put("rate", rate.results());
-        Map<String, Object> nodeCpu = NodeCpu.results(options.nodes().names(), outcome.nodeSeconds(),
-                outcome.history());
+        Map<String, Object> nodeCpu = NodeCpu.results(options.nodes().names(), recorded.nodeSeconds(),
+                recorded.history());
         if (nodeCpu != null) {
             map.put("node-cpu", nodeCpu);
         }
-        map.put("faults", outcome.faults().stream().map(this::fault).toList());
+        map.put("faults", recorded.faults().stream().map(this::fault).toList());
         map.put("test", options.results());
         map.put("valid?", verdict.valid().label());
     }
 
     /** The number of operations, without the final reads. */
     private long asked() {
-        History history = outcome.history();
+        History history = recorded.history();
         return IntStream.range(0, history.size()).filter(row -> history.operation(row) != Operation.FINAL_READ).count();
     }
 
     private Finding interruption() {
         return new Finding(Validity.UNKNOWN, String.format(Locale.ROOT, "This is a partial report, because the test "
-                + "was interrupted after %.1f of %d s.", outcome.asked(), options.load().timeLimit()), Map.of());
+                + "was interrupted after %.1f of %d s.", recorded.asked(), options.load().timeLimit()), Map.of());
     }
 
     /** Each node's mean response time in milliseconds, timeouts included. */
     private List<Double> waits() {
-        History history = outcome.history();
+        History history = recorded.history();
         double[] sums = new double[options.nodes().names().size()];
         int[] counts = new int[sums.length];
         for (int row = 0; row < history.size(); row++) {
@@ -100,13 +101,13 @@ final class TestResults {
     }
 
     /** Adds a check that needs the whole history. It gives no verdict on an interrupted test. */
-    private void addOfWhole(String name, Finding finding) {
-        add(name, outcome.interrupted() ? new Finding(Validity.UNKNOWN, null, finding.details()) : finding);
+    private void addUnlessInterrupted(String name, Finding finding) {
+        add(name, recorded.interrupted() ? new Finding(Validity.UNKNOWN, null, finding.details()) : finding);
     }
 
     private Finding nodes() {
-        Map<String, Object> details = new LinkedHashMap<>(outcome.protocolErrors());
-        NodeCrash crash = outcome.crash();
+        Map<String, Object> details = new LinkedHashMap<>(recorded.protocolErrors());
+        NodeCrash crash = recorded.crash();
         if (crash == null) {
             return Finding.valid(details);
         }
@@ -115,8 +116,8 @@ final class TestResults {
     }
 
     private Finding net() {
-        Journal journal = outcome.journal();
-        int operations = outcome.history().size();
+        Journal journal = recorded.journal();
+        int operations = recorded.history().size();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("all", count(journal.all(), operations));
         details.put("clients", count(journal.clients(), 0));
@@ -147,14 +148,14 @@ final class TestResults {
         return details;
     }
 
-    private Map<String, Object> fault(Episode episode) {
+    private Map<String, Object> fault(Fault fault) {
         Map<String, Object> details = new LinkedHashMap<>();
-        details.put("fault", episode.fault().toString());
-        details.put("begin", outcome.seconds(episode.begin()));
-        if (episode.end() != Episode.NOT_YET) {
-            details.put("end", outcome.seconds(episode.end()));
+        details.put("fault", fault.kind().toString());
+        details.put("begin", recorded.seconds(fault.begin()));
+        if (fault.end() != Fault.NOT_YET) {
+            details.put("end", recorded.seconds(fault.end()));
         }
-        details.putAll(episode.details());
+        details.putAll(fault.details());
         return details;
     }
 
@@ -177,12 +178,12 @@ final class TestResults {
 
     /** The errors that clients received, the most frequent first. */
     List<FrequentError> errors() {
-        return outcome.errors();
+        return recorded.errors();
     }
 
     /** Warnings and hints to show beside the verdict. */
     List<String> remarks() {
-        String partial = outcome.interrupted() && valid() == Validity.INVALID ? interruption().reason() : "";
+        String partial = recorded.interrupted() && valid() == Validity.INVALID ? interruption().reason() : "";
         return Stream.of(partial, rate.remark(),
                 WorkloadCheck.warning(workload.details(), options.load().largeDeltas()))
                 .filter(remark -> !remark.isEmpty()).toList();

@@ -63,7 +63,7 @@ public final class TestRun {
         Thread hook = new Thread(this::interrupted, "kill nodes");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            return runForAllToSee();
+            return runWithProgress();
         } catch (IOException e) {
             throw new TestException("The results can't be stored under '" + directory.toAbsolutePath() + "': "
                     + e + ".");
@@ -100,7 +100,7 @@ public final class TestRun {
         }
     }
 
-    private Validity runForAllToSee() throws TestException, InterruptedException, IOException {
+    private Validity runWithProgress() throws TestException, InterruptedException, IOException {
         String problem = options.network().etcd() == null ? null : EtcdStore.problem(options.network().etcd());
         if (problem != null) {
             throw new TestException("No member of etcd answers: " + problem + ".");
@@ -122,14 +122,14 @@ public final class TestRun {
                 startNodes(store, recorder);
                 conductor.run();
             } catch (TestException e) {
-                explain(conductor.outcome(), store);
+                explain(conductor.recorded(), store);
                 file.failed(e.getMessage());
                 link(store);
                 logFailure(store, e.getMessage());
                 throw e;
             }
             if (!conductor.isDone()) {
-                explain(conductor.outcome(), store);
+                explain(conductor.recorded(), store);
             }
             cluster.stop(recorder.grace(Cluster.GRACE));
             progress.over();
@@ -137,9 +137,9 @@ public final class TestRun {
             if (!missing.isEmpty()) {
                 console.line(missing);
             }
-            TestOutcome outcome = conductor.outcome();
-            Validity valid = judge(outcome, conditions, store);
-            if (outcome.interrupted()) {
+            TestRecord recorded = conductor.recorded();
+            Validity valid = judge(recorded, conditions, store);
+            if (recorded.interrupted()) {
                 throw new InterruptedException();
             }
             return valid;
@@ -166,15 +166,15 @@ public final class TestRun {
      *
      * @throws InterruptedException if a signal ended the test before any operation completed
      */
-    private void explain(TestOutcome outcome, TestDirectory store) throws InterruptedException {
+    private void explain(TestRecord recorded, TestDirectory store) throws InterruptedException {
         Thread.sleep(SIGNAL_MILLIS);
-        NodeCrash crash = outcome.crash();
-        if (interrupted && outcome.history().ended() == 0) {
+        NodeCrash crash = recorded.crash();
+        if (interrupted && recorded.history().ended() == 0) {
             throw new InterruptedException();
         } else if (!interrupted && crash != null) {
             String log = store.directory().resolve("node-logs").resolve(crash.node() + ".log").toString();
             console.line(crash.stderr().isEmpty() ? "It wrote nothing to stderr, which goes to " + log + "."
-                    : "The last that it wrote to stderr, all of which is in " + log + ":\n  "
+                    : "The end of its stderr, from " + log + ":\n  "
                             + String.join("\n  ", crash.stderr()));
         }
     }
@@ -197,12 +197,12 @@ public final class TestRun {
     }
 
     /** Stores the results. It does not throw, so that the verdict is printed even if the disk is full. */
-    private void save(TestOutcome outcome, TestResults results, TestDirectory store) {
+    private void save(TestRecord recorded, TestResults results, TestDirectory store) {
         try {
             results.latencies().write(store.latencies());
             store.writeResults(results.map());
-            HistoryFile.write(outcome.history(), options.nodes().names(), store.history());
-            JepsenLog.write(store.directory(), outcome.began(), options.command(), outcome.history(),
+            HistoryFile.write(recorded.history(), options.nodes().names(), store.history());
+            JepsenLog.write(store.directory(), recorded.began(), options.command(), recorded.history(),
                     MaelstromResults.write(results.map(), store.directory()), results.valid(), results.reason());
         } catch (IOException e) {
             console.line("Not everything could be stored: " + e + ".");
@@ -210,12 +210,12 @@ public final class TestRun {
     }
 
     /** Runs the checks, stores the results, prints the summary, and writes the report. */
-    private Validity judge(TestOutcome outcome, Conditions conditions, TestDirectory store)
+    private Validity judge(TestRecord recorded, Conditions conditions, TestDirectory store)
             throws IOException, InterruptedException {
-        TestResults results = new TestResults(outcome, options);
+        TestResults results = new TestResults(recorded, options);
         results.map().put("version", ProgramVersion.number());
         results.map().put(Conditions.NAME, conditions.all());
-        save(outcome, results, store);
+        save(recorded, results, store);
         link(store);
         stored = true;
         if (options.output().printResults()) {
@@ -224,7 +224,7 @@ public final class TestRun {
         new Summary(results, options.output().report(), store).lines().forEach(out::println);
         out.flush();
         if (options.output().report()) {
-            ReportWriter.write(options, outcome, results, store, console);
+            ReportWriter.write(options, recorded, results, store, console);
         }
         return results.valid();
     }

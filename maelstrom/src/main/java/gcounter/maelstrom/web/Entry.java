@@ -1,44 +1,41 @@
 package gcounter.maelstrom.web;
 
+import com.google.common.collect.Maps;
 import gcounter.maelstrom.check.Validity;
 import gcounter.maelstrom.console.LiveFile;
+import gcounter.maelstrom.report.Figure;
 import gcounter.maelstrom.report.LiveLog;
 import gcounter.maelstrom.report.NotATestException;
 import gcounter.maelstrom.report.StoredResults;
 import gcounter.maelstrom.report.TestDirectory;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A stored test, as far as the list shows it. Immutable. Figures are NaN where there are none.
+ * A stored or running test, with the data that the list shows. Immutable.
  *
- * @param path     of its directory below the store, with slashes
- * @param time     when it began, for people; its directory's name where that is no time
- * @param remark   why it has no results; empty when the figures say it all
+ * @param path     its directory relative to the store, with slashes
+ * @param time     when it began, or its directory's name if that is not a time
+ * @param remark   why it has no results, or an empty string
  * @param node     the node's program and its arguments
- * @param options  what it was asked to be, by the options' names
- * @param asked    operations a second that it was to make
- * @param achieved operations a second that it made
- * @param p50      of the latency of adds, in milliseconds
- * @param p99      likewise
- * @param faults   what was broken, and how often
- * @param messages between servers, for each operation
+ * @param options  its options, by name
+ * @param figures  every figure; NaN if the test did not measure it
+ * @param faults   the number of faults of each kind, as text
  */
 record Entry(String path, String time, State state, String remark, String node, Map<String, String> options,
-             double asked, double achieved, double p50, double p99, String faults, double messages) {
-    /** How a test stands. */
+             Map<Figure, Double> figures, String faults) {
+    /** The verdict of a test, or the reason why it has none. */
     enum State {
         RUNNING("running"),
         VALID(Validity.VALID.remark()),
         INVALID(Validity.INVALID.remark()),
         UNKNOWN(Validity.UNKNOWN.remark()),
-        /** Its directory is there and grows no more: it was interrupted, or could not be run. */
+        /** The test was interrupted or could not run. */
         NO_RESULTS("no results"),
-        /** It has results that are not what a test leaves. */
+        /** The results can't be read. */
         DAMAGED("damaged");
 
         private final String label;
@@ -51,7 +48,7 @@ record Entry(String path, String time, State state, String remark, String node, 
             return label;
         }
 
-        /** The class that colours it on a page. */
+        /** The CSS class that gives it its colour. */
         String css() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -67,7 +64,7 @@ record Entry(String path, String time, State state, String remark, String node, 
         }
     }
 
-    /** @param directory of a test that has no results, or not yet */
+    /** @param directory the directory of a test without results */
     static Entry unfinished(String path, Path directory) {
         StoredResults options = new StoredResults(LiveLog.all(directory).stream().findFirst()
                 .orElse(LiveLog.parse("")));
@@ -75,20 +72,20 @@ record Entry(String path, String time, State state, String remark, String node, 
             return of(path, State.RUNNING, "", options);
         }
         String reason = LiveLog.last(directory).path(LiveFile.END).asText();
-        return of(path, State.NO_RESULTS, reason.isEmpty() ? "it was broken off" : reason, options);
+        return of(path, State.NO_RESULTS, reason.isEmpty() ? "it was interrupted" : reason, options);
     }
 
     private static Entry of(String path, State state, String remark, StoredResults results) {
-        Map<String, Integer> faults = new LinkedHashMap<>();
-        results.json().path("faults").forEach(fault -> faults.merge(fault.path("fault").asText(), 1, Integer::sum));
         return new Entry(path, TestDirectory.time(path.substring(path.lastIndexOf('/') + 1)), state, remark,
-                results.node(), results.options(), results.figure("/rate/asked"), results.figure("/rate/achieved"),
-                results.latency("add", "p50"), results.latency("add", "p99"), faults.entrySet().stream()
-                        .map(fault -> fault.getValue() + " " + fault.getKey()).collect(Collectors.joining(", ")),
-                results.figure("/net/servers/msgs-per-op"));
+                results.node(), results.options(), Maps.toMap(List.of(Figure.values()), figure -> figure.of(results)),
+                results.faults());
     }
 
-    /** Whether all words are somewhere in it. */
+    double figure(Figure figure) {
+        return figures.get(figure);
+    }
+
+    /** Whether its text contains all of these lower-case words. */
     boolean matches(String[] words) {
         String text = (path + " " + time + " " + state.label + " " + remark + " " + node + " " + options + " "
                 + faults).toLowerCase(Locale.ROOT);

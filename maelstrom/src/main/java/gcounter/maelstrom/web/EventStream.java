@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends what a test has appended, and appends from then on, as server-sent events: one for each line, and one named
- * {@code end} when nothing more will come. The request's thread, which it keeps until then.
+ * Streams a test's live file as server-sent events: one for each line, and finally one named {@code end}. It occupies
+ * the request's thread until then.
  */
 record EventStream(Path directory, OutputStream out) {
     private static final long LOOK_MILLIS = 200;
-    /** A comment that often tells a browser, and us, that the other side is there. */
+    /** After this long without an event, a comment is sent to detect a closed connection. */
     private static final long SILENCE = TimeUnit.SECONDS.toNanos(5);
 
     static void answer(HttpExchange exchange, Path directory) throws IOException, InterruptedException {

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Draws the list of tests that a query asks for, those that run at its top. One request. */
+/** Renders the filtered, sorted list of tests for one request. Running tests come first. */
 final class ListView {
     private static final int ROWS = 100;
-    /** They have columns of their own, or tell nothing. */
+    /** Options that have their own column, or are of no use in the list. */
     private static final Set<String> NOT_SHOWN = Set.of("bin", "arguments", "seed", "rate", "workload");
 
     private final TestIndex store;
@@ -40,7 +40,7 @@ final class ListView {
         Map<String, String> usual = usual();
         return Html.of("""
                 %s
-                <div class="table"><table class="tests"><thead><tr><th></th>%s<th>files</th></tr></thead><tbody>
+                <div class="table"><table class="tests"><thead><tr><th></th>%s</tr></thead><tbody>
                 %s</tbody></table></div>
                 <p class="pages">%s of %s tests%s%s%s</p>
                 """, cards(), Column.ALL.stream().map(this::heading).toList(),
@@ -73,7 +73,7 @@ final class ListView {
                 <a class="card" data-key="%s" href="/test/%s"><strong>%s</strong><span>%s</span>%s\
                 <span class="quiet">%s</span></a>
                 """, entry.path(), Html.link(entry.path()), what, entry.node(), Sparkline.of(store.rates(entry)),
-                LiveLog.standing(store.root().resolve(entry.path())));
+                LiveLog.progress(store.root().resolve(entry.path())));
     }
 
     private Html heading(Column column) {
@@ -81,31 +81,18 @@ final class ListView {
         boolean up = query.get("order").equals("up");
         String link = query.with("sort", column.name()).with("order", current && !up ? "up" : "").with("page", "")
                 .text();
-        return Html.of("<th class=\"%s\"%s>%s</th>", column.number() ? "n" : "",
+        return Html.of("<th class=\"%s\"%s>%s</th>", column.isNumeric() ? "n" : "",
                 current ? Html.of(" aria-sort=\"%s\"", up ? "ascending" : "descending") : "",
                 column.order() == null ? column.heading() : Html.of("<a href=\"?%s\">%s%s</a>", link, column.heading(),
                         !current ? "" : up ? " ↑" : " ↓"));
     }
 
     private Html row(Entry entry, Map<String, String> usual) {
+        Column.Row row = new Column.Row(entry, differing(entry, usual), Sparkline.of(store.rates(entry)), files(entry));
         return Html.of("""
                 <tr data-key="%1$s" class="%2$s">\
-                <td><input type="checkbox" name="t" form="compare" value="%1$s" aria-label="compare %1$s"></td>\
-                <td><a href="/test/%3$s">%4$s</a></td><td class="state">%5$s%6$s</td><td class="node">%7$s</td>\
-                <td class="options">%8$s</td>%9$s%10$s<td>%11$s</td>%12$s%13$s<td class="faults">%14$s</td>%15$s\
-                <td class="files">%16$s</td></tr>
-                """, entry.path(), entry.state().css(), Html.link(entry.path()), entry.time(), entry.state().label(),
-                entry.remark().isEmpty() ? "" : Html.of("<span class=\"quiet\">: %s</span>",
-                        entry.remark().replaceFirst("(?s)\\. .*", "")), // the test's page has the rest
-                entry.node(), differing(entry, usual), figure("asked/s", entry.asked()),
-                figure("achieved/s", entry.achieved()), Sparkline.of(store.rates(entry)), figure("p50 ms", entry.p50()),
-                figure("p99 ms", entry.p99()), entry.faults(), figure("messages/op", entry.messages()), files(entry));
-    }
-
-    /** @param label for a screen that is too narrow for headings */
-    private static Html figure(String label, double value) {
-        return Html.of("<td class=\"n\" data-label=\"%s\">%s</td>", label,
-                Double.isNaN(value) ? "" : Numbers.format(value));
+                <td><input type="checkbox" name="t" form="compare" value="%1$s" aria-label="compare %1$s"></td>%3$s</tr>
+                """, entry.path(), entry.state().css(), Column.ALL.stream().map(column -> column.html(row)).toList());
     }
 
     private List<Html> files(Entry entry) {
@@ -118,7 +105,7 @@ final class ListView {
                 ? Html.of("<a href=\"/store/%s/%s\">%s</a> ", Html.link(entry.path()), file, label) : Html.NONE;
     }
 
-    /** Of each option, what most tests have. */
+    /** The most common value of each option. */
     private Map<String, String> usual() {
         Map<String, Map<String, Long>> counts = new HashMap<>();
         all.forEach(entry -> entry.options().forEach((name, value) ->

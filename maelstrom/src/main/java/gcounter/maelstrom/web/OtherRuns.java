@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Draws the lists of sweeps and of benchmark runs, which are never many. One request. */
+/** Renders the lists of sweeps and benchmark runs. They are short, so they have no cache and no paging. */
 record OtherRuns(TestIndex store) {
     List<Html> html() {
         return List.of(

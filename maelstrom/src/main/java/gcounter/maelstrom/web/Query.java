@@ -6,11 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The fields of a form or a link, each of which may come many times. Immutable. */
+/** The fields of a query string or a form. A field may have several values. Immutable. */
 record Query(Map<String, List<String>> fields) {
     /**
-     * @param text as it comes behind the question mark, or in the body of a form; null for none
-     * @throws IllegalArgumentException when it is neither
+     * @param text a query string or the body of a form; may be null
+     * @throws IllegalArgumentException if it can't be decoded
      */
     static Query of(String text) {
         return new Query(new QueryStringDecoder(text == null ? "" : text, false).parameters());
@@ -20,20 +20,20 @@ record Query(Map<String, List<String>> fields) {
         return fields.getOrDefault(name, List.of());
     }
 
-    /** The first of that name; empty where there is none. */
+    /** The first value of a field, or an empty string. */
     String get(String name) {
         List<String> values = all(name);
         return values.isEmpty() ? "" : values.get(0);
     }
 
-    /** The same, with one field another; empty ones are left out. */
+    /** A copy with one field replaced. */
     Query with(String name, String value) {
         Map<String, List<String>> changed = new LinkedHashMap<>(fields);
         changed.put(name, List.of(value));
         return new Query(changed);
     }
 
-    /** As it comes behind a question mark. */
+    /** Encodes the non-empty fields as a query string. */
     String text() {
         QueryStringEncoder encoder = new QueryStringEncoder("");
         fields.forEach((name, values) -> values.stream().filter(value -> !value.isEmpty())

@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
-/** The answer to one request. Every one says what a browser may do with it. The request's thread. */
+/** Sends the response to one request, with headers that restrict what the browser may do. The request's thread. */
 final class Reply {
-    /** A page may take scripts, styles and pictures from here alone, and none from its own text. */
+    /** Pages may load scripts, styles and images only from this server, and have none inline. */
     private static final String PAGE_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
             + "img-src 'self'; connect-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; "
             + "frame-ancestors 'none'";
@@ -63,7 +63,7 @@ final class Reply {
         page(200, title, main);
     }
 
-    /** @param sentence what is wrong */
+    /** @param sentence the error message */
     void failure(int status, String sentence) throws IOException {
         page(status, "Sorry", Html.of("<h1>%s</h1>\n", sentence));
     }
@@ -71,12 +71,12 @@ final class Reply {
     private void page(int status, String title, Html main) throws IOException {
         Html header = Html.of("""
                 <header><a href="/">Tests</a>%s<button id="theme" type="button" hidden>light or dark</button></header>
-                """, runs ? new Html("<a href=\"/run\">Start one</a>") : "");
+                """, runs ? new Html("<a href=\"/run\">Start a test</a>") : "");
         Html page = Page.frame(title + " – maelstrom", HEAD, header, main, Html.NONE);
         send(status, HTML, page.text().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A part of a page, unless the browser has the very same already. */
+    /** Sends a part of a page, or 304 if the browser's copy is current. */
     void fragment(Html html) throws IOException {
         byte[] bytes = html.text().getBytes(StandardCharsets.UTF_8);
         CRC32C sum = new CRC32C();
@@ -109,7 +109,7 @@ final class Reply {
         }
     }
 
-    /** A file that pages are made of. */
+    /** Sends a script, style sheet or icon from the class path. */
     void asset(String name) throws IOException {
         String type = ASSETS.get(name.substring(name.lastIndexOf('.') + 1));
         try (InputStream in = type == null || !name.matches("[A-Za-z.]+") ? null : Page.resource(name)) {

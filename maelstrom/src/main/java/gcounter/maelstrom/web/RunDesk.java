@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Takes forms that start and cancel commands, if they carry the token of its own pages. For any thread. */
+/** Renders the page that starts and cancels commands, and handles its forms. For any thread. */
 public final class RunDesk implements AutoCloseable {
     private final List<RunForm> forms;
     private final Function<List<String>, String> complaints;
     private final Runs runs;
-    /** Which nobody can guess. */
+    /** A random token in every form, against cross-site request forgery. */
     private final String token = UUID.randomUUID().toString();
 
     /**
-     * @param forms      what may be started
-     * @param complaints says in a sentence what is wrong with a command line; empty for nothing
+     * @param forms      a form for each command that may be started
+     * @param complaints validates a command line, and returns an error message or an empty string
      */
     public RunDesk(List<RunForm> forms, Function<List<String>, String> complaints, Runs runs) {
         this.forms = forms;
@@ -25,7 +25,7 @@ public final class RunDesk implements AutoCloseable {
         this.runs = runs;
     }
 
-    /** @param complaint why the last form was not taken; empty for none */
+    /** @param complaint why the last form was rejected, or an empty string */
     Html page(String complaint) {
         List<String> commands = runs.commands();
         return Html.of("<h1>Start a test</h1>\n%s%s%s%s%s%s",
@@ -36,7 +36,7 @@ public final class RunDesk implements AutoCloseable {
                         <form method="post" action="/cancel"><input type="hidden" name="token" value="%s">\
                         <button id="cancel">Cancel</button></form>
                         """, commands.isEmpty() ? "" : token),
-                part("<h2>The last one</h2><pre>%s</pre>\n", runs.last()),
+                part("<h2>The last command</h2><pre>%s</pre>\n", runs.last()),
                 forms.stream().map(form -> form.html(token)).toList());
     }
 
@@ -44,20 +44,20 @@ public final class RunDesk implements AutoCloseable {
         return text.isEmpty() ? Html.NONE : Html.of(template, text);
     }
 
-    /** Whether the form is one of its own. */
+    /** Whether the form carries this server's token. */
     boolean knows(Query form) {
         return MessageDigest.isEqual(form.get("token").getBytes(StandardCharsets.UTF_8),
                 token.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Starts what a form asks for; answers why not, or nothing. */
+    /** Starts a form's command. Returns an error message, or an empty string. */
     String start(Query form) {
         for (RunForm one : forms) {
             if (one.command().name().equals(form.get("command"))) {
                 List<String> arguments = one.arguments(form);
                 String complaint = complaints.apply(arguments);
                 return !complaint.isEmpty() ? complaint : runs.start(arguments) ? ""
-                        : "One runs and one waits already: wait for one of them, or cancel.";
+                        : "One command is running and another is waiting. Try again later, or cancel them.";
             }
         }
         return "There is no command '" + form.get("command") + "' to be started.";

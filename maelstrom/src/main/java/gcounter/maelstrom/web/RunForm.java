@@ -8,16 +8,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * A form for a command that may be started from a page: what a flag is called, does and is by default stands at the
- * flag alone. Immutable.
+ * The form that starts one command. Labels, help texts and defaults come from the command's flags. Immutable.
  *
- * @param command which also takes the node's arguments, behind two dashes
- * @param flags   those that matter
+ * @param command a command that takes the node's arguments after {@code --}
+ * @param flags   the flags to offer
  */
 public record RunForm(CommandSpec command, List<String> flags) {
     private static final String ARGUMENTS = "--";
 
-    /** @param token what shows that a form came from here */
+    /** @param token proves that the form came from this server */
     Html html(String token) {
         ArgSpec arguments = command.positionalParameters().get(0);
         return Html.of("""
@@ -48,7 +47,7 @@ public record RunForm(CommandSpec command, List<String> flags) {
         return argument.defaultValue() == null ? "" : argument.defaultValue();
     }
 
-    /** The command line that a filled form asks for: of the flags only those that are not as they are by default. */
+    /** The command line for a submitted form, without the flags that have their default value. */
     List<String> arguments(Query form) {
         List<String> arguments = new ArrayList<>(List.of(command.name()));
         for (String flag : flags) {

@@ -12,8 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * What was started from the page: one command at a time, and one that waits. Each is a process of its own, which ends
- * with this one. For any thread; the commands are waited for by one of its own.
+ * The queue of commands started from the page: one runs, and one more may wait. Each runs in its own process, which
+ * ends with the server. For any thread.
  */
 public final class Runs implements AutoCloseable {
     private static final int MOST = 2;
@@ -31,9 +31,9 @@ public final class Runs implements AutoCloseable {
     private String last = "";
 
     /**
-     * @param directory where commands run: the one that the store is in
-     * @param output    the file that takes what they print
-     * @param processes makes a process that runs a command line of this program
+     * @param directory the commands' working directory, which contains the store
+     * @param output    the file for their output
+     * @param processes creates the process for a command
      */
     public Runs(Path directory, Path output, Supplier<TestProcess> processes) {
         this.directory = directory;
@@ -47,17 +47,17 @@ public final class Runs implements AutoCloseable {
         }
     }
 
-    /** What runs, and behind it what waits. */
+    /** The running command, followed by the waiting one. */
     synchronized List<String> commands() {
         return runs.stream().map(Run::command).toList();
     }
 
-    /** What the last one that ended printed; empty before the first. */
+    /** The output of the last finished command, or an empty string. */
     synchronized String last() {
         return last;
     }
 
-    /** Starts a command, now or when the one that runs has ended; answers whether there was room for it. */
+    /** Queues a command. Returns false if the queue is full. */
     synchronized boolean start(List<String> arguments) {
         if (runs.size() == MOST) {
             return false;
@@ -88,7 +88,7 @@ public final class Runs implements AutoCloseable {
         }
     }
 
-    /** Ends what runs, its nodes with it, and first what waits, which so never runs. */
+    /** Cancels both commands. The waiting one goes first, so that it never starts. */
     void cancel() {
         List<Run> all;
         synchronized (this) {

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A curve the size of a word, from zero to its own top. Stateless. */
+/** Draws a word-sized curve, scaled from zero to its maximum. Stateless. */
 final class Sparkline {
     private static final int WIDTH = 96;
     private static final int HEIGHT = 22;
@@ -17,7 +17,7 @@ final class Sparkline {
     private Sparkline() {
     }
 
-    /** As a picture in a page; nothing where there is no curve. */
+    /** An inline SVG, or nothing for fewer than two values. */
     static Html of(double[] values) {
         if (values.length < 2) {
             return Html.NONE;
@@ -34,7 +34,7 @@ final class Sparkline {
                 WIDTH, HEIGHT, Numbers.format(Math.rint(top)), points);
     }
 
-    /** Of a long run, the mean of each of so many parts. */
+    /** Reduces a long series to {@link #MOST_POINTS} means. */
     private static double[] means(double[] values) {
         int parts = Math.min(MOST_POINTS, values.length);
         return IntStream.range(0, parts).mapToDouble(part -> Arrays.stream(values, part * values.length / parts,

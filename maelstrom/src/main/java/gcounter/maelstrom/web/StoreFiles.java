@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds what is in the store by the path of a link, and nothing outside of it. Immutable; for any thread. */
+/** Maps URL paths to files in the store, and never to files outside it. Immutable. */
 record StoreFiles(Path root) {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "svg", "image/svg+xml",
             "png", "image/png");
 
-    /** The file or directory; null when there is none, or it is none of the store's. */
+    /** The file or directory, or null if it is missing or outside the store. */
     Path find(String path) {
         try {
             Path found = root.resolve(path).normalize();
@@ -36,7 +36,7 @@ record StoreFiles(Path root) {
         }
     }
 
-    /** Whatever is not known to be something else is shown as text, so that no browser runs it. */
+    /** A file's media type. Unknown types are served as text, so that no browser runs them. */
     static String type(Path file) {
         String name = file.getFileName().toString();
         return TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), TEXT);
@@ -47,7 +47,7 @@ record StoreFiles(Path root) {
         return Html.of("<h1>%s</h1>\n%s", root.relativize(directory), links(directory));
     }
 
-    /** What is in a directory; other directories end with a slash. */
+    /** Links to a directory's entries. Subdirectories end with a slash. */
     Html links(Path directory) {
         String path = root.relativize(directory).toString();
         try (Stream<Path> children = Files.list(directory)) {

@@ -17,23 +17,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The tests in the results folder. It reads a test again only if the time stamp of its file has changed, so ten
- * thousand tests take ten thousand looks at a time stamp. Any thread.
+ * A cache of the tests in the store. It reads a test again only if the time stamp of its results has changed. For any
+ * thread.
  */
 final class TestIndex {
-    /** Where others than tests are. */
+    /** Directories of the store that are not workloads. */
     static final String SWEEPS = "sweep";
     static final String BENCHMARKS = "bench";
 
     private final Path root;
     private Map<Path, Known> known = new HashMap<>();
 
-    /** @param root the store's directory, which need not be there yet */
+    /** @param root the store's directory, which need not exist yet */
     TestIndex(Path root) {
         this.root = root;
     }
 
-    /** What was read when the file was last written at that time. */
+    /** A cached entry, with the time stamp of its results. */
     private record Known(FileTime written, Path directory, Entry entry, double[] rates) {
     }
 
@@ -57,14 +57,14 @@ final class TestIndex {
                 .sorted(Comparator.comparing(Entry::time).thenComparing(Entry::path).reversed()).toList();
     }
 
-    /** One test, wherever below the store it is. */
+    /** The test in any directory below the store. */
     synchronized Entry entry(Path directory) {
         Known now = look(known, directory);
         known.put(directory, now);
         return now.entry;
     }
 
-    /** The test of a sweep that runs now; null when none does. */
+    /** A sweep's running test, or null. */
     Entry running(Path sweep) {
         for (Path point : directories(sweep)) {
             List<Path> tests = Files.exists(point.resolve("results.json")) ? List.of()
@@ -99,7 +99,7 @@ final class TestIndex {
         }
     }
 
-    /** Operations a second, every half second; read when first asked for, and again as long as the test runs. */
+    /** A test's throughput in each half second. It is cached once the test has ended. */
     synchronized double[] rates(Entry entry) {
         Known one = known.get(root.resolve(entry.path()));
         if (one != null && one.rates != null) {
@@ -112,12 +112,12 @@ final class TestIndex {
         return rates;
     }
 
-    /** A directory as its links have it. */
+    /** A directory's path relative to the store, for links. */
     String path(Path directory) {
         return root.relativize(directory).toString().replace('\\', '/');
     }
 
-    /** The directories in one, links to others left out; none when it is not there. */
+    /** The sorted subdirectories, without symbolic links. Empty if the parent can't be read. */
     static List<Path> directories(Path parent) {
         try (Stream<Path> children = Files.list(parent)) {
             return children.filter(child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)).sorted().toList();

@@ -1,12 +1,16 @@
 package gcounter.maelstrom.web;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.plot.Html;
 import gcounter.maelstrom.plot.Numbers;
+import gcounter.maelstrom.report.Figure;
 import gcounter.maelstrom.report.LiveLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Draws one test: its curves as they grow, and its report when it is over. One request. */
+/** Renders the page of one test: live charts while it runs, and its report afterwards. */
 final class TestPage {
     private final StoreFiles files;
     private final Path directory;
@@ -31,24 +35,33 @@ final class TestPage {
                 <p class="state %s" id="state"><strong>%s</strong>%s%s</p>
                 %s<h2>Files</h2>
                 %s""", title(), entry.state().css(), entry.state().label(),
-                entry.remark().isEmpty() ? "" : ": " + entry.remark(), Double.isNaN(entry.achieved()) ? ""
-                        : "; " + Numbers.format(entry.achieved()) + " of " + Numbers.format(entry.asked())
-                                + " operations/s",
+                entry.remark().isEmpty() ? "" : ": " + entry.remark(), rate(),
                 hasReport ? report(path) : live(path), files.links(directory));
+    }
+
+    private String rate() {
+        double throughput = entry.figure(Figure.THROUGHPUT);
+        return Double.isNaN(throughput) ? "" : "; " + Numbers.format(throughput) + " of "
+                + Numbers.format(entry.figure(Figure.ASKED_RATE)) + " operations/s";
     }
 
     private static Html report(String path) {
         return Html.of("""
-                <p><a href="/store/%1$s/report.html">The report alone</a></p>
+                <p><a href="/store/%1$s/report.html">Open the report on its own page</a></p>
                 <iframe class="report" title="report" sandbox="allow-scripts" src="/store/%1$s/report.html"></iframe>
                 """, path);
     }
 
-    /** The script draws here what comes by the stream. */
+    /** The element in which {@code web.js} draws the live charts. */
     private Html live(String path) {
+        ObjectNode colors = JsonNodeFactory.instance.objectNode();
+        for (FaultKind kind : FaultKind.values()) {
+            colors.put(kind.toString(), kind.color());
+        }
         return Html.of("""
-                <div id="live" data-stream="/stream/%1$s" data-main="/main/%1$s" data-over="%2$s">\
+                <div id="live" data-stream="/stream/%1$s" data-main="/main/%1$s" data-over="%2$s" \
+                data-fault-colors="%3$s">\
                 <noscript>The curves need JavaScript.</noscript></div>
-                """, path, LiveLog.isOver(directory));
+                """, path, LiveLog.isOver(directory), colors);
     }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
-/** Answers a browser's requests for the pages of a store. For any thread; each request has one of its own. */
+/** The HTTP server of {@code maelstrom serve}, which routes requests to the pages. Each request has its own thread. */
 public final class WebServer implements AutoCloseable {
     private static final int BACKLOG = 64;
     private static final int LONGEST_FORM = 1 << 16;
@@ -35,9 +35,9 @@ public final class WebServer implements AutoCloseable {
     });
 
     /**
-     * @param root the store's directory, which need not be there yet
-     * @param desk takes what is to be started; null when nothing may be
-     * @throws IOException when the address is taken, or is none of this machine's
+     * @param root the store's directory, which need not exist yet
+     * @param desk handles the forms that start tests; null without {@code --allow-runs}
+     * @throws IOException if the address is in use or not local
      */
     public WebServer(Path root, InetSocketAddress address, RunDesk desk) throws IOException {
         this.store = new TestIndex(root.toAbsolutePath().normalize());
@@ -49,13 +49,13 @@ public final class WebServer implements AutoCloseable {
         server.setExecutor(threads);
     }
 
-    /** Starts to answer; reads what there is, so that the first list is there at once. */
+    /** Starts the server, and reads the store so that the first page loads quickly. */
     public void start() {
         server.start();
         store.entries();
     }
 
-    /** Where it listens, as a browser takes it. */
+    /** The URL of the list of tests. */
     public String url() {
         return hosts.url();
     }
@@ -80,7 +80,7 @@ public final class WebServer implements AutoCloseable {
             } else if (exchange.getRequestMethod().equals("GET") || reply.isHead()) {
                 get(exchange, reply);
             } else {
-                reply.failure(405, "Only pages can be asked for here.");
+                reply.failure(405, "This server accepts only GET and HEAD requests.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -95,7 +95,7 @@ public final class WebServer implements AutoCloseable {
         try {
             query = Query.of(exchange.getRequestURI().getRawQuery());
         } catch (IllegalArgumentException e) {
-            reply.failure(400, "What is behind the question mark can't be read.");
+            reply.failure(400, "The query string can't be decoded.");
             return;
         }
         switch (parts[0]) {
@@ -128,7 +128,7 @@ public final class WebServer implements AutoCloseable {
                 <form id="compare" action="/compare"></form>
                 <div id="list">
                 %s</div>
-                <p class="compare"><button form="compare">Compare the two that are ticked</button></p>
+                <p class="compare"><button form="compare">Compare the two selected tests</button></p>
                 """, query.get("q"), states, listing(query));
     }
 
@@ -153,7 +153,7 @@ public final class WebServer implements AutoCloseable {
         Path found = files.find(rest);
         if (found == null) {
             reply.failure(404, "There is nothing at '" + path + "'.");
-        } else if (Files.exists(found.resolve("live.jsonl"))) { // a test, which has a page that says more
+        } else if (Files.exists(found.resolve("live.jsonl"))) { // a test has its own page
             reply.redirect(files.test(found.toRealPath()));
         } else if (Files.isDirectory(found)) {
             reply.page(rest, files.listing(found));
@@ -178,13 +178,13 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    /** A stream keeps its thread, so that there must not be any number of them. */
+    /** Streams a test's progress. The number of streams is limited, because each occupies a thread. */
     private void stream(HttpExchange exchange, Path directory, Reply reply) throws IOException, InterruptedException {
         if (reply.isHead()) {
             reply.failure(405, "A stream has no end, so only GET reads it.");
             return;
         } else if (!streams.tryAcquire()) {
-            reply.failure(503, MOST_STREAMS + " pages show how a test runs already: close one of them.");
+            reply.failure(503, MOST_STREAMS + " pages are already following running tests: close one of them.");
             return;
         }
         try {
@@ -196,7 +196,7 @@ public final class WebServer implements AutoCloseable {
 
     private void run(Reply reply) throws IOException {
         if (desk == null) {
-            reply.failure(404, "Nothing can be started from here: that takes maelstrom serve --allow-runs.");
+            reply.failure(404, "To start tests from this page, run maelstrom serve --allow-runs.");
         } else {
             reply.page("Start a test", desk.page(""));
         }
@@ -206,7 +206,7 @@ public final class WebServer implements AutoCloseable {
         Query form = Query.of(new String(exchange.getRequestBody().readNBytes(LONGEST_FORM), StandardCharsets.UTF_8));
         String path = exchange.getRequestURI().getPath();
         if (!desk.knows(form)) {
-            reply.failure(403, "This form is not of this page, or too old: load the page anew.");
+            reply.failure(403, "This form has expired or comes from another site. Reload the page.");
         } else if (path.equals("/cancel")) {
             desk.cancel();
             reply.redirect("/run");

@@ -5,17 +5,17 @@ import java.util.List;
 
 /** Assigns client ids, and finds current and former clients by id. Conductor's thread only. */
 public final class ClientRegistry {
-    private final List<Client> clients = new ArrayList<>();
+    private final List<ClientState> clients = new ArrayList<>();
 
     /** Creates a client with the next id. The worker is -1 for a client that only sends {@code init}. */
-    Client add(int worker, int node) {
-        Client client = new Client(clients.size(), worker, node);
+    ClientState add(int worker, int node) {
+        ClientState client = new ClientState(clients.size(), worker, node);
         clients.add(client);
         return client;
     }
 
     /** The client with this id, or null if there never was one. */
-    Client get(int number) {
+    ClientState get(int number) {
         return known(number) ? clients.get(number) : null;
     }
 

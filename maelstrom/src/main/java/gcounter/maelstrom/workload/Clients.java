@@ -30,10 +30,10 @@ public final class Clients {
     private final UnsolicitedReplies unsolicited;
     private final Repeats repeats;
     /** The current client of each worker. */
-    private final Client[] clients;
+    private final ClientState[] clients;
     private int waiting;
     /** No request times out before this time. */
-    private long nextTimeout = Client.NEVER;
+    private long nextTimeout = ClientState.NEVER;
     private long start;
 
     /**
@@ -55,7 +55,7 @@ public final class Clients {
         this.definite = definite;
         this.unsolicited = unsolicited;
         this.repeats = repeats;
-        clients = new Client[workers];
+        clients = new ClientState[workers];
     }
 
     /** Creates the clients, and sets the origin of the history's times. */
@@ -70,7 +70,7 @@ public final class Clients {
     public int issue(Schedule schedule, long now) {
         int issued = 0;
         while (!pool.isEmpty() && schedule.next() <= now) {
-            Client client = clients[pool.take(WorkerPool.NONE)];
+            ClientState client = clients[pool.take(WorkerPool.NONE)];
             long delta = mix.draw();
             boolean read = delta == OperationMix.READ;
             invoke(client, read ? Operation.READ : Operation.ADD, schedule.next(), now, read ? 0 : delta);
@@ -89,7 +89,7 @@ public final class Clients {
             } else if (pool.isEmpty()) {
                 return;
             } else {
-                Client client = clients[pool.take(next.node())];
+                ClientState client = clients[pool.take(next.node())];
                 client.repeat = next;
                 history.repeat(next.row(), client.node);
                 ask(client, next.row(), now);
@@ -106,7 +106,7 @@ public final class Clients {
     public void suspend(int node, long now) {
         pool.suspend(node);
         for (int worker = node; worker < clients.length; worker += nodes) {
-            if (clients[worker].deadline != Client.NEVER) {
+            if (clients[worker].deadline != ClientState.NEVER) {
                 end(clients[worker], now - start, Outcome.INFO, History.KILLED);
             }
         }
@@ -120,16 +120,16 @@ public final class Clients {
     /** Sends a final read from every client. All clients must be free, and all nodes up. */
     public void finalReads(long now) {
         pool.clear();
-        for (Client client : clients) {
+        for (ClientState client : clients) {
             invoke(client, Operation.FINAL_READ, now, now, 0);
         }
     }
 
-    private void invoke(Client client, Operation operation, long intended, long now, long delta) {
+    private void invoke(ClientState client, Operation operation, long intended, long now, long delta) {
         ask(client, history.begin(operation, client.number, client.node, intended - start, now - start, delta), now);
     }
 
-    private void ask(Client client, int row, long now) {
+    private void ask(ClientState client, int row, long now) {
         client.row = row;
         client.deadline = now + TIMEOUT;
         nextTimeout = Math.min(nextTimeout, client.deadline);
@@ -149,9 +149,9 @@ public final class Clients {
      * @return false if the reply was awaited and is malformed
      */
     public boolean receive(int node, Reply reply, long now) {
-        Client client = registry.get(reply.client());
+        ClientState client = registry.get(reply.client());
         long time = now - start;
-        if (client == null || client.deadline == Client.NEVER || reply.inReplyTo() != client.requests) {
+        if (client == null || client.deadline == ClientState.NEVER || reply.inReplyTo() != client.requests) {
             unsolicited.take(node, reply, client, time);
             return true;
         }
@@ -187,8 +187,8 @@ public final class Clients {
     public int expire(long now) {
         int expired = 0;
         if (now >= nextTimeout) {
-            nextTimeout = Client.NEVER;
-            for (Client client : clients) {
+            nextTimeout = ClientState.NEVER;
+            for (ClientState client : clients) {
                 if (client.deadline <= now) {
                     end(client, now - start, Outcome.INFO, History.TIMED_OUT);
                     expired++;
@@ -200,7 +200,7 @@ public final class Clients {
     }
 
     /** Ends an attempt. That ends the operation too, unless it is an add that will be retried. */
-    private void end(Client client, long time, Outcome outcome, int code) {
+    private void end(ClientState client, long time, Outcome outcome, int code) {
         Outcome known = outcome;
         if (repeats != null && history.operation(client.row) == Operation.ADD) {
             known = repeats.end(client, time, history.invoked(client.row), outcome, code);
@@ -217,9 +217,9 @@ public final class Clients {
         release(client);
     }
 
-    private void release(Client client) {
+    private void release(ClientState client) {
         waiting--;
-        client.deadline = Client.NEVER;
+        client.deadline = ClientState.NEVER;
         pool.release(client.worker);
     }
 

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.workload;
 
+import gcounter.maelstrom.console.Text;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -54,7 +55,7 @@ public final class ErrorReplies {
     }
 
     public void add(int node, long code, String text) {
-        String shown = text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
+        String shown = Text.shorten(text, LONGEST);
         String key = code + " " + (kinds.size() < MOST_TEXTS ? NUMBER.matcher(shown).replaceAll("0") : "");
         Kind kind = kinds.computeIfAbsent(key, added -> new Kind(code, shown));
         kind.nodes.set(node);

@@ -24,7 +24,7 @@ public final class InitHandshake {
     private final long limit;
     private final Signs signs;
     /** The client that waits for each node, or null. */
-    private final Client[] awaited;
+    private final ClientState[] awaited;
     /** Each node's reply with a wrong {@code in_reply_to}, or null. */
     private final String[] mistaken;
     private final int[] extensions;
@@ -49,7 +49,7 @@ public final class InitHandshake {
         this.registry = registry;
         this.limit = limit;
         this.signs = signs;
-        awaited = new Client[nodes.size()];
+        awaited = new ClientState[nodes.size()];
         mistaken = new String[nodes.size()];
         extensions = new int[nodes.size()];
     }
@@ -81,7 +81,7 @@ public final class InitHandshake {
 
     /** Suspends the timeout of a paused node. */
     public void hold(int node) {
-        waitUntil(node, Client.NEVER);
+        waitUntil(node, ClientState.NEVER);
     }
 
     /** Restarts a node's timeout. */
@@ -102,7 +102,7 @@ public final class InitHandshake {
      * @return the node that is now ready, or -1 if the reply is not the awaited {@code init_ok}
      */
     public int receive(Reply reply, Message message, long now) {
-        Client client = registry.get(reply.client());
+        ClientState client = registry.get(reply.client());
         if (!awaits(reply.client())) {
             return -1;
         }
@@ -116,8 +116,8 @@ public final class InitHandshake {
             return -1;
         }
         forget(client.node);
-        for (Client other : awaited) {
-            if (other != null && other.deadline != Client.NEVER) {
+        for (ClientState other : awaited) {
+            if (other != null && other.deadline != ClientState.NEVER) {
                 release(other.node, now);
             }
         }
@@ -126,13 +126,13 @@ public final class InitHandshake {
 
     /** Whether this client is waiting for {@code init_ok}. */
     public boolean awaits(int client) {
-        Client known = registry.get(client);
+        ClientState known = registry.get(client);
         return known != null && awaited[known.node] == known;
     }
 
     /** Extends the deadline of busy nodes, and reports the first node that has timed out. */
     public void doWork(long now) {
-        for (Client client : awaited) {
+        for (ClientState client : awaited) {
             if (client != null && now >= client.deadline) {
                 if (extensions[client.node]++ < MOST_EXTENSIONS && signs.isWorking(client.node)) {
                     client.deadline = now + EXTENSION;
@@ -146,21 +146,22 @@ public final class InitHandshake {
     }
 
     /** Explains a timeout from the node's output. */
-    private String explanation(Client client) {
+    private String explanation(ClientState client) {
         String line = signs.unfinishedLine(client.node);
         if (mistaken[client.node] != null) {
             return "It sent " + mistaken[client.node] + ", which lacks the msg_id of the request: Maelstrom expects "
                     + expected(client);
         } else if (line == null) {
-            return "It has printed nothing: if it did answer, the answer is still in a buffer, because programs have to"
-                    + " flush stdout after each line when it is a pipe";
+            return "It has printed nothing. If it starts slowly, raise --init-timeout. If it did answer, the reply is "
+                    + "still in a buffer: a node has to flush stdout after each line";
         } else if (!line.isBlank()) {
             return "It printed this without a line feed at its end, and Maelstrom reads whole lines: " + line;
         }
-        return "What it printed had other receivers: Maelstrom expects " + expected(client) + " for c" + client.number;
+        return "It sent messages, but none to the sender of init: Maelstrom expects " + expected(client) + " for c"
+                + client.number;
     }
 
-    private static String expected(Client client) {
+    private static String expected(ClientState client) {
         return "{\"type\":\"init_ok\",\"in_reply_to\":" + client.requests + "}";
     }
 
@@ -172,6 +173,6 @@ public final class InitHandshake {
     /** The earliest deadline, or {@code Long.MAX_VALUE}. */
     public long deadline() {
         return Arrays.stream(awaited).filter(Objects::nonNull).mapToLong(client -> client.deadline).min()
-                .orElse(Client.NEVER);
+                .orElse(ClientState.NEVER);
     }
 }

@@ -16,7 +16,7 @@ public final class ProgressMeter {
     private static final long WINDOW = TimeUnit.MILLISECONDS.toNanos(500);
     private static final double NANOS_PER_MILLI = 1e6;
     /** The sample size. A larger sample would delay the conductor. */
-    private static final int MOST_LOOKED_AT = 2000;
+    private static final int SAMPLE_SIZE = 2000;
 
     private final Histogram latencies = new Histogram(TimeUnit.MINUTES.toNanos(10), 2);
     private final Long[] lags;
@@ -49,7 +49,7 @@ public final class ProgressMeter {
         if (now - windowStart >= WINDOW) {
             long ok = history.count(Outcome.OK);
             double rate = (ok - windowCount) * (double) TimeUnit.SECONDS.toNanos(1) / (now - windowStart);
-            look(history, windowStart - start);
+            sample(history, windowStart - start);
             boolean none = latencies.getTotalCount() == 0;
             pace = new Snapshot.Pace(rate, none ? Double.NaN : latencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
                     none ? Double.NaN : latencies.getValueAtPercentile(99) / NANOS_PER_MILLI,
@@ -63,10 +63,10 @@ public final class ProgressMeter {
     }
 
     /** Samples the latencies and the staleness of the operations that ended in the last half second. */
-    private void look(History history, long begin) {
+    private void sample(History history, long begin) {
         latencies.reset();
         Arrays.fill(lags, null);
-        int step = 1 + (history.ended() - windowEnded) / MOST_LOOKED_AT;
+        int step = 1 + (history.ended() - windowEnded) / SAMPLE_SIZE;
         for (int place = windowEnded; place < history.ended(); place += step) {
             int row = history.endedIn(place);
             if (history.outcome(row) == Outcome.OK) {

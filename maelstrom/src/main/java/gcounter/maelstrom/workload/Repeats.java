@@ -52,7 +52,7 @@ public final class Repeats {
      * @param outcome of this attempt alone
      * @return the add's outcome, or OPEN if it will be retried
      */
-    Outcome end(Client client, long time, long begun, Outcome outcome, int code) {
+    Outcome end(ClientState client, long time, long begun, Outcome outcome, int code) {
         Repeat before = client.repeat;
         attempts += before == null ? 0 : 1;
         if (outcome == Outcome.OK) {

@@ -44,7 +44,7 @@ public final class RequestWriter {
     }
 
     /** @param keyPrefix forms the add's key together with its row; null for no key */
-    void add(Client client, long delta, byte[] keyPrefix) {
+    void add(ClientState client, long delta, byte[] keyPrefix) {
         ByteBuilder out = begin(client, "add", add).number(delta);
         if (keyPrefix != null) {
             out.raw(KEY).raw(keyPrefix).number(client.row).raw(QUOTE);
@@ -52,22 +52,22 @@ public final class RequestWriter {
         end(client, "add", out);
     }
 
-    void read(Client client) {
+    void read(ClientState client) {
         end(client, "read", begin(client, "read", read));
     }
 
-    void init(Client client) {
+    void init(ClientState client) {
         end(client, "init", begin(client, "init", init));
     }
 
-    private ByteBuilder begin(Client client, String type, byte[][] templates) {
+    private ByteBuilder begin(ClientState client, String type, byte[][] templates) {
         ByteBuilder out = outgoing.apply(client.node);
         start = out.length();
         id = network.countRequest(type);
         return out.raw(ID).number(id).raw(SRC).number(client.number).raw(templates[client.node]);
     }
 
-    private void end(Client client, String type, ByteBuilder out) {
+    private void end(ClientState client, String type, ByteBuilder out) {
         out.raw(MSG_ID).number(++client.requests).raw(END);
         if (network.isTraced()) {
             String line = out.since(start);

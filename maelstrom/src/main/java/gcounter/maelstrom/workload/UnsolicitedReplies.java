@@ -34,11 +34,11 @@ public final class UnsolicitedReplies {
      *
      * @param client the reply's destination, or null if that client never existed
      */
-    void take(int node, Reply reply, Client client, long time) {
+    void take(int node, Reply reply, ClientState client, long time) {
         add(new UnsolicitedReply(kind(reply, client), node, "c" + reply.client(), reply.inReplyTo(), time));
     }
 
-    private Kind kind(Reply reply, Client client) {
+    private Kind kind(Reply reply, ClientState client) {
         if (client == null || reply.inReplyTo() < 1 || reply.inReplyTo() > client.requests) {
             return Kind.UNKNOWN;
         }

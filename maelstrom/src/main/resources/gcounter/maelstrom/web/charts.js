@@ -1,7 +1,6 @@
 "use strict";
 // Draws each chart that a page describes, in the page's colours, and again when those change.
 const Charts = (() => {
-  const FAULTS = {partition: "purple", kill: "red", pause: "ochre", loss: "teal", "kv-outage": "orange"};
   const LANE = 15;
   const drawn = new Set();
 
@@ -120,7 +119,7 @@ const Charts = (() => {
         for (const span of this.chart.spans.filter(one => one.name === fault)) {
           const from = place(span.from);
           const width = Math.max(ratio, place(span.to) - from);
-          ctx.fillStyle = color(FAULTS[fault] ?? "slate");
+          ctx.fillStyle = color(span.color ?? "slate");
           ctx.fillRect(from, top, width, 11 * ratio);
           ctx.rect(from, bbox.top, width, bbox.height);
         }

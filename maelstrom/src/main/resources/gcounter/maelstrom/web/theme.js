@@ -1,5 +1,5 @@
 "use strict";
-// Runs before anything is drawn: what was chosen last holds, else what the system prefers.
+// Applies the saved theme before the page is drawn. Without one, the system's preference applies.
 (() => {
   const root = document.documentElement;
   const chosen = localStorage.getItem("theme");

@@ -1,5 +1,5 @@
 "use strict";
-// The list: what is typed filters at once, and the list stays right while tests come and go.
+// The list of tests: filters while the user types, and refreshes every second.
 (() => {
   const list = document.getElementById("list");
   if (!list) {
@@ -17,8 +17,8 @@
     compare.parentElement.hidden = ticked().length === 0;
   };
 
-  // Makes what is in one element like what is in another. What both have, by its key or else by its kind, stays the
-  // same element, so that no click, tick or focus is lost by it.
+  // Updates the children of an element to match another's. A child with the same key or tag is kept, so that no
+  // click, tick or focus is lost.
   const become = (place, wanted) => {
     const key = node => node.dataset?.key ?? node.nodeName;
     const old = [...place.childNodes];
@@ -103,7 +103,7 @@
   mayCompare();
 })();
 
-// A test: its curves grow by what the stream brings; when it is over, the page is asked for anew.
+// The page of a running test: draws the streamed progress, and loads the report when the test ends.
 (() => {
   const start = () => {
     const live = document.getElementById("live");
@@ -125,11 +125,12 @@
     log.className = "faults";
     live.append(log);
 
+    const faultColors = JSON.parse(live.dataset.faultColors);
     let charts = null;
-    let times, rate, p50, p99, lags, spans, broken, due;
+    let times, rate, p50, p99, lags, spans, active, due;
 
     const clear = () => {
-      times = []; rate = []; p50 = []; p99 = []; lags = {}; spans = []; broken = ""; due = false;
+      times = []; rate = []; p50 = []; p99 = []; lags = {}; spans = []; active = ""; due = false;
       log.textContent = "";
     };
     clear();
@@ -154,7 +155,7 @@
       due = false;
       const wanted = [chart("Operations per second", "succeeded (/s)", "LINEAR", {succeeded: rate}),
         chart("Latency", "latency (ms)", "LOG", {p50, p99}),
-        chart("What answers lacked of the acknowledged sum", "sum of adds", "LINEAR", lags)];
+        chart("Acknowledged adds that reads have not seen yet", "sum of adds", "LINEAR", lags)];
       if (charts) {
         charts.forEach((one, i) => one.show(wanted[i]));
       } else {
@@ -162,19 +163,19 @@
       }
     };
 
-    // What is broken comes as "kill n0, pause n1": the first word of each is the kind of fault.
+    // Active faults come as "kill n0, pause n1": the first word of each is the kind of fault.
     const fault = (time, now) => {
-      if (now === broken) {
+      if (now === active) {
         return;
       }
       const kinds = new Set(now.split(", ").filter(one => one).map(one => one.split(" ")[0]));
       spans.filter(span => span.to === Infinity && !kinds.delete(span.name)).forEach(span => {
         span.to = time;
       });
-      kinds.forEach(name => spans.push({name, from: time, to: Infinity}));
-      broken = now;
+      kinds.forEach(name => spans.push({name, color: faultColors[name], from: time, to: Infinity}));
+      active = now;
       const line = document.createElement("li");
-      line.textContent = `${time.toFixed(1)} s: ${now ? now : "all is mended"}`;
+      line.textContent = `${time.toFixed(1)} s: ${now ? now : "all faults healed"}`;
       log.append(line);
     };
 
@@ -192,14 +193,14 @@
       if ("seconds" in line) {
         const number = value => value.toLocaleString("en");
         figure("time", `${line.seconds.toFixed(0)} of ${line.total} s`);
-        figure("now", line.phase || "asking");
+        figure("phase", line.phase || "running");
         figure("rate", `${number(line.rate)}/s`);
         figure("p50", line.p50 === null ? "–" : `${Number(line.p50.toPrecision(3))} ms`);
         figure("p99", line.p99 === null ? "–" : `${Number(line.p99.toPrecision(3))} ms`);
         figure("ok", number(line.ok));
         figure("failed", number(line.fail));
         figure("in doubt", number(line.info));
-        figure("broken", line.faults || "nothing");
+        figure("faults", line.faults || "none");
       }
       if (!due) {
         due = true;
@@ -218,7 +219,7 @@
         stream.addEventListener("open", clear);
         stream.addEventListener("error", () => {
           if (stream?.readyState === EventSource.CLOSED) {
-            live.textContent = "There are no curves, because too many windows show some: close one, and reload this page.";
+            live.textContent = "Too many windows show live charts. Close one, and reload this page.";
           }
         });
         stream.addEventListener("message", event => take(JSON.parse(event.data)));

@@ -2,10 +2,12 @@ package gcounter.maelstrom.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -140,5 +142,20 @@ class CounterCheckTest {
         assertThat(finding.valid()).isEqualTo(Validity.VALID);
         assertThat((List<?>) finding.details().get("acceptable")).hasSize(100);
         assertThat(finding.details()).containsEntry("acceptable-count", 501);
+    }
+
+    @Test
+    void moreRecoveryTimeIsSuggestedOnlyIfItWasShort() {
+        assertThat(divergedAfter(1)).contains("lost for good", "have to repeat", "--recovery-time");
+        assertThat(divergedAfter(10)).contains("lost for good", "have to repeat").doesNotContain("--recovery-time");
+    }
+
+    private static String divergedAfter(long seconds) {
+        Timeline timeline = fiveAndThree();
+        long time = TimeUnit.SECONDS.toNanos(seconds);
+        for (long value : new long[] {5, 3}) {
+            timeline.history.complete(timeline.history.begin(Operation.FINAL_READ, 1, 0, time, time, 0), time, value);
+        }
+        return check(timeline).reason();
     }
 }

@@ -80,7 +80,7 @@ class OtherChecksTest {
     void atTheDemandedPartAvailabilityIsJudgedInSinglePrecisionAsInMaelstrom() {
         assertThat(availability(0.9, 9, 10).valid()).isEqualTo(Validity.INVALID);
         assertThat(availability(0.9, 9, 10).reason()).isEqualTo("9 of 10 operations succeeded; in single precision, "
-                + "as Maelstrom has it, that is 0.8999999761581421, less than --availability demands.");
+                + "which Maelstrom uses, that is 0.8999999761581421, less than --availability demands.");
         assertThat(availability(0.9, 10, 11).valid()).isEqualTo(Validity.VALID);
         assertThat(availability(0.6, 6, 10).valid()).isEqualTo(Validity.VALID);
         assertThat(availability(0.75, 3, 4).valid()).isEqualTo(Validity.VALID);

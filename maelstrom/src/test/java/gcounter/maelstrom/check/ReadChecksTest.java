@@ -28,9 +28,7 @@ class ReadChecksTest {
     }
 
     private static Finding check(Rule rule, History history) {
-        ReadCheck check = new ReadCheck(rule, history, NODES);
-        history.replay(check);
-        return check.finding();
+        return new ReadCheck(rule, history, NODES).check();
     }
 
     private static long count(Finding finding) {

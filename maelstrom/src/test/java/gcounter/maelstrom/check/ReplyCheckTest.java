@@ -7,6 +7,8 @@ import gcounter.maelstrom.workload.UnsolicitedReplies;
 import gcounter.maelstrom.workload.UnsolicitedReply;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReplyCheckTest {
@@ -17,7 +19,8 @@ class ReplyCheckTest {
             new UnsolicitedReplies(timeline.history, (node, time) -> false);
 
     private Map<String, Finding> findings() {
-        return new ReplyCheck(timeline.history, List.of("n0", "n1"), unsolicited).findings();
+        return Stream.of(Check.LATE_REPLIES, Check.SECOND_REPLIES, Check.UNKNOWN_REPLIES).collect(Collectors.toMap(
+                Check::toString, check -> check.run(timeline.history, List.of("n0", "n1"), unsolicited)));
     }
 
     @Test

@@ -265,7 +265,7 @@ class TestCommandTest {
         TestOptions options = ParsedOptions.ofTest("--rate", "500000", "--time-limit", "100");
         assertThat(options.memoryWarning(4L << 30)).isEmpty();
         assertThat(options.memoryWarning(2L << 30)).contains("The history of 50,000,000 operations takes "
-                + "2.9 GiB of heap, and there are 2.0: if they come to so many, the test will run out of memory; "
+                + "2.9 GiB of heap, and there are 2.0: if the nodes reach that rate, the test will run out of memory; "
                 + "MAELSTROM_JAVA_OPTS=-Xmx3g would do.");
         assertThat(run("test", "--bin", "/bin/false", "--rate", "1e9", "--time-limit", "1000000")).isEqualTo(255);
         assertThat(err.toString()).startsWith("The history of 1,000,000,000,000,000 operations takes ");

@@ -149,7 +149,8 @@ class BrowserIT extends WorkbenchTest {
             browser.one(".card").click();
             browser.await(() -> browser.texts(".figures dd").stream().anyMatch(text -> text.matches("\\d+/s")),
                     "a rate");
-            browser.await(() -> browser.texts("ol.faults li").toString().contains("all is mended"), "a fault's end");
+            browser.await(() -> browser.texts("ol.faults li").toString().contains("all faults healed"),
+                    "a fault's end");
             assertThat(browser.all(".chart canvas")).hasSize(3);
             assertThat(browser.texts("#state")).containsExactly("running");
             browser.await(() -> browser.texts("#state").toString().startsWith("[valid; "), "the verdict");

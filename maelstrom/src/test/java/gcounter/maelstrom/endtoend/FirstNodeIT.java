@@ -51,11 +51,11 @@ class FirstNodeIT {
     private static Stream<Mistake> mistakes() {
         return Stream.of(
                 new Mistake("doesn't flush", "pl", "$| = 1;", "", "did not answer init within 2 s\\. It has "
-                        + "printed nothing: .* flush stdout", "--init-timeout", "2"),
+                        + "printed nothing.* raise --init-timeout.* flush stdout", "--init-timeout", "2"),
                 new Mistake("forgets the line feed", "js", " + '\\n'", "", "without a line feed at its end, and "
                         + "Maelstrom reads whole lines: \\{\"src\":\"n0\"", "--init-timeout", "5"),
                 new Mistake("prints a greeting", "sh", "total=0", "total=0; echo 'counter started'",
-                        "no message .* everything else to stderr: counter started"),
+                        "not a message .* everything else to stderr: counter started"),
                 new Mistake("prints the language's own notation", "py", "json.dumps(message)", "message",
                         "not well-formed JSON: .*double.quote.*: \\{'src': 'n0'"),
                 new Mistake("prints JSON over several lines", "py", "json.dumps(message)",
@@ -77,11 +77,15 @@ class FirstNodeIT {
                 new Mistake("answers with a field too many", "py", "{\"type\": \"add_ok\"}",
                         "{\"type\": \"add_ok\", \"value\": total}",
                         "expects \\{\"type\":\"add_ok\".* and no other field"),
+                new Mistake("sends unused fields as null", "py", "{\"type\": \"add_ok\"}",
+                        "{\"type\": \"add_ok\", **dict.fromkeys(map(str, range(100)))}",
+                        "× malformed reply from n0: answered with \\{[^}]*…[^}]*}, but Maelstrom expects "
+                        + "\\{\"type\":\"add_ok\",\"in_reply_to\":\\d+} and no other field, not even as null"),
                 new Mistake("writes another node's name", "js", "src: request.dest", "src: 'n1'",
                         "in the name of 'n1': the src of its messages has to be the node_id"),
                 new Mistake("misspells a service", "py", "    total += ", "    print(json.dumps({\"src\": \"n0\", "
                         + "\"dest\": \"seq_kv\", \"body\": {\"type\": \"read\", \"key\": 1}}))\n        total += ",
-                        "'seq_kv', and there is nobody of that name\\. Did you mean 'seq-kv'\\?"),
+                        "'seq_kv', which does not exist\\. Did you mean 'seq-kv'\\?"),
                 new Mistake("answers errors", "pl", "answer($request, type => 'add_ok')",
                         "answer($request, type => 'error', code => 13, text => 'database is locked')",
                         "Not one add succeeded.* × error 13 \\(crash\\) from n0: database is locked"),
@@ -96,8 +100,8 @@ class FirstNodeIT {
                 new Mistake("answers every read with -1", "py", "\"value\": total", "\"value\": -1", "a node answered "
                         + "-1, but the counter starts at 0 and only grows"),
                 new Mistake("counts twice", "c", "total += ", "total += 2 * ", "It counted something twice"),
-                new Mistake("keeps its adds to itself", "js", "'\\n'", "'\\n'", "The nodes had not converged yet: .*"
-                        + "--recovery-time gives them more", "--node-count", "2"));
+                new Mistake("keeps its adds to itself", "js", "'\\n'", "'\\n'", "The nodes did not converge .*"
+                        + "raise --recovery-time", "--node-count", "2"));
     }
 
     @ParameterizedTest

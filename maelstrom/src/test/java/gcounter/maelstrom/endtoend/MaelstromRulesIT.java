@@ -84,7 +84,7 @@ class MaelstromRulesIT extends WorkbenchTest {
         assertThat(workbench.verdict()).matches("Not valid: Not one (add|read) succeeded\\.");
         assertThat(protocolErrors("nodes-no-longer-heard")).isEqualTo(2);
         assertThat(workbench.err.toString())
-                .contains("As in Maelstrom, nothing that node n0 says is heard from now on.");
+                .contains("As in Maelstrom, all further output of node n0 is ignored.");
     }
 
     @Test

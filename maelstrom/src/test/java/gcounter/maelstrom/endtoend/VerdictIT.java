@@ -62,7 +62,7 @@ class VerdictIT extends WorkbenchTest {
         assertThat(lines.stream().filter(line -> !line.matches("(results|report) .*"))).allMatch(
                 line -> line.length() <= 80);
         assertThat(workbench.out.toString()).containsSubsequence("operations", " ok, ", "rate", "adds", "p99",
-                "messages", "faults      none", "drawn by    maelstrom/maelstrom lamport store/latest --operation ",
+                "messages", "faults      none", "to draw it  maelstrom/maelstrom lamport store/latest --operation ",
                 "report ");
     }
 
@@ -106,11 +106,11 @@ class VerdictIT extends WorkbenchTest {
                 .containsPattern("\\d,\\d{3}\\{GMT}\tINFO\t"
                         + "\\[jepsen worker \\d+] jepsen.util: \\d+\t:ok\t:read\t\\d+\n")
                 .containsSubsequence("\t:start-partition\t", "\t:stop-partition\t", "\n :valid? true}\n",
-                        "\nEverything looks good! Valid: 2 final reads agree");
-        assertThat(workbench.out.toString()).endsWith("\nEverything looks good!\n");
+                        "\nValid: 2 final reads agree").endsWith("\nEverything looks good! ヽ(‘ー`)ノ\n");
+        assertThat(workbench.out.toString()).endsWith("\nEverything looks good! ヽ(‘ー`)ノ\n");
         assertThat(workbench.run("loses")).isEqualTo(1);
         assertThat(workbench.store().resolve("results.edn")).content().endsWith("\n :valid? false}\n");
-        assertThat(workbench.out.toString()).endsWith("\nAnalysis invalid!\n");
+        assertThat(workbench.out.toString()).endsWith("\nAnalysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻\n");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.plot.Page;
 import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.workload.History;
@@ -75,8 +76,9 @@ class ReportTest {
         List<JsonNode> charts = charts(html);
         assertThat(charts).extracting(chart -> chart.path("title").asText()).containsExactly("Throughput",
                 "Latency of adds", "Latency of reads", "Availability", "Convergence", "Latency distribution");
-        assertThat(charts.get(4).path("spans")).hasToString("[{\"name\":\"kill\",\"from\":0.2,\"to\":0.4},"
-                + "{\"name\":\"partition\",\"from\":0.3,\"to\":0.7}]");
+        assertThat(charts.get(4).path("spans")).hasToString(
+                "[{\"name\":\"kill\",\"color\":\"red\",\"from\":0.2,\"to\":0.4},"
+                + "{\"name\":\"partition\",\"color\":\"purple\",\"from\":0.3,\"to\":0.7}]");
         assertThat(charts.get(0).at("/series/0/y").valueStream().mapToDouble(JsonNode::asDouble).sum())
                 .isCloseTo(100 / 0.05, within(0.01));
     }
@@ -113,9 +115,9 @@ class ReportTest {
     @Test
     void aTestThatWasCutShortHasNoRate() throws IOException {
         assertThat(report(history(), Map.of("rate", Map.of("asked", 5.0, "achieved", 5.0)), List.of()))
-                .contains("operations per second<");
+                .contains(">throughput<");
         assertThat(report(history(), Map.of("rate", Map.of("asked", 5.0)), List.of()))
-                .doesNotContain("operations per second<");
+                .doesNotContain(">throughput<");
     }
 
     @Test
@@ -127,6 +129,13 @@ class ReportTest {
 
     @Test
     void aTestInWhichNothingHappenedHasAReportToo() throws IOException {
-        assertThat(report(new History(), Map.of(), List.of())).contains("In figures");
+        assertThat(report(new History(), Map.of(), List.of())).contains("Figures");
+    }
+
+    @Test
+    void everyFaultHasItsOwnColourInTheStyleSheet() throws IOException {
+        String html = report(history(), Map.of(), List.of());
+        assertThat(FaultKind.values()).extracting(FaultKind::color).doesNotHaveDuplicates()
+                .allMatch(color -> html.contains("--" + color + ":"));
     }
 }

@@ -88,11 +88,11 @@ class TestComparisonTest {
         refuses(run, directory, "'" + directory + "' is not the directory of a test: it has no results.json");
         Path foreign = Files.createDirectories(directory.resolve("foreign"));
         Files.writeString(foreign.resolve("results.json"), "[1, 2]");
-        refuses(foreign, run, "is not what a test leaves behind");
+        refuses(foreign, run, "does not hold a test's results");
         Files.writeString(foreign.resolve("results.json"), "{:valid? true}");
-        refuses(run, foreign, "results.json' ends early or is no JSON, as its line 1 shows");
+        refuses(run, foreign, "results.json' ends early or is not JSON, as its line 1 shows");
         Files.writeString(foreign.resolve("results.json"), "{\n\"valid?\": {");
-        refuses(run, foreign, "results.json' ends early or is no JSON, as its line 2 shows");
+        refuses(run, foreign, "results.json' ends early or is not JSON, as its line 2 shows");
     }
 
     @Test

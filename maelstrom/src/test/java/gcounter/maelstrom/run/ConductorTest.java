@@ -37,7 +37,7 @@ class ConductorTest {
     /** Leaps when there is an operation that has begun and not ended. */
     private long time() {
         if (conductor != null && !leaps.isEmpty()) {
-            History history = conductor.outcome().history();
+            History history = conductor.recorded().history();
             if (history.size() > history.ended()) {
                 leapt += (long) (leaps.remove() * TimeUnit.SECONDS.toNanos(1));
             }
@@ -45,7 +45,7 @@ class ConductorTest {
         return System.nanoTime() + leapt;
     }
 
-    private TestOutcome outcome(String node, Double... seconds) throws Exception {
+    private TestRecord recorded(String node, Double... seconds) throws Exception {
         leaps.addAll(List.of(seconds));
         Inbox inbox = new Inbox();
         Cluster cluster = new Cluster(inbox);
@@ -57,7 +57,7 @@ class ConductorTest {
                     new Console(new PrintWriter(new StringWriter())));
             conductor.run();
             assertThat(leaps).isEmpty();
-            return conductor.outcome();
+            return conductor.recorded();
         } finally {
             cluster.kill();
         }
@@ -65,16 +65,16 @@ class ConductorTest {
 
     @Test
     void afterAStandstillAnswersAreReadBeforeTheyAreGivenUp() throws Exception {
-        TestOutcome outcome = outcome(NODE, 6.0);
-        for (int row = 0; row < outcome.history().size(); row++) {
-            assertThat(outcome.history().outcome(row)).isEqualTo(Outcome.OK);
+        TestRecord recorded = recorded(NODE, 6.0);
+        for (int row = 0; row < recorded.history().size(); row++) {
+            assertThat(recorded.history().outcome(row)).isEqualTo(Outcome.OK);
         }
-        assertThat(outcome.unsolicited().count(UnsolicitedReply.Kind.LATE)).isZero();
+        assertThat(recorded.unsolicited().count(UnsolicitedReply.Kind.LATE)).isZero();
     }
 
     @Test
     void aStandstillExcusesWhatIsAnsweredLater() throws Exception {
-        TestOutcome outcome = outcome(NODE + " | { read -r init; echo \"$init\"; sleep 0.3; cat; }", 6.0, 0.9, 0.9);
-        assertThat(outcome.unsolicited().count(UnsolicitedReply.Kind.LATE)).isZero();
+        TestRecord recorded = recorded(NODE + " | { read -r init; echo \"$init\"; sleep 0.3; cat; }", 6.0, 0.9, 0.9);
+        assertThat(recorded.unsolicited().count(UnsolicitedReply.Kind.LATE)).isZero();
     }
 }

@@ -59,7 +59,7 @@ class RateReportTest {
                 .containsEntry("clients-all-waiting", 0.75);
         assertThat(report.remark()).isEqualTo("The rate fell short by 50.0 %: 500 operations a second of 1,000. "
                 + "The limit was concurrency: all 20 clients were waiting for answers 75 % of the time, each for "
-                + "40 ms on average, and more of them may reach more.");
+                + "40 ms on average. Raise --concurrency, for example to 200.");
     }
 
     @Test
@@ -108,7 +108,7 @@ class RateReportTest {
     void faultsAreMentioned() {
         RateReport report = new RateReport(options("--nemesis", "pause"), 5000, 10, 5, saturation(1, 0), RESTING, CORES,
                 QUICK);
-        assertThat(report.remark()).endsWith("; faults had their part in it.");
+        assertThat(report.remark()).endsWith(". Faults may have lowered the rate too.");
     }
 
     @Test

@@ -3,6 +3,7 @@ package gcounter.maelstrom.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.plot.Html;
+import gcounter.maelstrom.report.Figure;
 import gcounter.maelstrom.web.Entry.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,8 +43,9 @@ class TestIndexTest {
     void aTestIsReadAsFarAsItIsShown() throws Exception {
         test("20260102T030405.678Z", RESULTS.formatted("true"));
         Entry entry = only();
-        assertThat(entry).extracting(Entry::path, Entry::time, Entry::state, Entry::node, Entry::achieved,
-                Entry::p99, Entry::faults, Entry::messages).containsExactly("g-counter/20260102T030405.678Z",
+        assertThat(entry).extracting(Entry::path, Entry::time, Entry::state, Entry::node,
+                one -> one.figure(Figure.THROUGHPUT), one -> one.figure(Figure.ADD_P99), Entry::faults,
+                one -> one.figure(Figure.MESSAGES)).containsExactly("g-counter/20260102T030405.678Z",
                 "2026-01-02 03:04:05", State.VALID, "node --fast", 9.5, 2.5, "2 kill", 3.0);
         assertThat(entry.options()).containsEntry("nodes", "2");
     }
@@ -53,16 +55,17 @@ class TestIndexTest {
         Path test = Files.createDirectories(root.resolve("g-counter/20260102T030405.678Z"));
         Files.writeString(test.resolve("results.edn"), "{:stats {:count 3}, :net {:servers {:msgs-per-op 0.5}},"
                 + " :workload {:valid? true}, :valid? true}");
-        assertThat(only()).extracting(Entry::state, Entry::messages).containsExactly(State.VALID, 0.5);
+        assertThat(only()).extracting(Entry::state, one -> one.figure(Figure.MESSAGES))
+                .containsExactly(State.VALID, 0.5);
     }
 
     @Test
     void whatIsDamagedOrUnfinishedIsShownAsSuch() throws Exception {
         test("a", RESULTS.formatted("true").substring(0, 100));
         assertThat(only()).extracting(Entry::state, Entry::remark).containsExactly(State.DAMAGED,
-                "results.json ends early or is no JSON, as its line 2 shows");
+                "results.json ends early or is not JSON, as its line 2 shows");
         test("a", "[1]");
-        assertThat(only().remark()).isEqualTo("results.json is not what a test leaves behind");
+        assertThat(only().remark()).isEqualTo("results.json does not hold a test's results");
         test("a", "");
         assertThat(only().state()).isEqualTo(State.DAMAGED);
         Path test = root.resolve("g-counter/a");
@@ -74,7 +77,7 @@ class TestIndexTest {
         Files.writeString(test.resolve("live.jsonl"), "{\"test\": {}}\n");
         age(test.resolve("live.jsonl"));
         assertThat(only()).extracting(Entry::state, Entry::remark)
-                .containsExactly(State.NO_RESULTS, "it was broken off");
+                .containsExactly(State.NO_RESULTS, "it was interrupted");
     }
 
     @Test

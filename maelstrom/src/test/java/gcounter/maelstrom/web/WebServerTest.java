@@ -91,7 +91,7 @@ class WebServerTest {
     @Test
     void aPageThatWasReachedByAForeignNameIsRefused() throws Exception {
         assertThat(raw("GET / HTTP/1.1\r\nHost: evil.example:" + port + "\r\nConnection: close\r\n\r\n"))
-                .startsWith("HTTP/1.1 403").contains("does not go by that name: use " + server.url());
+                .startsWith("HTTP/1.1 403").contains("does not accept that host name: use " + server.url());
         assertThat(raw("GET / HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\nConnection: close\r\n\r\n"))
                 .startsWith("HTTP/1.1 200");
     }
@@ -157,7 +157,7 @@ class WebServerTest {
             open.add(stream.body());
         }
         assertThat(get("stream/g-counter/x")).returns(503, HttpResponse::statusCode)
-                .returns(true, reply -> reply.body().contains("64 pages show how a test runs already"));
+                .returns(true, reply -> reply.body().contains("64 pages are already following running tests"));
         for (InputStream stream : open) {
             stream.close();
         }
@@ -169,7 +169,7 @@ class WebServerTest {
         Files.writeString(live, "{\"test\":{}}\n");
         Files.setLastModifiedTime(live, FileTime.from(Instant.now().minusSeconds(60)));
         assertThat(get("stream/g-counter/x").body()).endsWith("event: end\ndata: {}\n\n");
-        assertThat(get("main/g-counter/x").body()).contains("no results", "it was broken off");
+        assertThat(get("main/g-counter/x").body()).contains("no results", "it was interrupted");
     }
 
     @Test

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cluster.net.ByteBuilder;
-import gcounter.maelstrom.cluster.net.Disturbances;
 import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.Network;
+import gcounter.maelstrom.cluster.net.NetworkFaults;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ final class FakeNodes {
         names = IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
         names.forEach(name -> stdin.add(new ByteBuilder(16)));
         Network network = new Network(new Latency(Latency.Shape.constant, 0),
-                new Disturbances(new Random(1)), journal, log, new Random(1));
+                new NetworkFaults(new Random(1)), journal, log, new Random(1));
         requests = new RequestWriter(names, network, stdin::get);
     }
 

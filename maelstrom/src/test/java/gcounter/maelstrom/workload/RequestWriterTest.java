@@ -13,8 +13,8 @@ class RequestWriterTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A client that is about to make its so many-th request. */
-    private static Client client(int number, int node, int request) {
-        Client client = new Client(number, 0, node);
+    private static ClientState client(int number, int node, int request) {
+        ClientState client = new ClientState(number, 0, node);
         client.requests = request - 1;
         return client;
     }

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  */
 public final class Network {
     private final Latency latency;
-    private final Disturbances disturbances;
+    private final NetworkFaults networkFaults;
     private final Journal journal;
     private final MessageLog log;
     private final RandomGenerator random;
@@ -21,10 +21,10 @@ public final class Network {
     private long nextId;
     private long latest;
 
-    public Network(Latency latency, Disturbances disturbances, Journal journal, MessageLog log,
+    public Network(Latency latency, NetworkFaults networkFaults, Journal journal, MessageLog log,
                    RandomGenerator random) {
         this.latency = latency;
-        this.disturbances = disturbances;
+        this.networkFaults = networkFaults;
         this.journal = journal;
         this.log = log;
         this.random = random;
@@ -35,11 +35,11 @@ public final class Network {
         long id = nextId++;
         journal.sent(Link.between(message.src(), message.dest()), message.type());
         log.sent(id, now, message);
-        if (disturbances.loses()) {
+        if (networkFaults.loses()) {
             journal.lost();
         } else {
             carry(id, message, now);
-            if (disturbances.doubles()) {
+            if (networkFaults.doubles()) {
                 journal.doubled();
                 carry(id, message, now);
             }
@@ -59,7 +59,7 @@ public final class Network {
             underway.poll();
             due++;
             Message message = first.message;
-            if (disturbances.drops(message.src(), message.dest())) {
+            if (networkFaults.drops(message.src(), message.dest())) {
                 log.dropped(first.id, now);
             } else {
                 journal.received(Link.between(message.src(), message.dest()));

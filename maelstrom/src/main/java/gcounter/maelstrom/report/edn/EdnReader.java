@@ -125,7 +125,7 @@ public final class EdnReader {
     }
 
     private IllegalArgumentException wrong() {
-        return new IllegalArgumentException("ends early or is no EDN, as its line "
+        return new IllegalArgumentException("ends early or is not EDN, as its line "
                 + (1 + text.substring(0, position).chars().filter(c -> c == '\n').count()) + " shows");
     }
 }

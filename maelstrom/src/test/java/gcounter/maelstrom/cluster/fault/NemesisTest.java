@@ -3,7 +3,7 @@ package gcounter.maelstrom.cluster.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import gcounter.maelstrom.cluster.net.Disturbances;
+import gcounter.maelstrom.cluster.net.NetworkFaults;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -23,7 +23,7 @@ class NemesisTest {
     private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
     private static final double INTERVAL = 1000;
 
-    private final Disturbances disturbances = new Disturbances(new Random(1));
+    private final NetworkFaults networkFaults = new NetworkFaults(new Random(1));
     private final FakeNodeControl nodeControl = new FakeNodeControl();
 
     /** Nodes that only note what became of them. */
@@ -58,12 +58,13 @@ class NemesisTest {
         for (FaultKind kind : FaultKind.values()) {
             randoms.put(kind, new Random(seeds.nextLong()));
         }
-        Faults faults = new Faults(NODES, List.of("seq-kv", "lin-kv"), disturbances, nodeControl, 0.2, 0.3);
+        FaultInjector faults = new FaultInjector(NODES, List.of("seq-kv", "lin-kv"), networkFaults, nodeControl, 0.2,
+                0.3);
         return new Nemesis(kinds, faults, INTERVAL, randoms);
     }
 
     private boolean anyCut() {
-        return NODES.stream().anyMatch(a -> NODES.stream().anyMatch(b -> disturbances.drops(a, b)));
+        return NODES.stream().anyMatch(a -> NODES.stream().anyMatch(b -> networkFaults.drops(a, b)));
     }
 
     @Test
@@ -72,7 +73,7 @@ class NemesisTest {
         assertThat(nemesis.doWork(1_000_000)).isZero();
         assertThat(nemesis.nextDue()).isEqualTo(Long.MAX_VALUE);
         nemesis.end(2_000_000);
-        assertThat(nemesis.episodes()).isEmpty();
+        assertThat(nemesis.faults()).isEmpty();
         assertThat(nemesis.now()).isEmpty();
     }
 
@@ -91,11 +92,11 @@ class NemesisTest {
             assertThat(nemesis.now().isEmpty()).isEqualTo(i % 2 == 1);
             assertThat(nemesis.doWork(nemesis.nextDue() - 1)).isZero();
         }
-        assertThat(nemesis.episodes()).hasSize(50).allSatisfy(episode -> {
-            assertThat(episode.fault()).isEqualTo(kind);
-            assertThat(episode.end()).isGreaterThanOrEqualTo(episode.begin());
-            assertThat(episode.summary()).startsWith(kind.toString());
-            assertThat(episode.details()).isNotEmpty();
+        assertThat(nemesis.faults()).hasSize(50).allSatisfy(fault -> {
+            assertThat(fault.kind()).isEqualTo(kind);
+            assertThat(fault.end()).isGreaterThanOrEqualTo(fault.begin());
+            assertThat(fault.summary()).startsWith(kind.toString());
+            assertThat(fault.details()).isNotEmpty();
         });
     }
 
@@ -107,7 +108,7 @@ class NemesisTest {
             nemesis.doWork(nemesis.nextDue());
             assertThat(anyCut()).isEqualTo(i % 2 == 0);
         }
-        assertThat(nemesis.episodes().stream().map(episode -> episode.details().get("kind"))
+        assertThat(nemesis.faults().stream().map(fault -> fault.details().get("kind"))
                 .collect(Collectors.toSet()))
                 .containsExactlyInAnyOrder("one", "majority", "minority-third", "majorities-ring");
     }
@@ -116,16 +117,16 @@ class NemesisTest {
     void killedNodesAreRestartedAndPausedOnesContinued() {
         for (FaultKind kind : new FaultKind[] {FaultKind.KILL, FaultKind.PAUSE}) {
             Nemesis nemesis = nemesis(EnumSet.of(kind), 3);
-            Set<Integer> struck = kind == FaultKind.KILL ? nodeControl.killed : nodeControl.paused;
+            Set<Integer> targets = kind == FaultKind.KILL ? nodeControl.killed : nodeControl.paused;
             Map<Object, Integer> kinds = new TreeMap<>();
             nemesis.begin(0);
             for (int i = 0; i < 2000; i++) {
                 nemesis.doWork(nemesis.nextDue());
-                assertThat(struck.isEmpty()).isEqualTo(i % 2 == 1);
+                assertThat(targets.isEmpty()).isEqualTo(i % 2 == 1);
                 if (i % 2 == 0) {
-                    Map<String, Object> details = nemesis.episodes().get(i / 2).details();
+                    Map<String, Object> details = nemesis.faults().get(i / 2).details();
                     assertThat(details.get("nodes"))
-                            .isEqualTo(struck.stream().map(NODES::get).toList());
+                            .isEqualTo(targets.stream().map(NODES::get).toList());
                     kinds.merge(details.get("kind"), 1, Integer::sum);
                 }
             }
@@ -149,26 +150,26 @@ class NemesisTest {
         Nemesis nemesis = nemesis(EnumSet.of(FaultKind.KV_OUTAGE), 4);
         nemesis.begin(0);
         nemesis.doWork(nemesis.nextDue());
-        assertThat(disturbances.drops("n1", "seq-kv")).isTrue();
-        assertThat(disturbances.drops("n1", "lin-kv")).isTrue();
-        assertThat(disturbances.drops("seq-kv", "n1")).isFalse();
+        assertThat(networkFaults.drops("n1", "seq-kv")).isTrue();
+        assertThat(networkFaults.drops("n1", "lin-kv")).isTrue();
+        assertThat(networkFaults.drops("seq-kv", "n1")).isFalse();
         assertThat(anyCut()).isFalse();
         nemesis.doWork(nemesis.nextDue());
-        assertThat(disturbances.drops("n1", "seq-kv")).isFalse();
+        assertThat(networkFaults.drops("n1", "seq-kv")).isFalse();
     }
 
     @Test
     void movesAreAnIntervalApartOnAverageAndTwiceThatAtMost() {
         Nemesis nemesis = nemesis(EnumSet.of(FaultKind.LOSS), 2);
         nemesis.begin(0);
-        int moves = 20_000;
+        int toggled = 20_000;
         long last = 0;
-        for (int i = 0; i < moves; i++) {
+        for (int i = 0; i < toggled; i++) {
             nemesis.doWork(nemesis.nextDue());
             assertThat(nemesis.nextDue() - last).isBetween(0L, (long) (3 * INTERVAL));
             last = nemesis.nextDue();
         }
-        assertThat(last / (double) moves).isCloseTo(INTERVAL, within(20.0));
+        assertThat(last / (double) toggled).isCloseTo(INTERVAL, within(20.0));
     }
 
     @Test
@@ -184,17 +185,17 @@ class NemesisTest {
         assertThat(anyCut()).isFalse();
         assertThat(nodeControl.killed).isEmpty();
         assertThat(nodeControl.paused).isEmpty();
-        assertThat(disturbances.drops("n1", "seq-kv")).isFalse();
+        assertThat(networkFaults.drops("n1", "seq-kv")).isFalse();
         assertThat(nemesis.now()).isEmpty();
         assertThat(nemesis.doWork(Long.MAX_VALUE - 1)).isZero();
-        assertThat(nemesis.episodes()).noneMatch(episode -> episode.end() == Episode.NOT_YET);
+        assertThat(nemesis.faults()).noneMatch(fault -> fault.end() == Fault.NOT_YET);
     }
 
     @Test
     void everyFaultHappensSeveralTimesInTwelveIntervals() {
         for (long seed = 0; seed < 50; seed++) {
-            assertThat(moves(EnumSet.allOf(FaultKind.class), seed).stream()
-                    .collect(Collectors.groupingBy(Episode::fault, Collectors.counting())))
+            assertThat(toggled(EnumSet.allOf(FaultKind.class), seed).stream()
+                    .collect(Collectors.groupingBy(Fault::kind, Collectors.counting())))
                     .hasSize(FaultKind.values().length)
                     .allSatisfy((kind, count) -> assertThat(count).isGreaterThanOrEqualTo(3));
         }
@@ -202,17 +203,17 @@ class NemesisTest {
 
     @Test
     void theSeedDecidesWhatHappensAndWhen() {
-        List<Episode> first = moves(EnumSet.allOf(FaultKind.class), 5);
-        assertThat(moves(EnumSet.allOf(FaultKind.class), 5)).isEqualTo(first);
-        assertThat(moves(EnumSet.allOf(FaultKind.class), 6)).isNotEqualTo(first);
+        List<Fault> first = toggled(EnumSet.allOf(FaultKind.class), 5);
+        assertThat(toggled(EnumSet.allOf(FaultKind.class), 5)).isEqualTo(first);
+        assertThat(toggled(EnumSet.allOf(FaultKind.class), 6)).isNotEqualTo(first);
     }
 
     @Test
     void noFaultHasASayInAnother() {
-        List<Episode> all = moves(EnumSet.allOf(FaultKind.class), 5);
+        List<Fault> all = toggled(EnumSet.allOf(FaultKind.class), 5);
         for (FaultKind kind : FaultKind.values()) {
-            assertThat(moves(EnumSet.of(kind), 5))
-                    .isEqualTo(all.stream().filter(episode -> episode.fault() == kind).toList());
+            assertThat(toggled(EnumSet.of(kind), 5))
+                    .isEqualTo(all.stream().filter(fault -> fault.kind() == kind).toList());
         }
     }
 
@@ -223,21 +224,21 @@ class NemesisTest {
         for (long now = 0; now < 12_000; now += 7) {
             nemesis.doWork(now);
         }
-        List<Object> late = nemesis.episodes().stream().filter(episode -> episode.begin() < 11_000)
-                .map(Episode::details).collect(Collectors.toCollection(ArrayList::new));
+        List<Object> late = nemesis.faults().stream().filter(fault -> fault.begin() < 11_000)
+                .map(Fault::details).collect(Collectors.toCollection(ArrayList::new));
         nemesis.end(12_000);
-        List<Object> punctual = moves(EnumSet.allOf(FaultKind.class), 5).stream()
-                .map(Episode::details).collect(Collectors.toCollection(ArrayList::new));
+        List<Object> punctual = toggled(EnumSet.allOf(FaultKind.class), 5).stream()
+                .map(Fault::details).collect(Collectors.toCollection(ArrayList::new));
         assertThat(punctual).containsAll(late);
     }
 
-    private List<Episode> moves(Set<FaultKind> kinds, long seed) {
+    private List<Fault> toggled(Set<FaultKind> kinds, long seed) {
         Nemesis nemesis = nemesis(kinds, seed);
         nemesis.begin(0);
         while (nemesis.nextDue() < 12 * INTERVAL) {
             nemesis.doWork(nemesis.nextDue());
         }
         nemesis.end((long) (12 * INTERVAL));
-        return nemesis.episodes();
+        return nemesis.faults();
     }
 }

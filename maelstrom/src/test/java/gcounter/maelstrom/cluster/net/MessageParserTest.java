@@ -93,4 +93,9 @@ class MessageParserTest {
         assertThatThrownBy(() -> parse("{\"src\":\"n1\",\"dest\":\"n2\",\"body\":{\"a\":" + deep + "}}"))
                 .isInstanceOf(MalformedMessageException.class);
     }
+
+    @Test
+    void ignoresAByteOrderMark() throws MalformedMessageException {
+        assertThat(parse("\uFEFF{\"src\":\"n1\",\"dest\":\"n2\",\"body\":{\"a\":1}}").text()).isEqualTo("{\"a\":1}");
+    }
 }

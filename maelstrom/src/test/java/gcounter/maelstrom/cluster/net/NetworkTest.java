@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class NetworkTest {
-    private final Disturbances disturbances = new Disturbances(new Random(2));
+    private final NetworkFaults networkFaults = new NetworkFaults(new Random(2));
     private final Journal journal = new Journal();
     private final List<String> arrived = new ArrayList<>();
 
     private Network network(Latency.Shape shape, long mean) {
-        return new Network(new Latency(shape, mean), disturbances, journal, MessageLog.off(), new Random(1));
+        return new Network(new Latency(shape, mean), networkFaults, journal, MessageLog.off(), new Random(1));
     }
 
     private static Message message(String src, String dest, int number) {
@@ -70,14 +70,14 @@ class NetworkTest {
     void partitionsAreJudgedOnArrival() {
         Network network = network(Latency.Shape.constant, 10);
         Map<String, Set<String>> cut = Map.of("n2", Set.of("n1"));
-        disturbances.cut(cut);
+        networkFaults.partition(cut);
         network.send(message("n1", "n2", 1), 0);
-        disturbances.heal();
+        networkFaults.heal();
         deliver(network, millis(10));
         network.send(message("n1", "n2", 2), millis(10));
         network.send(message("n2", "n1", 3), millis(10));
         network.send(message("n2", "seq-kv", 4), millis(10));
-        disturbances.cut(cut);
+        networkFaults.partition(cut);
         deliver(network, millis(20));
         assertThat(arrived).containsExactly("1", "3", "4");
     }
@@ -85,7 +85,7 @@ class NetworkTest {
     @Test
     void everythingIsCounted() {
         Network network = network(Latency.Shape.constant, 10);
-        disturbances.cut(Map.of("n2", Set.of("n1")));
+        networkFaults.partition(Map.of("n2", Set.of("n1")));
         network.send(message("n1", "n2", 1), 0);
         network.send(message("n1", "seq-kv", 2), 0);
         network.send(message("n1", "n3", 3), millis(100));
@@ -114,9 +114,9 @@ class NetworkTest {
     @Test
     void theFirstMessagesAreKeptWithTheirTimes() {
         MessageLog log = new MessageLog(3, null, null);
-        Network network = new Network(new Latency(Latency.Shape.constant, 10), disturbances, journal,
+        Network network = new Network(new Latency(Latency.Shape.constant, 10), networkFaults, journal,
                 log, new Random(1));
-        disturbances.cut(Map.of("n2", Set.of("n1")));
+        networkFaults.partition(Map.of("n2", Set.of("n1")));
         network.send(message("n1", "n2", 1), 5);
         network.send(message("n1", "seq-kv", 2), millis(1));
         deliver(network, millis(20));

@@ -55,6 +55,6 @@ class EdnTest {
     @ValueSource(strings = {"", "{:a\n", "{:a\n1", "[1\n 2}", "\n\"open", "\n(]"})
     void namesTheLineThatIsWrong(String text) {
         assertThatThrownBy(() -> EdnReader.read(text)).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageMatching("ends early or is no EDN, as its line [12] shows");
+                .hasMessageMatching("ends early or is not EDN, as its line [12] shows");
     }
 }

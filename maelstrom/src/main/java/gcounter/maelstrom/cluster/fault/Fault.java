@@ -9,10 +9,10 @@ import java.util.Map;
  * @param begin   when it began, in nanoseconds on the conductor's clock
  * @param end     when it was healed, or {@link #NOT_YET}
  */
-public record Episode(FaultKind fault, String summary, Map<String, Object> details, long begin, long end) {
+public record Fault(FaultKind kind, String summary, Map<String, Object> details, long begin, long end) {
     public static final long NOT_YET = Long.MAX_VALUE;
 
-    Episode endedAt(long now) {
-        return new Episode(fault, summary, details, begin, now);
+    Fault healedAt(long now) {
+        return new Fault(kind, summary, details, begin, now);
     }
 }

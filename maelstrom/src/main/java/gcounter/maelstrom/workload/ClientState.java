@@ -1,7 +1,7 @@
 package gcounter.maelstrom.workload;
 
 /** The state of one client id and its latest request. Conductor's thread only. */
-final class Client {
+final class ClientState {
     static final long NEVER = Long.MAX_VALUE;
 
     /** The number in its name. */
@@ -25,7 +25,7 @@ final class Client {
     /** Whether the latest request was answered after its timeout. */
     boolean answeredLate;
 
-    Client(int number, int worker, int node) {
+    ClientState(int number, int worker, int node) {
         this.number = number;
         this.worker = worker;
         this.node = node;

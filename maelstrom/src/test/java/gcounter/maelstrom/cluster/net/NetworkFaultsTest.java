@@ -12,10 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What happens to messages on purpose, and to which it does not. */
-class DisturbancesTest {
+class NetworkFaultsTest {
     private static final int MESSAGES = 20_000;
 
-    private final Disturbances disturbances = new Disturbances(new Random(1));
+    private final NetworkFaults networkFaults = new NetworkFaults(new Random(1));
     private final Journal journal = new Journal();
     private final List<Long> arrivals = new ArrayList<>();
     private final List<Long> ids = new ArrayList<>();
@@ -23,7 +23,7 @@ class DisturbancesTest {
 
     @BeforeEach
     void prepare() {
-        network = new Network(new Latency(Latency.Shape.exponential, 10), disturbances, journal, MessageLog.off(),
+        network = new Network(new Latency(Latency.Shape.exponential, 10), networkFaults, journal, MessageLog.off(),
                 new Random(2));
     }
 
@@ -49,9 +49,9 @@ class DisturbancesTest {
 
     @Test
     void aPartIsLostWhileMessagesGetLost() {
-        disturbances.loss(0.25);
+        networkFaults.loss(0.25);
         send("n1", "n2", MESSAGES);
-        disturbances.loss(0);
+        networkFaults.loss(0);
         assertThat(deliver() / (double) MESSAGES).isCloseTo(0.75, within(0.02));
         assertThat(journal.losses()).isEqualTo(MESSAGES - arrivals.size());
         assertThat(journal.servers().sent()).isEqualTo(MESSAGES);
@@ -61,9 +61,9 @@ class DisturbancesTest {
 
     @Test
     void aPartArrivesTwiceEachWithItsOwnLatency() {
-        disturbances.duplication(0.25);
+        networkFaults.duplication(0.25);
         send("seq-kv", "n2", MESSAGES);
-        disturbances.duplication(0);
+        networkFaults.duplication(0);
         assertThat(deliver() / (double) MESSAGES).isCloseTo(1.25, within(0.02));
         assertThat(journal.duplicates()).isEqualTo(arrivals.size() - MESSAGES);
         assertThat(ids.stream().distinct()).hasSize(MESSAGES);
@@ -82,11 +82,11 @@ class DisturbancesTest {
     @Test
     void whatArrivesForOneWhoIsAwayIsDropped() {
         send("n1", "n2", 1);
-        disturbances.disconnect("n2");
+        networkFaults.disconnect("n2");
         send("n2", "n1", 1);
         assertThat(deliver()).isEqualTo(1);
         send("n1", "n2", 1);
-        disturbances.reconnect("n2");
+        networkFaults.reconnect("n2");
         assertThat(deliver()).isEqualTo(1);
     }
 }

@@ -10,41 +10,42 @@ import java.util.random.RandomGenerator;
  * The network's active faults: partitions, loss, duplication and disconnected receivers. They never affect messages to
  * or from clients. Conductor's thread only.
  */
-public final class Disturbances {
+public final class NetworkFaults {
     /** Receivers, each with the sources whose messages it drops. */
-    private final Map<String, Set<String>> cuts = new HashMap<>();
+    private final Map<String, Set<String>> partitions = new HashMap<>();
     private final Set<String> disconnected = new HashSet<>();
     private final RandomGenerator random;
     private double loss;
     private double duplication;
 
     /** @param random decides which messages are lost or duplicated; used only while such a fault is active */
-    public Disturbances(RandomGenerator random) {
+    public NetworkFaults(RandomGenerator random) {
         this.random = random;
     }
 
     /**
      * Adds a partition to the active ones.
      *
-     * @param grudge receivers, each with the sources whose messages it drops
+     * @param drops receivers, each with the sources whose messages it drops
      */
-    public void cut(Map<String, Set<String>> grudge) {
-        grudge.forEach((receiver, sources) -> cuts.computeIfAbsent(receiver, r -> new HashSet<>()).addAll(sources));
+    public void partition(Map<String, Set<String>> drops) {
+        drops.forEach((receiver, sources) -> partitions.computeIfAbsent(receiver, r -> new HashSet<>())
+                .addAll(sources));
     }
 
     /** Heals all partitions. */
     public void heal() {
-        cuts.clear();
+        partitions.clear();
     }
 
-    /** @param part the fraction of messages to lose from now on */
-    public void loss(double part) {
-        loss = part;
+    /** @param fraction the fraction of messages to lose from now on */
+    public void loss(double fraction) {
+        loss = fraction;
     }
 
-    /** @param part the fraction of messages to deliver twice from now on */
-    public void duplication(double part) {
-        duplication = part;
+    /** @param fraction the fraction of messages to deliver twice from now on */
+    public void duplication(double fraction) {
+        duplication = fraction;
     }
 
     /** Drops all messages that arrive for this name from now on. */
@@ -68,6 +69,6 @@ public final class Disturbances {
 
     /** Whether a message that arrives is dropped. */
     public boolean drops(String src, String dest) {
-        return disconnected.contains(dest) || cuts.getOrDefault(dest, Set.of()).contains(src);
+        return disconnected.contains(dest) || partitions.getOrDefault(dest, Set.of()).contains(src);
     }
 }

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.run;
 
-import gcounter.maelstrom.cluster.fault.Episode;
+import gcounter.maelstrom.cluster.fault.Fault;
 import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.process.CpuUse;
@@ -27,11 +27,11 @@ import java.util.concurrent.TimeUnit;
  * @param cpu            the CPU use while clients sent operations
  * @param nodeSeconds    the processor time that each node has had from its start on, in seconds; NaN where unknown
  */
-record TestOutcome(long start, Instant began, double asked, double behind, boolean interrupted, NodeCrash crash,
+record TestRecord(long start, Instant began, double asked, double behind, boolean interrupted, NodeCrash crash,
                    History history,
                    UnsolicitedReplies unsolicited, Map<String, Long> protocolErrors, List<FrequentError> errors,
                    Journal journal,
-                   MessageLog messages, List<Episode> faults, Saturation saturation, CpuUse cpu,
+                   MessageLog messages, List<Fault> faults, Saturation saturation, CpuUse cpu,
                    List<Double> nodeSeconds) {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 

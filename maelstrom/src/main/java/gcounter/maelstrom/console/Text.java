@@ -1,0 +1,35 @@
+package gcounter.maelstrom.console;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Wraps and shortens text for a terminal. Stateless. */
+public final class Text {
+    private Text() {
+    }
+
+    /** Breaks text at spaces. A word that is longer than the width gets a line of its own. */
+    public static List<String> wrap(String text, int width) {
+        return Pattern.compile("(\\S{" + width + ",}|.{1," + width + "})(?: |$)", Pattern.DOTALL).matcher(text)
+                .results().map(line -> line.group(1)).toList();
+    }
+
+    /** Like {@link #wrap(String, int)}, but {@linkplain #shorten shortens} text that needs too many lines. */
+    public static List<String> wrap(String text, int width, int mostLines) {
+        for (int length = (width + 1) * mostLines; ; length--) {
+            List<String> lines = wrap(shorten(text, length), width);
+            if (lines.size() <= mostLines) {
+                return lines;
+            }
+        }
+    }
+
+    /** Replaces the middle of a long text with an ellipsis. The end stays, because it often has the conclusion. */
+    public static String shorten(String text, int longest) {
+        if (text.codePointCount(0, text.length()) <= longest) {
+            return text;
+        }
+        return text.substring(0, text.offsetByCodePoints(0, longest / 2)) + "…"
+                + text.substring(text.offsetByCodePoints(text.length(), -(longest - 1) / 2));
+    }
+}
