@@ -12,10 +12,10 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Curves as data: a chart is described first, and {@code charts.js} draws it where a page has it. One thread.
+ * The data of an interactive chart, which {@code charts.js} draws in the colours of {@code page.css}. One thread.
  *
- * @param series those that have been added
- * @param spans  the times that have been added
+ * @param series the lines and points
+ * @param spans  the periods of faults
  */
 public record Chart(String title, Axis x, Axis y, List<Series> series, List<Span> spans) {
     private static final MathContext DIGITS = new MathContext(6);
@@ -42,7 +42,7 @@ public record Chart(String title, Axis x, Axis y, List<Series> series, List<Span
         this(title, x, y, new ArrayList<>(), new ArrayList<>());
     }
 
-    /** A colour for the series in this place; they repeat after eight. Others go by their names, as "green". */
+    /** The colour of the n-th series; colours repeat after eight. A name such as "green" is a colour too. */
     public static String color(int place) {
         return "c" + place % 8;
     }
@@ -68,7 +68,7 @@ public record Chart(String title, Axis x, Axis y, List<Series> series, List<Span
 
     /** An upright line at each x. */
     public Chart ranges(String name, String color, double[] xs, double[] lows, double[] highs) {
-        // A series has one value at a place: the high one stands beside the low one by a hair.
+        // A series has one value for each x, so the high value is shifted slightly to the right.
         return add(name, Kind.RANGES, color,
                 Arrays.stream(xs).flatMap(at -> DoubleStream.of(at, at * HAIR)).toArray(),
                 IntStream.range(0, 2 * xs.length).mapToDouble(i -> (i % 2 == 0 ? lows : highs)[i / 2]).toArray());
@@ -89,7 +89,7 @@ public record Chart(String title, Axis x, Axis y, List<Series> series, List<Span
         return this;
     }
 
-    /** JSON knows no NaN; and nobody sees the seventh digit. */
+    /** Rounds to six digits, and replaces NaN with null, because JSON has no NaN. */
     private static List<BigDecimal> numbers(double[] values) {
         return Arrays.stream(values).mapToObj(value -> Double.isFinite(value) ? new BigDecimal(value).round(DIGITS)
                 .stripTrailingZeros() : null).toList();
@@ -101,7 +101,7 @@ public record Chart(String title, Axis x, Axis y, List<Series> series, List<Span
         return this;
     }
 
-    /** An element for a page. Where no script runs, its text stays. */
+    /** The element that the script draws in. Its text is the fallback for browsers without scripts. */
     Html html() {
         if (series.stream().flatMap(one -> one.y.stream()).allMatch(Objects::isNull)) {
             return Html.of("<p>%s: there is nothing to show.</p>", title);

@@ -7,14 +7,14 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A piece of HTML. What is put into one is escaped, unless it is such a piece itself. Immutable. */
+/** A fragment of HTML. Its templates escape every argument that is not a fragment itself. Immutable. */
 public record Html(String text) {
     public static final Html NONE = new Html("");
 
     /**
      * Fills a template.
      *
-     * @param parts for each {@code %s}: pieces, collections of them, and anything else as text
+     * @param parts for each {@code %s}: fragments, collections of them, and anything else as text
      */
     public static Html of(String template, Object... parts) {
         return new Html(String.format(Locale.ROOT, template, Stream.of(parts).map(Html::safe).toArray()));
@@ -26,12 +26,12 @@ public record Html(String text) {
                 : escape(String.valueOf(part));
     }
 
-    /** For text and for attributes between double quotes. */
+    /** Escapes text for an element, or for an attribute in double quotes. */
     public static String escape(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
     }
 
-    /** A path as a link has it, for attributes between double quotes. */
+    /** Encodes a relative path as a URL. */
     public static String link(String path) {
         return URLEncoder.encode(path, StandardCharsets.UTF_8).replace("+", "%20").replace("%2F", "/");
     }

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Locale;
 
-/** How numbers are written for people. Stateless. */
+/** Formats numbers for people. Stateless. */
 public final class Numbers {
     private static final double THOUSAND = 1000;
     private static final MathContext SIGNIFICANT = new MathContext(3);

@@ -12,17 +12,17 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
-import java.util.stream.IntStream;
 
-/**
- * A page of HTML that is made from top to bottom: one file that needs nothing else, light or dark as the reader
- * prefers. One thread.
- */
+/** Builds a self-contained HTML page from top to bottom. It is light or dark as the reader prefers. One thread. */
 public final class Page {
-    /** Where the library is among the resources, as the build knows. */
+    /** The resource path of uPlot, which the build fills in. */
     private static final String UPLOT =
             ResourceBundle.getBundle("gcounter.maelstrom.web.uplot", Locale.ROOT).getString("place");
-    private static final String SCRIPT = read("uPlot.iife.min.js") + read("charts.js");
+    private static final String SCRIPT = read("uPlot.iife.min.js") + read("charts.js") + read("tables.js");
+    /** The scripts of the releases b89b819 and ca01803, which are in the pages that they stored. */
+    private static final List<String> RELEASED_SCRIPTS = List.of(
+            "sha256-sXGrI21CzJxP52ISL/XEbip/VQVRIrBB0tlG0aYvKps=",
+            "sha256-1TIN0FbGJ2liWrQDiTmffL5E9+Jz5G0BRfpqXLOdUC8=");
 
     private final StringBuilder body = new StringBuilder();
     private final String title;
@@ -43,9 +43,9 @@ public final class Page {
     }
 
     /**
-     * A line that unfolds.
+     * Adds content that is hidden until the reader clicks on a line.
      *
-     * @param content adds what is below the line
+     * @param content adds the hidden content
      */
     public Page folded(String line, Runnable content) {
         add("<details><summary>%s</summary>\n", line);
@@ -58,15 +58,15 @@ public final class Page {
     }
 
     /**
-     * What matters most, in a box whose colour tells how it stands.
+     * Adds a box in the colour of a verdict.
      *
-     * @param state valid, invalid or unknown, as verdicts are
+     * @param state valid, invalid or unknown
      */
     public Page verdict(String state, String headline, String text) {
         return add("<div class=\"verdict %s\"><strong>%s</strong><span>%s</span></div>\n", state, headline, text);
     }
 
-    /** Text as it is: commands, listings. */
+    /** Adds preformatted text, such as a command. */
     public Page listing(String text) {
         return add("<pre>%s</pre>\n", text);
     }
@@ -76,15 +76,23 @@ public final class Page {
      * @param rows as many cells each as there are headings: texts, or pieces of HTML
      */
     public Page table(List<String> head, List<? extends List<?>> rows) {
-        List<String> headings = head.stream().map(heading -> heading.replaceFirst("^#", "")).toList();
-        return add("<div class=\"table\"><table><thead><tr>%s</tr></thead><tbody>\n%s</tbody></table></div>\n",
-                cells("th", head, headings),
-                rows.stream().map(row -> Html.of("<tr>%s</tr>\n", cells("td", head, row))).toList());
+        return add("<div class=\"table\">%s</div>\n", new DataTable(head, rows).html());
     }
 
-    private static List<Html> cells(String tag, List<String> head, List<?> contents) {
-        return IntStream.range(0, head.size()).mapToObj(i -> Html.of("<%1$s%2$s>%3$s</%1$s>", tag,
-                head.get(i).startsWith("#") ? new Html(" class=\"n\"") : "", contents.get(i))).toList();
+    /** Adds a table that the reader can sort and copy. Its cells don't wrap: it scrolls on a narrow screen. */
+    public Page table(DataTable table) {
+        return add("<div class=\"data\"><div class=\"table\">%s</div></div>\n", table.html());
+    }
+
+    /** Adds the paragraph that answers the page's question. */
+    public Page lead(String text) {
+        return add("<p class=\"lead\">%s</p>\n", text);
+    }
+
+    /** Adds both layouts of a drawing. The style sheet shows the one that fits the screen. */
+    public Page drawing(Drawing drawing, String caption) {
+        return figure(Html.of("<div class=\"on-wide\">%s</div><div class=\"on-narrow\">%s</div>",
+                drawing.svg(Drawing.Screen.WIDE), drawing.svg(Drawing.Screen.NARROW)), caption);
     }
 
     /** @param caption how to read it, in a sentence or more */
@@ -103,7 +111,7 @@ public final class Page {
         return add("%s\n", html);
     }
 
-    /** What stands in the page, for one that has another frame. */
+    /** The page's body, for embedding it in another page. */
     public Html body() {
         return new Html(body.toString());
     }
@@ -114,7 +122,7 @@ public final class Page {
                 Html.of("<script>%s</script>\n", new Html(SCRIPT))).text();
     }
 
-    /** Any page, with what it has in its head, before and after its main part. */
+    /** Wraps the parts of a page in an HTML document. */
     public static Html frame(String title, Html head, Html before, Html main, Html after) {
         return Html.of("""
                 <!DOCTYPE html>
@@ -137,8 +145,12 @@ public final class Page {
         Files.writeString(file, text());
     }
 
-    /** What a policy calls the script of all pages, which is the only one that they need. */
-    public static String scriptHash() {
+    /** The sources for a content security policy that allows the scripts of our pages, stored ones included. */
+    public static String scriptSources() {
+        return "'" + scriptHash() + "' '" + String.join("' '", RELEASED_SCRIPTS) + "'";
+    }
+
+    static String scriptHash() {
         try {
             return "sha256-" + Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-256")
                     .digest(SCRIPT.getBytes(StandardCharsets.UTF_8)));
@@ -147,7 +159,7 @@ public final class Page {
         }
     }
 
-    /** A file that pages are made of, the library's that draws curves included; null where there is none. */
+    /** Opens a script, style sheet or icon, ours or uPlot's. Returns null if there is none of this name. */
     public static InputStream resource(String name) {
         return Page.class.getResourceAsStream((name.startsWith("uPlot") ? UPLOT : "/gcounter/maelstrom/web/") + name);
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Lays rows out in columns of equal width, for terminals. Stateless. */
+/** Lays rows out in aligned columns, for terminals. Stateless. */
 public final class TextTable {
     private static final String GAP = "  ";
 
@@ -13,7 +13,7 @@ public final class TextTable {
     }
 
     /**
-     * @param head the columns' headings; one that begins with # is a column of numbers, which stand to the right
+     * @param head the columns' headings; a leading # marks a column of numbers, which is aligned to the right
      * @param rows as many cells each as there are headings
      */
     public static String of(List<String> head, List<List<String>> rows) {

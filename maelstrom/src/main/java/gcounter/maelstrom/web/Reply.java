@@ -20,8 +20,8 @@ final class Reply {
             + "img-src 'self'; connect-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; "
             + "frame-ancestors 'none'";
     /** What a test has left may be drawn, and do nothing; the script of our own pages draws their curves. */
-    private static final String FILE_POLICY = "default-src 'none'; script-src '" + Page.scriptHash()
-            + "'; style-src 'unsafe-inline'; img-src data:; sandbox allow-scripts; frame-ancestors 'self'";
+    private static final String FILE_POLICY = "default-src 'none'; script-src " + Page.scriptSources()
+            + "; style-src 'unsafe-inline'; img-src data:; sandbox allow-scripts; frame-ancestors 'self'";
     /** A flame graph has a script of its own, which reaches nothing outside of its page. */
     private static final String PROFILE_POLICY = "default-src 'none'; script-src 'unsafe-inline'; "
             + "style-src 'unsafe-inline'; img-src data:; sandbox allow-scripts; frame-ancestors 'self'";

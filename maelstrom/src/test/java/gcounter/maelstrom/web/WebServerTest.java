@@ -131,7 +131,7 @@ class WebServerTest {
         assertThat(get("").headers().firstValue("Content-Security-Policy").orElseThrow())
                 .contains("default-src 'none'; script-src 'self'").doesNotContain("unsafe");
         assertThat(get("store/g-counter/x/plots/a.svg").headers().firstValue("Content-Security-Policy").orElseThrow())
-                .isEqualTo("default-src 'none'; script-src '" + Page.scriptHash() + "'; style-src 'unsafe-inline'; "
+                .isEqualTo("default-src 'none'; script-src " + Page.scriptSources() + "; style-src 'unsafe-inline'; "
                         + "img-src data:; sandbox allow-scripts; frame-ancestors 'self'");
         assertThat(get("store/g-counter/x/plots/a.json").headers().map())
                 .containsEntry("content-type", List.of("text/plain; charset=utf-8"))

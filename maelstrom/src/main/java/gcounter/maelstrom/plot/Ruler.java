@@ -1,0 +1,70 @@
+package gcounter.maelstrom.plot;
+
+import java.util.DoubleSummaryStatistics;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/** The axis of a {@link Drawing}: it places values, and chooses round values for the ticks. Immutable. */
+record Ruler(double min, double max, boolean logarithmic) {
+    /** Values that differ by more than this factor get a logarithmic axis. */
+    private static final double WIDE_RANGE = 20;
+
+    /** An axis for absolute values. A linear one starts at 0. */
+    static Ruler of(DoubleStream values) {
+        DoubleSummaryStatistics all = values.filter(Double::isFinite).summaryStatistics();
+        return all.getMin() > 0 && all.getMax() > WIDE_RANGE * all.getMin()
+                ? new Ruler(all.getMin() / 1.4, all.getMax() * 1.4, true)
+                : new Ruler(0, all.getMax() > 0 ? all.getMax() * 1.05 : 1, false);
+    }
+
+    /** The position of a value, from 0 to 1. Values outside the axis are placed at its ends. */
+    double place(double value) {
+        double inside = Math.max(min, Math.min(max, value));
+        return logarithmic ? Math.log(inside / min) / Math.log(max / min) : (inside - min) / (max - min);
+    }
+
+    boolean contains(double value) {
+        return value >= min && value <= max;
+    }
+
+    /** Round values, at least {@code gap} apart as a share of the axis. */
+    double[] ticks(double gap) {
+        if (logarithmic) {
+            return powers(Math.pow(10, Math.ceil(gap * Math.log10(max / min))));
+        }
+        double step = roundUp(gap * max);
+        return IntStream.rangeClosed(0, (int) (max / step)).mapToDouble(i -> i * step).toArray();
+    }
+
+    /** The powers of a base that lie on the axis. */
+    private double[] powers(double base) {
+        return IntStream.rangeClosed(-20, 20).mapToDouble(i -> Math.pow(base, i)).filter(this::contains).toArray();
+    }
+
+    /** 1, and round factors to either side of it, at least {@code gap} apart as a share of the axis. */
+    double[] factors(double gap) {
+        double least = Math.pow(max / min, gap);
+        if (least > 1.3) {
+            return powers(least <= 4 ? Math.ceil(least) : roundUp(least));
+        }
+        double step = roundUp(least - 1);
+        return DoubleStream.of(1 / (1 + step), 1, 1 + step).filter(this::contains).toArray();
+    }
+
+    /** The next of 1, 2, 5, 10, 20 and so on. */
+    private static double roundUp(double value) {
+        double unit = Math.pow(10, Math.floor(Math.log10(value)));
+        return DoubleStream.of(unit, 2 * unit, 5 * unit).filter(round -> round >= value).findFirst().orElse(10 * unit);
+    }
+
+    /** A tick's label, such as {@code 2.5M}. */
+    static String label(double value) {
+        return value >= 1e6 ? Numbers.format(value / 1e6) + "M"
+                : value >= 1e3 ? Numbers.format(value / 1e3) + "k" : Numbers.format(value);
+    }
+
+    /** The title of a drawing with this axis. */
+    String title(String title) {
+        return logarithmic ? title + " (log scale)" : title;
+    }
+}
