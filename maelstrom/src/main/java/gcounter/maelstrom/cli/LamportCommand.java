@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "lamport", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
         customSynopsis = "maelstrom lamport [STORE] [OPTIONS]",
         description = {"Draws the messages of a stored test as a space-time diagram: time runs downwards, and each "
-            + "message is an arrow. A test stores its first 50,000 messages. It stores none with --no-report or "
+            + "message is an arrow.", "A test stores its first 50,000 messages. It stores none with --no-report or "
             + "with a --rate of 20,000 or more, because writing them would slow it down.", ""},
         footer = {"", "Example: maelstrom lamport store/latest --operation 17"})
 final class LamportCommand implements Callable<Integer> {

@@ -2,9 +2,9 @@ package gcounter.maelstrom.cli;
 
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.run.TestProcess;
-import gcounter.maelstrom.web.RunDesk;
 import gcounter.maelstrom.web.RunForm;
-import gcounter.maelstrom.web.Runs;
+import gcounter.maelstrom.web.RunPage;
+import gcounter.maelstrom.web.RunQueue;
 import gcounter.maelstrom.web.WebServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -68,7 +68,7 @@ final class WebCommand implements Callable<Integer> {
                 + "', which other machines can reach: --allow-runs is for loopback only");
         Console console = new Console(spec.commandLine().getErr());
         Path store = directory.resolve("store");
-        try (WebServer server = new WebServer(store, address, allowRuns ? desk(store) : null)) {
+        try (WebServer server = new WebServer(store, address, allowRuns ? runPage(store) : null)) {
             Runtime.getRuntime().addShutdownHook(new Thread(server::close, "stop serving"));
             server.start();
             console.line("Shows " + store.toAbsolutePath().normalize() + " at " + server.url());
@@ -81,15 +81,15 @@ final class WebCommand implements Callable<Integer> {
         }
     }
 
-    private RunDesk desk(Path store) {
+    private RunPage runPage(Path store) {
         Map<String, CommandLine> commands = Main.commandLine(directory).getSubcommands();
         List<RunForm> forms = new ArrayList<>(List.of(new RunForm(commands.get("test").getCommandSpec(), TEST)));
         CommandSpec sweep = commands.get("sweep").getCommandSpec();
         if (!(sweep.userObject() instanceof SweepPlaceholder)) {
             forms.add(new RunForm(sweep, SWEEP));
         }
-        return new RunDesk(forms, arguments -> Main.complaint(directory, arguments),
-                new Runs(directory.toAbsolutePath(), store.toAbsolutePath().resolve(".started-from-page.txt"),
+        return new RunPage(forms, arguments -> Main.complaint(directory, arguments),
+                new RunQueue(directory.toAbsolutePath(), store.toAbsolutePath().resolve(".started-from-page.txt"),
                         () -> new TestProcess(Main.class.getName())));
     }
 }

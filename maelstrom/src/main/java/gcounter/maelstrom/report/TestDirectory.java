@@ -32,7 +32,8 @@ public final class TestDirectory {
 
     /** Makes a new directory under {@code parent/store}, even for two tests in the same millisecond. */
     public static TestDirectory create(Path parent, String workload, Instant time) throws IOException {
-        Path tests = Files.createDirectories(parent.resolve("store").resolve(workload));
+        Path tests = parent.resolve("store").resolve(workload);
+        Files.createDirectories(tests);
         Path directory = null;
         for (Instant tried = time; directory == null; tried = tried.plusMillis(1)) {
             try {

@@ -30,6 +30,8 @@ final class RateReport {
     /** A normal reply takes at most QUICK milliseconds, plus the mean latency of HOPS messages. */
     private static final double QUICK = 10;
     private static final double HOPS = 6;
+    /** With fewer clients per node, requests are not batched, so more clients help even on a busy machine. */
+    private static final int FEW_CLIENTS = 10;
 
     private final TestOptions options;
     private final List<String> nodes;
@@ -87,6 +89,10 @@ final class RateReport {
                     missing * 100, achieved, options.load().rate(), limit.reason(),
                     options.network().nemesis().isEmpty() ? "" : ". Faults may have lowered the rate too");
             remark += noCoreLeft() ? coreUse() : "";
+            if (!limit.name().equals("concurrency") && saturation.starved() >= FULL
+                    && options.load().concurrency() < FEW_CLIENTS * nodes.size()) {
+                remark += " All clients were waiting, so a higher --concurrency, such as 100n, may reach more.";
+            }
         }
     }
 
@@ -120,10 +126,8 @@ final class RateReport {
                     Numbers.format(waits.get(latest)), cores(latest)));
         }
         return new Limit("concurrency", text("concurrency: all %d clients were waiting for answers %.0f %% of the "
-                + "time, each for %s ms on average. Raise --concurrency, for example to %d",
-                options.load().concurrency(),
-                saturation.starved() * 100, Numbers.format(1000 * options.load().concurrency() / achieved),
-                10L * options.load().concurrency()));
+                + "time, each for %s ms on average. Raise --concurrency", options.load().concurrency(),
+                saturation.starved() * 100, Numbers.format(1000 * options.load().concurrency() / achieved)));
     }
 
     private boolean noCoreLeft() {

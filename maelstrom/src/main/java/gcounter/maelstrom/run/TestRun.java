@@ -173,8 +173,8 @@ public final class TestRun {
             throw new InterruptedException();
         } else if (!interrupted && crash != null) {
             String log = store.directory().resolve("node-logs").resolve(crash.node() + ".log").toString();
-            console.line(crash.stderr().isEmpty() ? "It wrote nothing to stderr, which goes to " + log + "."
-                    : "The end of its stderr, from " + log + ":\n  "
+            console.line(crash.stderr().isEmpty() ? "Node " + crash.node() + " wrote nothing to stderr (" + log + ")."
+                    : "The end of node " + crash.node() + "'s stderr, from " + log + ":\n  "
                             + String.join("\n  ", crash.stderr()));
         }
     }

@@ -24,7 +24,7 @@ public final class WebServer implements AutoCloseable {
 
     private final TestIndex store;
     private final StoreFiles files;
-    private final RunDesk desk;
+    private final RunPage runPage;
     private final HttpServer server;
     private final HostCheck hosts;
     private final Semaphore streams = new Semaphore(MOST_STREAMS);
@@ -36,13 +36,13 @@ public final class WebServer implements AutoCloseable {
 
     /**
      * @param root the store's directory, which need not exist yet
-     * @param desk handles the forms that start tests; null without {@code --allow-runs}
+     * @param runPage handles the forms that start tests; null without {@code --allow-runs}
      * @throws IOException if the address is in use or not local
      */
-    public WebServer(Path root, InetSocketAddress address, RunDesk desk) throws IOException {
+    public WebServer(Path root, InetSocketAddress address, RunPage runPage) throws IOException {
         this.store = new TestIndex(root.toAbsolutePath().normalize());
         this.files = new StoreFiles(store.root());
-        this.desk = desk;
+        this.runPage = runPage;
         this.server = HttpServer.create(address, BACKLOG);
         this.hosts = new HostCheck(address.getHostString(), server.getAddress());
         server.createContext("/", this::answer);
@@ -64,18 +64,18 @@ public final class WebServer implements AutoCloseable {
     public void close() {
         server.stop(0);
         threads.shutdownNow();
-        if (desk != null) {
-            desk.close();
+        if (runPage != null) {
+            runPage.close();
         }
     }
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            Reply reply = new Reply(exchange, desk != null);
+            Reply reply = new Reply(exchange, runPage != null);
             String refusal = hosts.refusal(exchange);
             if (!refusal.isEmpty()) {
                 reply.failure(403, refusal);
-            } else if (exchange.getRequestMethod().equals("POST") && desk != null) {
+            } else if (exchange.getRequestMethod().equals("POST") && runPage != null) {
                 post(exchange, reply);
             } else if (exchange.getRequestMethod().equals("GET") || reply.isHead()) {
                 get(exchange, reply);
@@ -195,27 +195,27 @@ public final class WebServer implements AutoCloseable {
     }
 
     private void run(Reply reply) throws IOException {
-        if (desk == null) {
+        if (runPage == null) {
             reply.failure(404, "To start tests from this page, run maelstrom serve --allow-runs.");
         } else {
-            reply.page("Start a test", desk.page(""));
+            reply.page("Start a test", runPage.page(""));
         }
     }
 
     private void post(HttpExchange exchange, Reply reply) throws IOException {
         Query form = Query.of(new String(exchange.getRequestBody().readNBytes(LONGEST_FORM), StandardCharsets.UTF_8));
         String path = exchange.getRequestURI().getPath();
-        if (!desk.knows(form)) {
+        if (!runPage.hasToken(form)) {
             reply.failure(403, "This form has expired or comes from another site. Reload the page.");
         } else if (path.equals("/cancel")) {
-            desk.cancel();
+            runPage.cancel();
             reply.redirect("/run");
         } else {
-            String complaint = desk.start(form);
+            String complaint = runPage.start(form);
             if (complaint.isEmpty()) {
                 reply.redirect("/run");
             } else {
-                reply.page("Start a test", desk.page(complaint));
+                reply.page("Start a test", runPage.page(complaint));
             }
         }
     }

@@ -59,7 +59,7 @@ class RateReportTest {
                 .containsEntry("clients-all-waiting", 0.75);
         assertThat(report.remark()).isEqualTo("The rate fell short by 50.0 %: 500 operations a second of 1,000. "
                 + "The limit was concurrency: all 20 clients were waiting for answers 75 % of the time, each for "
-                + "40 ms on average. Raise --concurrency, for example to 200.");
+                + "40 ms on average. Raise --concurrency.");
     }
 
     @Test
@@ -127,5 +127,12 @@ class RateReportTest {
         RateReport report = new RateReport(options("--latency", "50"), 500, 10, 9, saturation(0.99, 0), RESTING, CORES,
                 List.of(200.0, 250.0));
         assertThat(report.results()).containsEntry("limit", "concurrency");
+    }
+
+    @Test
+    void moreClientsAreSuggestedIfAFewKeepTheMachineBusy() {
+        RateReport report = new RateReport(options("--concurrency", "1n"), 5000, 10, 5, saturation(1, 0),
+                new CpuUse(2.4, 0.5, List.of(0.8, 0.8), 0), CORES, QUICK);
+        assertThat(report.remark()).contains("The limit was the machine.", "a higher --concurrency");
     }
 }

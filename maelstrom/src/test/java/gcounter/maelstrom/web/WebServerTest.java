@@ -48,9 +48,9 @@ class WebServerTest {
         CommandSpec test = CommandSpec.create().name("test").addPositional(PositionalParamSpec.builder().build())
                 .addOption(OptionSpec.builder("--bin").arity("1").build());
         RunForm form = new RunForm(test, List.of("--bin"));
-        Runs runs = new Runs(directory, directory.resolve("out"), () -> new TestProcess("none"));
+        RunQueue runs = new RunQueue(directory, directory.resolve("out"), () -> new TestProcess("none"));
         server = new WebServer(store, new InetSocketAddress("localhost", 0),
-                new RunDesk(List.of(form), arguments -> "No " + arguments, runs));
+                new RunPage(List.of(form), arguments -> "No " + arguments, runs));
         server.start();
         port = URI.create(server.url()).getPort();
     }

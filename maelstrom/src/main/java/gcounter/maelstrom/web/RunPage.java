@@ -8,10 +8,10 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /** Renders the page that starts and cancels commands, and handles its forms. For any thread. */
-public final class RunDesk implements AutoCloseable {
+public final class RunPage implements AutoCloseable {
     private final List<RunForm> forms;
     private final Function<List<String>, String> complaints;
-    private final Runs runs;
+    private final RunQueue runs;
     /** A random token in every form, against cross-site request forgery. */
     private final String token = UUID.randomUUID().toString();
 
@@ -19,7 +19,7 @@ public final class RunDesk implements AutoCloseable {
      * @param forms      a form for each command that may be started
      * @param complaints validates a command line, and returns an error message or an empty string
      */
-    public RunDesk(List<RunForm> forms, Function<List<String>, String> complaints, Runs runs) {
+    public RunPage(List<RunForm> forms, Function<List<String>, String> complaints, RunQueue runs) {
         this.forms = forms;
         this.complaints = complaints;
         this.runs = runs;
@@ -45,7 +45,7 @@ public final class RunDesk implements AutoCloseable {
     }
 
     /** Whether the form carries this server's token. */
-    boolean knows(Query form) {
+    boolean hasToken(Query form) {
         return MessageDigest.isEqual(form.get("token").getBytes(StandardCharsets.UTF_8),
                 token.getBytes(StandardCharsets.UTF_8));
     }

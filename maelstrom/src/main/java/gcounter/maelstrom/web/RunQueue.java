@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * The queue of commands started from the page: one runs, and one more may wait. Each runs in its own process, which
  * ends with the server. For any thread.
  */
-public final class Runs implements AutoCloseable {
+public final class RunQueue implements AutoCloseable {
     private static final int MOST = 2;
     private static final int MOST_OUTPUT = 4000;
 
@@ -35,7 +35,7 @@ public final class Runs implements AutoCloseable {
      * @param output    the file for their output
      * @param processes creates the process for a command
      */
-    public Runs(Path directory, Path output, Supplier<TestProcess> processes) {
+    public RunQueue(Path directory, Path output, Supplier<TestProcess> processes) {
         this.directory = directory;
         this.output = output;
         this.processes = processes;
