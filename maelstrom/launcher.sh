@@ -1,29 +1,32 @@
 # shellcheck shell=sh
-# What all launchers have in common. A launcher sets $script, its own path without symlinks, and sources this file, which
-# lies beside it. This file sets $home (a clone, or an unpacked package) and $java, and defines functions.
+# Finds Java and a program's jar, and starts the JVM. Every launcher sets $script to its own path without symlinks, and
+# then sources this file. Sets $home (a clone or an unpacked package), $java and $jdk.
 
 name=${script##*/}
 home=${script%/*/*}
 
-# Nodes set $failure, because they end with another status when they can't start.
+# Prints a message and exits with 255. Nodes choose another status in $failure.
 fail() {
     echo "$name: $1" >&2
     exit "${failure:-255}"
 }
 
-# Sets $jar to a file in $home: to the first, where a package has it, or to the second, where Maven leaves it.
+# find_jar PATH-IN-PACKAGE PATH-IN-CLONE [DESCRIPTION]: sets $jar. Both paths are relative to $home.
 find_jar() {
     jar=$home/$1
     [ -f "$jar" ] || jar=$home/$2
     [ -f "$jar" ] || fail "${3:-the program} is not built: $jar is missing; run 'mvn -DskipTests package' in $home"
 }
 
-# Replaces $jar by a copy in the user's cache, in a directory that is named after its checksum. A running process, and
-# the processes that it starts, keep their program there while Maven builds the next. Java can't run a jar whose path has
-# a colon, so the copy serves such paths as well. The process holds a lock on its copy until it ends; whoever adds a copy
-# removes those of the same program that nobody has locked.
+# Points $jar to a copy in the user's cache, in a directory that is named after its checksum. The build replaces a jar
+# atomically, but that is not enough:
+# - A running program opens its jar again by path, to read a resource or to start another JVM.
+# - Java can't run a jar whose path has a colon.
+# - A package may be read-only, and a node's class-data archive lies beside the jar.
+# A process locks its copy until it exits. Adding a copy deletes the unlocked copies of the same program.
+# The optional argument is the file descriptor for the lock: each jar of a process needs its own.
 copy_jar() {
-    copies=${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}/gcounter/programs # services may have no HOME, and no cache then
+    copies=${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}/gcounter/programs # a service without HOME has no cache
     sum=$(cksum <"$jar")
     copy=$copies/${sum% *}-${sum#* }/${jar##*/}
     if ! [ -f "$copy" ]; then
@@ -38,8 +41,85 @@ copy_jar() {
         done
     fi
     jar=$copy
-    exec 8<"$jar"
-    flock -s 8 2>/dev/null || true
+    eval "exec ${1:-8}<\"\$jar\""
+    flock -s "${1:-8}" 2>/dev/null || true
+}
+
+# run_java DEFAULTS USER-OPTIONS ARGUMENT...: replaces this process by a JVM. The first two are lists of JVM options.
+# shellcheck disable=SC2086 # the lists are split into words
+run_java() {
+    set -f # the star in -Xlog:gc* is not a file pattern
+    read_user_options "$2"
+    jvm_options=
+    for default in $1; do
+        is_replaced "$default" || jvm_options="$jvm_options $default"
+    done
+    jvm_options="$jvm_options $2"
+    shift 2
+    exec "$java" $jvm_options "$@"
+}
+
+# Sets $user_options to these options, those in Java's own variables, and those in the files that they name.
+read_user_options() {
+    user_options=
+    for option in $1 ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}; do
+        case $option in
+            @* | -XX:VMOptionsFile=*) option=$(sed 's/#.*//' 2>/dev/null <"${option#*[@=]}" | tr -d '\r') ;;
+        esac
+        user_options="$user_options $option"
+    done
+}
+
+# Succeeds if one of $user_options sets the same flag as a default option, or conflicts with it. Putting the user's
+# options last is not enough: the JVM rejects two collectors, and its command line overrides JAVA_TOOL_OPTIONS.
+# JvmOption.java has the same rules on collectors and heap sizes for JMH's forks.
+is_replaced() {
+    [ -n "$user_options" ] || return 1
+    parse_option "$1"
+    our_flag=$flag our_bytes=$bytes
+    for option in $user_options; do
+        parse_option "$option"
+        [ "$flag" != "$our_flag" ] || return 0
+        case $our_flag,$flag=$value in
+            Use*GC,UseG1GC=+ | Use*GC,UseParallelGC=+ | Use*GC,UseZGC=+) true ;;
+            Use*GC,UseShenandoahGC=+ | Use*GC,UseEpsilonGC=+ | Use*GC,AggressiveHeap=+) true ;;
+            *HeapSize,AggressiveHeap=+ | *HeapSize,InitialRAM* | MaxHeapSize,M??RAM*) true ;;
+            InitialHeapSize,MinHeapSize=*) true ;;
+            InitialHeapSize,MaxHeapSize=*) [ "$bytes" -lt "$our_bytes" ] ;;
+            MaxHeapSize,InitialHeapSize=* | MaxHeapSize,*M??HeapSize=*) [ "$bytes" -gt "$our_bytes" ] ;;
+            *HeapSize,NewSize=* | MaxHeapSize,MaxNewSize=*) [ "$bytes" -ge "$our_bytes" ] ;;
+            # Without the quick compiler, our late thresholds would keep a node in the interpreter.
+            Tier4*,TieredCompilation=- | Tier4*,CompilationMode=high-only*) true ;;
+            SharedArchiveFile,AOTCache* | SharedArchiveFile,AOTMode=* | SharedArchiveFile,-Xshare:dump=) true ;;
+            # These change the layout of objects, so only one of the JDK's own archives fits.
+            SharedArchiveFile,UseZGC=+ | SharedArchiveFile,UseCompressed*=-) true ;;
+            SharedArchiveFile,UseCompactObjectHeaders=+) true ;;
+            *) false ;;
+        esac && return 0
+    done
+    return 1
+}
+
+# Splits a JVM option into $flag and $value (+ or - for a switch). Sets $bytes to the value of a size, or to 0.
+parse_option() {
+    flag=${1#[\"\']} value= bytes=0
+    flag=${flag%[\"\']}
+    case $flag in
+        -XX:+*) value=+ flag=${flag#-XX:+} ;;
+        -XX:-*) value=- flag=${flag#-XX:-} ;;
+        -XX:*=*) value=${flag#*=} flag=${flag%%=*}; flag=${flag#-XX:} ;;
+        -Xms*) value=${flag#-Xms} flag=InitialHeapSize ;;
+        -Xmx*) value=${flag#-Xmx} flag=MaxHeapSize ;;
+        -Xmn*) value=${flag#-Xmn} flag=NewSize ;;
+    esac
+    case $value in
+        '' | [!1-9]* | *[!0-9]?* | ????????????????*) ;; # not a size, or too long for the shell's arithmetic
+        *[0-9]) bytes=$value ;;
+        *[kK]) bytes=$((${value%?} << 10)) ;;
+        *[mM]) bytes=$((${value%?} << 20)) ;;
+        *[gG]) bytes=$((${value%?} << 30)) ;;
+        *[tT]) bytes=$((${value%?} << 40)) ;;
+    esac
 }
 
 if [ -n "${JAVA_HOME:-}" ]; then
@@ -51,7 +131,7 @@ fi
 jdk=$(readlink -f -- "$java")
 jdk=${jdk%/bin/java}
 
-# A JDK has its version in a file. Without that file, Java itself has to complain.
+# Checks the version without starting Java. If the file is missing, an old JVM reports the problem itself.
 if [ -r "$jdk/release" ]; then
     while IFS='="' read -r key _ version _; do
         [ "$key" = JAVA_VERSION ] || continue
@@ -60,7 +140,7 @@ if [ -r "$jdk/release" ]; then
     done <"$jdk/release"
 fi
 
-# Java reads the names of files in the encoding of the locale, and the C locale has no umlauts.
+# Java decodes file names in the locale's encoding, and the C locale only has ASCII.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
     C | POSIX) export LC_ALL=C.UTF-8 ;;
 esac

@@ -1,21 +1,23 @@
 # shellcheck shell=sh disable=SC2154 # launcher.sh sets the other variables
-# What the launchers of all nodes have in common, beside launcher.sh: a class-data archive and the options of the JVM.
+# Starts a node's JVM with its default options and its class-data archive. The launchers of all nodes source this file.
 
 failure=1
 . "${script%/*}/launcher.sh"
 
-same() {
+same_time() {
     [ -f "$1" ] && [ -f "$2" ] && [ ! "$1" -nt "$2" ] && [ ! "$1" -ot "$2" ]
 }
 
-# Sets $archive to the class-data archive of $jar, which spares a node half of its start. find_archive CLASS [ARGUMENT...]
-# has the program that shows which classes nodes load. An archive fits the jar and the JDK that it was made from and no
-# other, and the JVM silently ignores one that does not fit. So their times are kept beside it. When they differ, a
-# process of its own makes another archive for the next start, and this node starts without.
+# find_archive CLASS [ARGUMENT...]: sets $archive to the class-data archive of $jar, which halves a node's start time.
+#
+# An archive only fits the jar and the JDK that it was made from, and the JVM silently ignores any other. So two stamp
+# files record their modification times. If a stamp differs, this node starts without an archive, and a background
+# process makes one for the next start. The build's archive is not enough: a package runs on a JDK that the build has
+# never seen, and an experiment with --jdk would compare a node that has an archive with one that has none.
 find_archive() {
     classes=${jar%/*}/class-data$jdk
     archive=$classes/classes.jsa
-    if ! { same "$jar" "$classes/jar" && same "$jdk/lib/modules" "$classes/modules" && [ -f "$archive" ] &&
+    if ! { same_time "$jar" "$classes/jar" && same_time "$jdk/lib/modules" "$classes/modules" && [ -f "$archive" ] &&
         IFS= read -r made_from <"$classes/jar" && [ "$made_from" = "$jar" ]; }; then
         archive=
         maker=$home/lib/archive-classes
@@ -24,33 +26,34 @@ find_archive() {
     fi
 }
 
-# Runs $jar: run_node JVM-OPTIONS PROGRAM [ARGUMENT...], where PROGRAM is a class and the arguments that it always has.
-#
-# The serial collector: a node makes little garbage and has a small heap, so one collector thread and the smallest
-# footprint win. Out of memory, a node ends at once, because it could go on only in part. Only messages may go to stdout,
-# so the JVM must write nothing there, not even about a flight recording. A program starts 8 ms earlier by the name of
-# its class than by its jar.
-#
+# A node makes little garbage, so a small heap and a single collector thread are fastest. Out of memory, a node exits,
+# because some of its threads may have died.
+memory="-XX:+UseSerialGC -Xms16m -Xmx128m -XX:+ExitOnOutOfMemoryError -XX:-UsePerfData"
+
 # The quick compiler starts ten times earlier than by default, because interpreting costs a cold node more than
-# compiling. The optimising compiler starts at least twenty times later than by default, after some ten thousands of
-# requests: until then it takes half of a node's CPU, and never gives it back. It is done after two million requests and
-# a hundred thousand turns of the flusher, so a flood has that behind it in a few seconds.
-#
-# shellcheck disable=SC2086 # options and program are lists of words
+# compiling. The optimising compiler starts at least twenty times later, after tens of thousands of requests: it would
+# take half of a short-lived node's CPU time. It finishes after two million requests and a hundred thousand turns of the
+# flusher, which is a few seconds of a flood.
+compilers="-XX:Tier3InvocationThreshold=20 -XX:Tier3MinInvocationThreshold=10
+    -XX:Tier3CompileThreshold=200 -XX:Tier3BackEdgeThreshold=6000
+    -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=60000
+    -XX:Tier4CompileThreshold=1500000 -XX:Tier4BackEdgeThreshold=1600000"
+
+# Stdout is reserved for messages. Unlike -Xlog:disable, this keeps the logs that the user directs elsewhere.
+output="-Xlog:all=off:stdout -Xlog:jfr*=error:stderr -XX:+DisplayVMOutputToStderr"
+
+# run_node USER-OPTIONS PROGRAM [ARGUMENT...]: runs $jar. PROGRAM is a main class with its fixed arguments.
+# shellcheck disable=SC2086 # the program is a list of words
 run_node() {
-    options=$1
-    program=$2
+    options=$1 program=$2 archive=
     shift 2
-    # Maven leaves an archive beside the jar in a clone. JDK 17 archives no classes of a jar whose path has spaces.
+    # In a clone, the build leaves an archive beside the jar. JDK 17 archives no classes of a jar whose path has spaces.
     case $jar in
         "$home"/lib/* | *[:\ ]*) copy_jar ;;
     esac
-    find_archive $program
-    exec "$java" -XX:+UseSerialGC -Xms16m -Xmx128m -XX:+ExitOnOutOfMemoryError -XX:-UsePerfData \
-        -XX:Tier3InvocationThreshold=20 -XX:Tier3MinInvocationThreshold=10 \
-        -XX:Tier3CompileThreshold=200 -XX:Tier3BackEdgeThreshold=6000 \
-        -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=60000 \
-        -XX:Tier4CompileThreshold=1500000 -XX:Tier4BackEdgeThreshold=1600000 \
-        -Xshare:auto ${archive:+"-XX:SharedArchiveFile=$archive"} -Xlog:disable "-Xlog:jfr*=error:stderr" \
-        -XX:+DisplayVMOutputToStderr $options -cp "$jar" $program "$@"
+    read_user_options "$options"
+    is_replaced -XX:SharedArchiveFile= || find_archive $program
+    # With -cp, a node starts 8 ms sooner than with -jar.
+    run_java "$memory $compilers $output" "$options" ${archive:+"-XX:SharedArchiveFile=$archive"} \
+        -cp "$jar" $program "$@"
 }
