@@ -32,7 +32,7 @@
     <guava.version>33.6.0-jre</guava.version>
     <jetcd.version>0.8.6</jetcd.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <!-- The newest of those that gRPC's parts ask for. -->
+    <!-- The newest version that any of gRPC's modules needs. -->
     <errorprone-annotations.version>2.50.0</errorprone-annotations.version>
     <prometheus.version>1.8.0</prometheus.version>
     <uplot.version>1.6.30</uplot.version>
@@ -42,45 +42,45 @@
     <jfr-converter.version>4.5</jfr-converter.version>
     <jcstress.version>0.16</jcstress.version>
     <junit.version>6.1.3</junit.version>
-    <!-- The last on Jackson 2. -->
+    <!-- The last version for Jackson 2. -->
     <json-schema.version>2.0.8</json-schema.version>
     <assertj.version>3.27.7</assertj.version>
     <selenium.version>4.52.0</selenium.version>
     <auto-service.version>1.1.1</auto-service.version>
 
     <surefire.version>3.6.1</surefire.version>
-    <!-- With -DskipTests the end-to-end tests are skipped as well; -DskipITs skips them alone. -->
+    <!-- -DskipTests skips all tests; -DskipITs skips only the end-to-end tests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- Newer JDKs warn of what AssertJ's Byte Buddy does; older ones don't know the option. -->
+    <!-- Newer JDKs warn that AssertJ's Byte Buddy uses Unsafe. Older JDKs don't know the option. -->
     <test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</test.jvm>
     <argLine>${test.jvm}</argLine>
-    <!-- Of both the last that runs on JDK 17. -->
+    <!-- The last versions that run on JDK 17. -->
     <checkstyle.version>12.3.1</checkstyle.version>
     <errorprone.version>2.42.0</errorprone.version>
 
-    <!-- All of Error Prone's checks that warn, but for those whose advice would make this code worse. -->
+    <!-- Error Prone runs its default checks, except those whose advice would make this code worse. -->
     <errorprone.checks>
-      <!-- What JMH and jcstress generate is not ours to mend. -->
+      <!-- JMH and jcstress generate this code. -->
       -XepExcludedPaths:.*/generated-(test-)?sources/.*
-      <!-- "and" before "or" and products before sums are read without parentheses; so are shifts, after sums. -->
+      <!-- Common precedence rules, such as "and" before "or", need no parentheses. -->
       -Xep:OperatorPrecedence:OFF
-      <!-- Counts of each kind lie in arrays, by the ordinal: that is what ordinals are for. -->
+      <!-- Arrays of counters are indexed by ordinal. -->
       -Xep:EnumOrdinal:OFF
-      <!-- Records carry bytes and points of a plot from here to there; nobody compares them or writes into them. -->
+      <!-- Records only carry arrays of bytes or points. They are never compared or modified. -->
       -Xep:ArrayRecordComponent:OFF
-      <!-- A constructor whose class is explained needs a word on its parameters only. -->
+      <!-- A constructor's comment may describe only its parameters. -->
       -Xep:MissingSummary:OFF
-      <!-- That split drops empty pieces at the end is known, or wanted; the other way is a library more. -->
+      <!-- Our callers expect String.split to drop empty strings at the end. -->
       -Xep:StringSplitter:OFF
       <!-- Nanoseconds and counts stay below 2^53, where a double is exact. -->
       -Xep:LongDoubleConversion:OFF
-      <!-- What becomes of a write to the network is seen at its connection, which every failure closes. -->
+      <!-- A failed network write closes its connection, and is handled there. -->
       -Xep:FutureReturnValueIgnored:OFF
-      <!-- To yield is one of the ways to wait that can be chosen. -->
+      <!-- Yielding is one of the idle strategies. -->
       -Xep:ThreadPriorityCheck:OFF
     </errorprone.checks>
-    <!-- In tests a build looks for errors alone, in half of the time; without this, for all that it warns of. -->
+    <!-- Tests are checked for errors only, which takes half the time. An empty value adds the warnings. -->
     <errorprone.tests>-XepDisableAllWarnings</errorprone.tests>
   </properties>
 
@@ -134,7 +134,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Etcd's messages and stubs. What jetcd builds on them (Vert.x, and gRPC on another Netty) stays out. -->
+      <!-- Etcd's messages and stubs, without jetcd's client, which needs Vert.x and another Netty. -->
       <dependency>
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-grpc</artifactId>
@@ -156,7 +156,7 @@
         <artifactId>grpc-protobuf</artifactId>
         <version>${grpc.version}</version>
         <exclusions>
-          <!-- Three megabytes of Google's own messages, for errors with details that etcd doesn't give. -->
+          <!-- Three megabytes of messages for error details, which etcd doesn't send. -->
           <exclusion>
             <groupId>com.google.api.grpc</groupId>
             <artifactId>proto-google-common-protos</artifactId>
@@ -168,13 +168,13 @@
         <artifactId>grpc-stub</artifactId>
         <version>${grpc.version}</version>
       </dependency>
-      <!-- Brought along by gRPC, in the form for Android. -->
+      <!-- Replaces the Android edition that gRPC depends on. -->
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
       </dependency>
-      <!-- Newer than gRPC asks for: that one makes a new JDK complain of Unsafe. -->
+      <!-- With the version that gRPC asks for, newer JDKs warn about Unsafe. -->
       <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
@@ -252,19 +252,6 @@
     </dependencies>
   </dependencyManagement>
 
-  <dependencies>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
-
   <build>
     <pluginManagement>
       <plugins>
@@ -283,7 +270,7 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all</arg>
-              <!-- Javadoc has to be sound; that each parameter is described is not asked for where its name tells. -->
+              <!-- Javadoc must be valid, but need not describe every parameter. -->
               <arg>-Xdoclint:all,-missing</arg>
               <arg>-Werror</arg>
               <!-- Plain code for string concatenation: linking it at run time would cost a node 20 ms at its start. -->
@@ -292,16 +279,6 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
             </compilerArgs>
-            <!-- Programs and files say the same in every locale. -->
-            <compilerArgument>-Xplugin:ErrorProne -Xep:DefaultLocale:ERROR ${errorprone.checks}</compilerArgument>
-            <testCompilerArgument>-Xplugin:ErrorProne ${errorprone.checks} ${errorprone.tests}</testCompilerArgument>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -340,7 +317,7 @@
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
           <configuration>
-            <!-- The plain jar stays what other modules see; the shaded one is what the launchers run. -->
+            <!-- Other modules depend on the plain jar. The launchers run the shaded one. -->
             <outputFile>${project.build.directory}/shaded/${project.artifactId}-app.jar</outputFile>
             <createDependencyReducedPom>false</createDependencyReducedPom>
             <filters>
@@ -425,7 +402,7 @@
           </dependencies>
           <configuration>
             <configLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle.xml</configLocation>
-            <!-- What JMH and jcstress generate has a style of its own. -->
+            <!-- Leaves out the code that JMH and jcstress generate. -->
             <sourceDirectories>${project.build.sourceDirectory}</sourceDirectories>
             <includeTestSourceDirectory>true</includeTestSourceDirectory>
             <consoleOutput>true</consoleOutput>
@@ -438,7 +415,7 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>before-the-jars</id>
+            <id>program-version</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
@@ -459,7 +436,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- A build that is stopped leaves the old jar, and running processes keep theirs. -->
+            <!-- A rename is atomic: an interrupted build leaves the old jar, and running JVMs keep it open. -->
             <id>replace-the-jar</id>
             <phase>package</phase>
             <goals>
@@ -475,95 +452,165 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>house-rules</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion>
-                  <version>[3.8.6,)</version>
-                  <message>Building needs Maven 3.8.6 or newer.</message>
-                </requireMavenVersion>
-                <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Building needs JDK 17 or newer: set JAVA_HOME to one.</message>
-                </requireJavaVersion>
-                <bannedDependencies>
-                  <excludes>
-                    <exclude>org.jetbrains.kotlin*:*</exclude>
-                  </excludes>
-                  <message>No Kotlin on any class path: choose another library or exclude the artifact.</message>
-                </bannedDependencies>
-                <dependencyConvergence/>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>license-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- What goes into a jar: licences that ask for no more than to be named. -->
-            <id>licences-of-what-is-shipped</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>add-third-party</goal>
-            </goals>
-            <configuration>
-              <excludedScopes>test,provided,system</excludedScopes>
-              <includedLicenses>
-                <includedLicense>Apache 2.0</includedLicense>
-                <includedLicense>BSD</includedLicense>
-                <includedLicense>MIT</includedLicense>
-                <includedLicense>Public Domain, per Creative Commons CC0</includedLicense>
-              </includedLicenses>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- What only tests: JUnit as well. -->
-            <id>licences-of-what-tests</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>add-third-party</goal>
-            </goals>
-            <configuration>
-              <includedScopes>test</includedScopes>
-              <thirdPartyFilename>THIRD-PARTY-TESTS.txt</thirdPartyFilename>
-              <includedLicenses>
-                <includedLicense>Apache 2.0</includedLicense>
-                <includedLicense>MIT</includedLicense>
-                <includedLicense>Eclipse Public License v2.0</includedLicense>
-              </includedLicenses>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Not before: whoever tries something out wants it to run, and to look well later. -->
-            <id>style</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- mvn -Pjars -DskipTests install: with the sources and javadoc of each module, for those who build on them. -->
+      <!-- Every build without -Dquick: tests, Error Prone, dependency rules, licences and style. -->
+      <id>full</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <!-- DefaultLocale keeps the output the same in every locale. -->
+                <compilerArgument>-Xplugin:ErrorProne -Xep:DefaultLocale:ERROR ${errorprone.checks}</compilerArgument>
+                <testCompilerArgument>-Xplugin:ErrorProne ${errorprone.checks} ${errorprone.tests}</testCompilerArgument>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>house-rules</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireMavenVersion>
+                      <version>[3.8.6,)</version>
+                      <message>Building needs Maven 3.8.6 or newer.</message>
+                    </requireMavenVersion>
+                    <requireJavaVersion>
+                      <version>[17,)</version>
+                      <message>Building needs JDK 17 or newer: set JAVA_HOME to one.</message>
+                    </requireJavaVersion>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>org.jetbrains.kotlin*:*</exclude>
+                      </excludes>
+                      <message>No Kotlin on any class path: choose another library or exclude the artifact.</message>
+                    </bannedDependencies>
+                    <dependencyConvergence/>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Shipped libraries must have licences that only require attribution. -->
+                <id>shipped-licences</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>add-third-party</goal>
+                </goals>
+                <configuration>
+                  <excludedScopes>test,provided,system</excludedScopes>
+                  <includedLicenses>
+                    <includedLicense>Apache 2.0</includedLicense>
+                    <includedLicense>BSD</includedLicense>
+                    <includedLicense>MIT</includedLicense>
+                    <includedLicense>Public Domain, per Creative Commons CC0</includedLicense>
+                  </includedLicenses>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Test libraries may also have JUnit's licence. -->
+                <id>test-licences</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>add-third-party</goal>
+                </goals>
+                <configuration>
+                  <includedScopes>test</includedScopes>
+                  <thirdPartyFilename>THIRD-PARTY-TESTS.txt</thirdPartyFilename>
+                  <includedLicenses>
+                    <includedLicense>Apache 2.0</includedLicense>
+                    <includedLicense>MIT</includedLicense>
+                    <includedLicense>Eclipse Public License v2.0</includedLicense>
+                  </includedLicenses>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Style is checked last, so that it does not stop an experiment. -->
+                <id>style</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -Dquick package, as the launchers run it: builds the jars, and downloads only what they need. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Maven downloads a plugin that is skipped, but not one that has no phase. -->
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -Pjars -DskipTests install: also builds jars with each module's sources and javadoc. -->
       <id>jars</id>
       <build>
         <plugins>

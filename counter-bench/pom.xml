@@ -14,7 +14,7 @@
   <description>Everything that compares: benchmarks, baselines, experiments with whole clusters, reports</description>
 
   <properties>
-    <!-- Tests that run once are over before the optimising compiler has paid for itself. -->
+    <!-- The tests are too short to profit from the optimising compiler. -->
     <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
   </properties>
 
@@ -54,7 +54,7 @@
       <groupId>org.openjdk.jcstress</groupId>
       <artifactId>jcstress-core</artifactId>
       <exclusions>
-        <!-- JMH brings a later one, and one class path holds both. -->
+        <!-- JMH depends on a newer version. -->
         <exclusion>
           <groupId>net.sf.jopt-simple</groupId>
           <artifactId>jopt-simple</artifactId>
@@ -88,7 +88,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- No benchmarks among the tests: JMH's processor would claim nothing there, which is a warning. -->
+            <!-- The tests contain no benchmarks, so JMH's processor would cause a warning. -->
             <id>default-testCompile</id>
             <configuration>
               <proc>none</proc>
@@ -97,32 +97,20 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>license-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>licences-of-what-is-shipped</id>
-            <!-- In time for the package, which has the list. -->
-            <phase>prepare-package</phase>
-            <configuration>
-              <includedLicenses combine.children="append">
-                <!-- JMH and jcstress, which measure and test, and here alone: the node and the workbench have none. -->
-                <includedLicense>
-                  GNU General Public License (GPL), version 2, with the Classpath exception
-                </includedLicense>
-                <!-- JNA, which jcstress brings; the Apache licence may be chosen instead. -->
-                <includedLicense>LGPL, version 2.1</includedLicense>
-              </includedLicenses>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-      </plugin>
-      <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
+          <artifactSet>
+            <!-- The network libraries. A sweep finds them in maelstrom-app.jar, and nothing else here needs them. -->
+            <excludes>
+              <exclude>com.google.code.gson</exclude>
+              <exclude>com.google.protobuf</exclude>
+              <exclude>io.etcd</exclude>
+              <exclude>io.grpc</exclude>
+              <exclude>io.netty</exclude>
+              <exclude>io.perfmark</exclude>
+              <exclude>io.prometheus</exclude>
+            </excludes>
+          </artifactSet>
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
               <mainClass>gcounter.bench.suite.Bench</mainClass>
@@ -160,32 +148,72 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <!-- What people install. -->
-        <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.8.0</version>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <descriptors>
-                <descriptor>src/assembly/package.xml</descriptor>
-              </descriptors>
-              <finalName>gcounter-${project.version}</finalName>
-              <outputDirectory>${maven.multiModuleProjectDirectory}/target</outputDirectory>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <overrideUid>0</overrideUid>
-              <overrideGid>0</overrideGid>
-              <overrideUserName>root</overrideUserName>
-              <overrideGroupName>root</overrideGroupName>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Every build without -Dquick: the end-to-end tests, and the package with its list of licences. -->
+      <id>full</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>shipped-licences</id>
+                <!-- Runs early, because the package contains the list. -->
+                <phase>prepare-package</phase>
+                <configuration>
+                  <includedLicenses combine.children="append">
+                    <!-- JMH and jcstress. The node and the workbench contain no GPL code. -->
+                    <includedLicense>
+                      GNU General Public License (GPL), version 2, with the Classpath exception
+                    </includedLicense>
+                    <!-- JNA, which jcstress brings; the Apache licence may be chosen instead. -->
+                    <includedLicense>LGPL, version 2.1</includedLicense>
+                  </includedLicenses>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <!-- Builds the package: a .tar.gz and a .zip. -->
+            <artifactId>maven-assembly-plugin</artifactId>
+            <version>3.8.0</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/assembly/package.xml</descriptor>
+                  </descriptors>
+                  <finalName>gcounter-${project.version}</finalName>
+                  <outputDirectory>${maven.multiModuleProjectDirectory}/target</outputDirectory>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <overrideUid>0</overrideUid>
+                  <overrideGid>0</overrideGid>
+                  <overrideUserName>root</overrideUserName>
+                  <overrideGroupName>root</overrideGroupName>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

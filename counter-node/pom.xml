@@ -14,8 +14,8 @@
   <description>The node: serves add and read, commits to seq-kv in groups, gossips</description>
 
   <properties>
-    <!-- The tests keep both cores busy, so what a collector and the optimising compiler do beside them is theirs: that
-         compiler would begin anew with each safeguard that is taken out, and takes more than it gives. -->
+    <!-- The tests keep all cores busy, so parallel collection and the optimising compiler only slow them down. That
+         compiler would also start over for each mutated node. -->
     <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
   </properties>
 
@@ -57,7 +57,7 @@
               <param>gcounter.node.store.*</param>
               <param>gcounter.node.flusher.*</param>
             </targetClasses>
-            <!-- Without those that run for seconds each: every mutant runs all that cover it. -->
+            <!-- Leaves out the slow tests, because each mutant runs every test that covers it. -->
             <targetTests>
               <param>gcounter.node.*Test</param>
             </targetTests>
@@ -70,7 +70,7 @@
               <param>HTML</param>
               <param>CSV</param>
             </outputFormats>
-            <!-- Tests with threads of their own may be held up for long on a busy machine. -->
+            <!-- Multi-threaded tests can stall for seconds on a busy machine. -->
             <timeoutConstant>8000</timeoutConstant>
             <timestampedReports>false</timestampedReports>
           </configuration>

@@ -14,7 +14,7 @@
   <description>The workbench: runs a cluster of node processes over a simulated network and checks it</description>
 
   <properties>
-    <!-- Tests that run once are over before the optimising compiler has paid for itself. -->
+    <!-- The tests are too short to profit from the optimising compiler. -->
     <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid</argLine>
   </properties>
 
@@ -40,7 +40,7 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <!-- The network of counterd and of load; HTTP/2 brings all else along. -->
+    <!-- The network code of counterd and load. HTTP/2 depends on all other Netty modules that we use. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
@@ -62,23 +62,23 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
     </dependency>
-    <!-- Futures of gRPC's calls, and addresses. -->
+    <!-- Collections, addresses, and the futures of gRPC's calls. -->
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
-    <!-- Draws the nodes' flame graphs: a library in the jar that their JVMs load. -->
+    <!-- Draws flame graphs. The nodes' JVMs load its native library. -->
     <dependency>
       <groupId>tools.profiler</groupId>
       <artifactId>async-profiler</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- Draws all curves: a script that the pages take from the jar. -->
+    <!-- The script that draws the charts in the browser. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
     </dependency>
-    <!-- What counterd counts, and the text that shows it. -->
+    <!-- The metrics of counterd, and their text format. -->
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-core</artifactId>
@@ -86,24 +86,6 @@
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <!-- Holds counterd's answers to its OpenAPI document. -->
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- A real browser looks at the pages. -->
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Selenium's classes carry these annotations, and the compiler warns where it can't find them. -->
-    <dependency>
-      <groupId>com.google.auto.service</groupId>
-      <artifactId>auto-service-annotations</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -140,14 +122,14 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- After the shade plugin, whose jar it puts into its place. -->
+        <!-- Listed after the shade plugin, because it renames the shaded jar. -->
         <artifactId>maven-antrun-plugin</artifactId>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <properties>
-            <!-- Tests in this JVM alone have nothing in common; those of processes say what can run side by side. -->
+            <!-- Unit test classes share no state, so they run in parallel. End-to-end tests opt in. -->
             <configurationParameters>
               junit.jupiter.execution.parallel.mode.classes.default=concurrent
               junit.jupiter.execution.parallel.config.strategy=dynamic
@@ -155,9 +137,45 @@
           </properties>
         </configuration>
       </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Every build without -Dquick: the end-to-end tests and their libraries. -->
+      <id>full</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Validates counterd's responses against its OpenAPI document. -->
+        <dependency>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Tests the pages in a real browser. -->
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Selenium's classes carry these annotations, and the compiler warns where it can't find them. -->
+        <dependency>
+          <groupId>com.google.auto.service</groupId>
+          <artifactId>auto-service-annotations</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What people install: gcounter-VERSION.tar.gz and .zip. The launchers find the jars in lib. -->
+<!-- The contents of gcounter-VERSION.tar.gz and .zip. The launchers find the jars in lib. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
@@ -89,7 +89,7 @@
     </file>
   </files>
   <dependencySets>
-    <!-- The texts of the licences, as each library brings them. -->
+    <!-- The licence texts from each library's jar. -->
     <dependencySet>
       <outputDirectory>licences/${artifact.artifactId}</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>

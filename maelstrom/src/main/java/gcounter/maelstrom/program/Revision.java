@@ -198,9 +198,10 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     private static void compile(String name, String modules, Path directory)
             throws BuildException, InterruptedException {
         try {
-            // Neither tests nor Error Prone: they ran when the revision was made, or will run before it is committed.
-            Command.run(directory, Map.of(), List.of("mvn", "-B", "-q", "-Dmaven.test.skip=true",
-                    "-Derrorprone.checks=-XepDisableAllChecks", "-pl", modules, "-am", "package"));
+            // Only the jars are needed. The other properties are for revisions that don't know -Dquick.
+            Command.run(directory, Map.of(), List.of("mvn", "-B", "-q", "-Dquick", "-Dmaven.test.skip=true",
+                    "-Derrorprone.checks=-XepDisableAllChecks", "-Dassembly.skipAssembly=true",
+                    "-pl", modules, "-am", "package"));
         } catch (Command.Failed e) {
             List<String> lines = e.getMessage().lines().toList();
             throw new BuildException("'" + name + "' can't be built in " + directory + ":\n"
