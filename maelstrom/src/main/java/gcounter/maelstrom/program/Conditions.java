@@ -62,11 +62,6 @@ public record Conditions(Map<String, String> all) {
         }
     }
 
-    /** Returns whether results that were measured under the other conditions are valid for these. */
-    public boolean areLike(Conditions others) {
-        return differences(others).isEmpty();
-    }
-
     /** Returns the names of the conditions that differ. Path and commit don't count, because the hash does. */
     public Set<String> differences(Conditions others) {
         Map<String, String> ours = decisive();

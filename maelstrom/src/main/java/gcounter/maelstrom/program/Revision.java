@@ -15,20 +15,19 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Builds any revision of a repository in a directory of its own, so that neither a checkout nor a later build touches a
- * program that is being measured. The working tree, with its changes, is a revision as well. A revision that was built
- * before is found again, by the hash of its files.
+ * Builds a git revision, or the working tree, in a directory of its own. So neither a checkout nor a later build can
+ * change a program while it is measured. Builds are cached by the hash of their files.
  *
  * @param repository the top directory of a git work tree with a pom.xml
- * @param builds     where the builds go, a directory for each
- * @param console    takes a line when something is built
+ * @param builds     the cache, with one directory for each build
+ * @param console    receives a line when a build starts
  */
 public record Revision(Path repository, Path builds, Consumer<String> console) {
     /** The name of the working tree. */
     public static final String WORKING_TREE = ".";
 
     private static final String INDEX = "GIT_INDEX_FILE";
-    /** The file in which a build has its commit, since it has no repository. */
+    /** The file that records a build's commit, because a build has no repository. */
     private static final String COMMIT = "target/commit";
     private static final int LINES = 20;
 
@@ -41,7 +40,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         }
     }
 
-    /** For the repository that a file lies in; builds go to the user's directory for caches. */
+    /** Finds the repository that contains a file. Builds go to the user's cache directory. */
     public static Revision containing(Path file, Consumer<String> console)
             throws BuildException, InterruptedException {
         try {
@@ -57,7 +56,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     }
 
     /**
-     * Builds what a launcher of the repository needs in another revision.
+     * Builds a revision of the modules that a launcher runs.
      *
      * @param launcher a file in the repository
      * @param name     as for {@link #build}
@@ -79,8 +78,8 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     /**
      * Builds modules of a revision, unless that was done before.
      *
-     * @param name    as git has it, for instance {@code HEAD~3}; or {@link #WORKING_TREE}
-     * @param modules as in Maven's {@code -pl}; those that they need are built as well
+     * @param name    a name that git knows, such as {@code HEAD~3}; or {@link #WORKING_TREE}
+     * @param modules as in Maven's {@code -pl}; their dependencies are built as well
      * @return a directory that looks like the repository
      */
     public Path build(String name, String modules) throws BuildException, InterruptedException, IOException {
@@ -88,7 +87,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         String tree = tree(name);
         Path directory = builds.resolve(tree);
         Path built = directory.resolve("target/built-" + modules);
-        // Of two that want the same, one builds, and the other waits and finds it done.
+        // If two processes need the same revision, one builds and the other waits.
         try (FileChannel channel = FileChannel.open(builds.resolve(tree + ".lock"), StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE); FileLock lock = channel.lock()) {
             if (lock.isValid() && !Files.exists(built)) {
@@ -108,7 +107,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         return directory;
     }
 
-    /** The commit of a revision, for people; empty for one that is a tree without a commit. */
+    /** Returns the revision's short commit id, or an empty string for a tree without a commit. */
     private String commit(String name, String tree) throws InterruptedException {
         try {
             String commit = git(Map.of(), "rev-parse", "--verify", "--quiet", "--short=10", "--end-of-options",
@@ -119,13 +118,13 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         }
     }
 
-    /** The commit that a program was built from; empty when it comes from no build of this class. */
+    /** Returns the commit of a program, if this class has built it. */
     static Optional<String> commitOf(Path program) {
         for (Path top = program.toAbsolutePath().getParent(); top != null; top = top.getParent()) {
             try {
                 return Optional.of(Files.readString(top.resolve(COMMIT)));
             } catch (IOException e) {
-                // is not the top of a build
+                // not a build's top directory: try the parent
             }
         }
         return Optional.empty();
@@ -140,7 +139,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
                 throw new BuildException("'" + name + "' is no revision of " + repository + ".");
             }
         }
-        // An index of its own, so that the user's stays as it is.
+        // A temporary index leaves the user's index unchanged.
         Path index = Files.createTempDirectory(builds, "index").resolve("index");
         try {
             git(Map.of(INDEX, index.toString()), "read-tree", "HEAD");
@@ -171,7 +170,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
                 Stream.of(words)).toList());
     }
 
-    /** Copies the jars of the working tree, as long as no source is newer; answers whether all were there. */
+    /** Copies the working tree's jars. Returns false if one is missing or older than its sources. */
     private boolean copyJars(String modules, Path directory) throws IOException {
         for (String module : modules.split(",")) {
             String jar = module + "/target/" + module + "-app.jar";

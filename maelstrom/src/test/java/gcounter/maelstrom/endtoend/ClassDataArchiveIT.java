@@ -20,10 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * The node's launcher sees to its class-data archive, in a copy of the repository's few files that it needs, with a JDK
- * that keeps a record of what it was asked for.
- */
+/** Tests that the node's launcher keeps its class-data archive up to date. Uses a JDK that logs its arguments. */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 class ClassDataArchiveIT {
@@ -40,7 +37,7 @@ class ClassDataArchiveIT {
     private Path home;
     private Path jdk;
     private Path calls;
-    /** While this file exists, the JDK only says that it makes archives, which takes seconds. */
+    /** While this file exists, the JDK writes dummy archives, because real ones take seconds. */
     private Path pretence;
     private Path classLog;
     private Path archives;
@@ -84,7 +81,7 @@ class ClassDataArchiveIT {
     }
 
     @Test
-    void isMadeByOneOfManyThatStartAtOnceAndAnewWheneverItNoLongerFits() throws Exception {
+    void isMadeOnceByConcurrentNodesAndAgainWhenStale() throws Exception {
         List<Process> nodes = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             nodes.add(start());
@@ -126,19 +123,19 @@ class ClassDataArchiveIT {
     }
 
     @Test
-    void isMadeByNobodyWhileAnotherMakesIt() throws Exception {
+    void isNotMadeWhileLocked() throws Exception {
         Files.createFile(pretence);
         Path begun = Files.createDirectories(archives.resolve("new"));
         run();
-        Thread.sleep(1_000); // whoever made one all the same would have begun
+        Thread.sleep(1_000); // long enough for a process that ignores the lock to start
         assertThat(dumps()).isZero();
         Files.setLastModifiedTime(begun, FileTime.from(Instant.now().minusSeconds(3_600)));
         run();
-        awaitArchives(1); // the other has died of it
+        awaitArchives(1); // the lock has expired
     }
 
     @Test
-    void isDoneWithoutWhereNothingCanBeWritten() throws Exception {
+    void isSkippedIfItCannotBeWritten() throws Exception {
         Files.createFile(home.resolve("counter-node/target/class-data"));
         run();
         run();
@@ -159,7 +156,7 @@ class ClassDataArchiveIT {
         converse(start());
     }
 
-    /** It answers, ends, and says nothing on stdout but messages and nothing on stderr. */
+    /** Checks that the node answers, exits, and prints nothing but messages. */
     private static void converse(Process node) throws Exception {
         node.getOutputStream().write(INIT.getBytes(UTF_8));
         node.getOutputStream().close();
@@ -172,12 +169,12 @@ class ClassDataArchiveIT {
         }
     }
 
-    /** Whether the node that ran last did. */
+    /** Returns whether the last node loaded its classes from the archive. */
     private boolean usesArchive() throws IOException {
         return Files.readString(classLog).contains("gcounter.node.CounterNode source: shared objects file");
     }
 
-    /** Waits until so many archives were made, and checks that the last is in its place and no more are made. */
+    /** Waits for exactly this number of archives, and checks that the last one is installed. */
     private void awaitArchives(int count) throws Exception {
         while (dumps() < count || Files.exists(archives.resolve("new"))) {
             Thread.sleep(20);

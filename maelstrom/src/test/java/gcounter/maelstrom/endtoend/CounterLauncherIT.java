@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The built node as a process, started by its launcher: arguments, input without sense, and how it ends. */
+/** Tests the node through its launcher: arguments, malformed input, and exit statuses. */
 @Execution(ExecutionMode.CONCURRENT)
 class CounterLauncherIT {
     private static final Path LAUNCHER = Path.of("counter").toAbsolutePath();
@@ -141,7 +141,7 @@ class CounterLauncherIT {
         assertThat(stderr.lines().count()).as("warnings are limited").isLessThan(200);
     }
 
-    /** The JVM takes a millisecond of CPU time to link one, so what every start runs has classes instead. */
+    /** Linking a lambda costs a millisecond of CPU time, so the start-up code uses classes instead. */
     @Test
     void linksNoLambdasBeforeItsFirstCommit() throws Exception {
         Path classes = dir.resolve("classes");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The launcher as people call it, and what signals do to the workbench. */
+/** Tests the workbench's launcher, and how the workbench reacts to signals. */
 @Execution(ExecutionMode.CONCURRENT)
 class LauncherIT {
     private static final int SIGINT = 2;
@@ -170,7 +170,7 @@ class LauncherIT {
         awaitEnd(workbench);
     }
 
-    /** A shell without job control starts its background jobs so, and they can't undo it. */
+    /** A shell without job control makes its background jobs ignore SIGINT, and they can't undo that. */
     private static boolean ignoresInterrupts() throws IOException {
         Path status = Path.of("/proc/self/status");
         return Files.exists(status) && Files.readAllLines(status).stream()
@@ -179,7 +179,7 @@ class LauncherIT {
                 .anyMatch(ignored -> (ignored >> SIGINT - 1 & 1) == 1);
     }
 
-    /** When the workbench is killed it can't do anything any more; its nodes end with their input. */
+    /** A killed workbench can't clean up. Its nodes exit because their stdin closes. */
     @Test
     void notEvenAKillLeavesAStoppedNodeBehind() throws Exception {
         Workbench workbench = new Workbench(directory);

@@ -36,10 +36,10 @@ class ConditionsTest {
     @Test
     void changeWithTheFilesThatAScriptNames() throws Exception {
         Conditions before = conditions(Map.of());
-        assertThat(conditions(Map.of()).areLike(before)).isTrue();
+        assertThat(conditions(Map.of()).differences(before)).isEmpty();
 
         Files.writeString(jar, "two");
-        assertThat(conditions(Map.of()).areLike(before)).isFalse();
+        assertThat(conditions(Map.of()).differences(before)).isNotEmpty();
     }
 
     @Test
@@ -47,10 +47,10 @@ class ConditionsTest {
         writeJar("1.0.0+g1a2b3c4", "code");
         Conditions before = conditions(Map.of());
         writeJar("1.0.0+g5d6e7f8", "code");
-        assertThat(conditions(Map.of()).areLike(before)).isTrue();
+        assertThat(conditions(Map.of()).differences(before)).isEmpty();
 
         writeJar("1.0.0+g5d6e7f8", "other code");
-        assertThat(conditions(Map.of()).areLike(before)).isFalse();
+        assertThat(conditions(Map.of()).differences(before)).isNotEmpty();
     }
 
     private void writeJar(String version, String code) throws Exception {
@@ -67,10 +67,10 @@ class ConditionsTest {
     void changeWithJvmOptionsAndNotWithOtherVariables() throws Exception {
         Conditions before = conditions(Map.of("HOME", "/here"));
 
-        assertThat(conditions(Map.of("HOME", "/there")).areLike(before)).isTrue();
-        assertThat(conditions(Map.of("COUNTER_JAVA_OPTS", " ")).areLike(before)).isTrue();
+        assertThat(conditions(Map.of("HOME", "/there")).differences(before)).isEmpty();
+        assertThat(conditions(Map.of("COUNTER_JAVA_OPTS", " ")).differences(before)).isEmpty();
         Conditions after = conditions(Map.of("COUNTER_JAVA_OPTS", "-Xint"));
-        assertThat(after.areLike(before)).isFalse();
+        assertThat(after.differences(before)).isNotEmpty();
         assertThat(after.all()).containsEntry("COUNTER_JAVA_OPTS", "-Xint");
     }
 
@@ -82,7 +82,7 @@ class ConditionsTest {
     }
 
     @Test
-    void giveJvmOptionsByTheVariableThatTheLauncherReads() throws Exception {
+    void passJvmOptionsInTheVariableThatTheLauncherReads() throws Exception {
         assertThat(JvmOptions.of(program, "-Xint", Map.of("COUNTER_JAVA_OPTS", "-Xmx1g")))
                 .isEqualTo(Map.entry("COUNTER_JAVA_OPTS", "-Xmx1g -Xint"));
         assertThat(JvmOptions.of(jar, "-Xint", Map.of())).isEqualTo(Map.entry("JAVA_TOOL_OPTIONS", "-Xint"));

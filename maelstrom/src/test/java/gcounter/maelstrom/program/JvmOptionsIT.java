@@ -76,6 +76,7 @@ class JvmOptionsIT {
     @ParameterizedTest
     @CsvSource({"-XX:-TieredCompilation, -XX:Tier4", "-XX:+UseZGC, -XX:SharedArchiveFile"})
     void aNodeDropsTuningThatNoLongerFits(String option, String dropped) throws Exception {
+        assertThat(options("counter", "COUNTER_JAVA_OPTS", "")).anyMatch(kept -> kept.startsWith(dropped));
         assertThat(options("counter", "COUNTER_JAVA_OPTS", option)).noneMatch(kept -> kept.startsWith(dropped));
     }
 
@@ -95,8 +96,9 @@ class JvmOptionsIT {
     private List<String> options(String launcher, String variable, String value) throws Exception {
         Map<String, String> environment = new HashMap<>(Map.of("JAVA_HOME", JDK, variable, value,
                 "XDG_CACHE_HOME", directory.toString()));
-        environment.merge("_JAVA_OPTIONS", " -Xlog:arguments:file=arguments", String::concat);
+        environment.merge("_JAVA_OPTIONS", " -XX:+UnlockDiagnosticVMOptions -XX:+LogVMOutput -XX:LogFile=jvm.xml",
+                String::concat);
         Command.run(directory, environment, List.of(Path.of(launcher).toAbsolutePath().toString(), "--version"));
-        return List.of(Files.readString(directory.resolve("arguments")).split("\\s+"));
+        return List.of(Files.readString(directory.resolve("jvm.xml")).split("</?args>")[1].split("\\s+"));
     }
 }

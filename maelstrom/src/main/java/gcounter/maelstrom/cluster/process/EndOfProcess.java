@@ -2,9 +2,9 @@ package gcounter.maelstrom.cluster.process;
 
 import java.util.Map;
 
-/** What an exit status says about the end of a process. Stateless. */
+/** Explains the exit status of a node's process. Stateless. */
 public final class EndOfProcess {
-    /** A process that a signal ended has this and the signal's number as its status. */
+    /** A process that is killed by a signal exits with this number plus the signal's. */
     private static final int SIGNALLED = 128;
     private static final Map<Integer, String> SIGNALS = Map.of(2, "SIGINT", 4, "SIGILL", 6, "SIGABRT", 7, "SIGBUS",
             8, "SIGFPE", 9, "SIGKILL, as when the system runs out of memory", 11, "SIGSEGV", 13, "SIGPIPE",
@@ -13,7 +13,7 @@ public final class EndOfProcess {
     private EndOfProcess() {
     }
 
-    /** The status, and its meaning where it has one. */
+    /** Returns the status, with its meaning if that is known. */
     public static String describe(int status) {
         String signal = SIGNALS.get(status - SIGNALLED);
         return "exit status " + status + (signal != null ? " (" + signal + ")"

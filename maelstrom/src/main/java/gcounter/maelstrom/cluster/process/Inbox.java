@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jctools.queues.atomic.MpscAtomicArrayQueue;
 
 /**
- * Where the nodes' readers put what they have read, for the conductor to take. It is bounded: when the
- * conductor can't keep up, readers wait, and with them nodes that talk too much.
+ * The queue of events from the nodes' threads to the conductor. It is bounded: if the conductor falls behind, the
+ * readers wait, and so do the nodes that write to them.
  */
 public final class Inbox {
     private static final int EVENTS = 1024;
@@ -19,7 +19,7 @@ public final class Inbox {
     private volatile boolean woken;
     private volatile boolean closed;
 
-    /** For the nodes' threads: puts an event in, waiting for room. Once closed, it drops what has no room. */
+    /** Adds an event, and waits while the queue is full. A closed inbox drops the event instead of waiting. */
     void put(NodeEvent event) {
         while (!events.offer(event)) {
             if (closed) {
@@ -30,24 +30,24 @@ public final class Inbox {
         doorbell.ring();
     }
 
-    /** For any thread: wakes the conductor for something that has arrived elsewhere. */
+    /** Wakes the conductor for work that does not come through this queue. Any thread. */
     public void wake() {
         woken = true;
         doorbell.ring();
     }
 
-    /** For the conductor: takes what there is; answers how many events. */
+    /** Drains the queue, and returns the number of events. Conductor's thread. */
     public int drain(Consumer<NodeEvent> to) {
         return events.drain(to::accept, EVENTS);
     }
 
-    /** For the conductor: sleeps until there is an event or a ring, but no longer than so many nanoseconds. */
+    /** Parks until an event arrives, {@link #wake} is called, or the time is up. Conductor's thread. */
     public void await(long nanos) {
         doorbell.sleep(nanos, () -> woken || !events.isEmpty());
         woken = false;
     }
 
-    /** From now on nobody drains it, and readers must not wait for room. */
+    /** Releases waiting readers, because the conductor no longer drains the queue. */
     public void close() {
         closed = true;
     }

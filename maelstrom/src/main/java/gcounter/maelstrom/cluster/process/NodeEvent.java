@@ -3,19 +3,19 @@ package gcounter.maelstrom.cluster.process;
 import gcounter.maelstrom.cluster.net.Message;
 import java.util.List;
 
-/** What a node's threads tell the conductor. Immutable. */
+/** An event that a node's threads report to the conductor. Immutable. */
 public sealed interface NodeEvent {
-    /** The node's place among the nodes. */
+    /** The node's index. */
     int node();
 
-    /** Which of the node's processes it comes from, counted from 0. */
+    /** The number of times that the node had been restarted when its process started. */
     int incarnation();
 
     /** Messages in the order in which the node sent them. */
     record Sent(int node, int incarnation, List<Message> messages) implements NodeEvent {
     }
 
-    /** A line on stdout that is no message. */
+    /** A line on stdout that is not a message. */
     record Unparsable(int node, int incarnation, String line, String reason) implements NodeEvent {
     }
 
@@ -23,11 +23,11 @@ public sealed interface NodeEvent {
     record Exited(int node, int incarnation, int status) implements NodeEvent {
     }
 
-    /** The node's next process runs, and what it says is going to come after this. */
+    /** The node was restarted. This precedes all other events of the new process. */
     record Started(int node, int incarnation) implements NodeEvent {
     }
 
-    /** The node's next process could not be started. */
+    /** The node could not be restarted. */
     record NotStarted(int node, int incarnation, String reason) implements NodeEvent {
     }
 }

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What it takes to start a node, as often as it has to be started.
+ * The command and the settings that start or restart a node.
  *
- * @param index       the node's place among the nodes
+ * @param index       the node's index
  * @param command     the binary, by its canonical path, and its arguments
- * @param environment what to add to the environment
- * @param logFile     where its stderr goes, to the end of what is there
- * @param console     takes each line of its stderr; null when nobody wants to see them
+ * @param environment additional environment variables
+ * @param logFile     the file to which stderr is appended
+ * @param console     receives each line of stderr; null to write only the log
  */
 record NodeProgram(int index, String name, List<String> command, Map<String, String> environment, Path logFile,
                    Consumer<String> console) {

@@ -6,9 +6,9 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Processes that are stopped until this ends, by a shell of their own: Java can only end them. The shell continues
- * them when its stdin ends, even if that is because the workbench was killed; so no process is left stopped. It
- * outlives the signals that a terminal sends to everyone.
+ * Pauses processes with SIGSTOP until {@link #end} is called. Java can't send that signal, so a shell does. The shell
+ * resumes them when its stdin closes, so none stays paused even if the workbench is killed. The shell ignores Ctrl-C
+ * for the same reason.
  */
 final class Pause {
     private static final String SCRIPT = "trap '' HUP INT TERM; kill -STOP \"$@\"; read -r end; kill -CONT \"$@\"";
@@ -26,7 +26,7 @@ final class Pause {
         }
     }
 
-    /** Returns once they go on, so that this can't end a later pause. */
+    /** Resumes the processes. Waits for the shell, because a late SIGCONT could end the next pause. */
     void end() {
         try {
             shell.getOutputStream().close();

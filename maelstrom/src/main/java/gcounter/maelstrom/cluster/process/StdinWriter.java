@@ -8,18 +8,18 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Writes to a node's stdin on a thread of its own, so that a node that doesn't read holds up nobody else. The
- * conductor fills one run of bytes and hands it over; while the writer is busy with a few, the conductor goes
- * on filling the next. So many messages become one write.
+ * Writes to a node's stdin on a dedicated thread, so that a node that doesn't read can't block the test. The conductor
+ * fills a buffer and queues it. While the queue is full it keeps filling the same buffer, so many messages share one
+ * write.
  */
 final class StdinWriter implements Runnable {
-    private static final int RUNS = 4;
+    private static final int BUFFERS = 4;
     private static final int CAPACITY = 1 << 14;
     private static final int LARGEST_KEPT = 1 << 20;
 
     private final OutputStream out;
-    private final BlockingQueue<ByteBuilder> full = new ArrayBlockingQueue<>(RUNS);
-    private final BlockingQueue<ByteBuilder> empty = new ArrayBlockingQueue<>(RUNS);
+    private final BlockingQueue<ByteBuilder> full = new ArrayBlockingQueue<>(BUFFERS);
+    private final BlockingQueue<ByteBuilder> empty = new ArrayBlockingQueue<>(BUFFERS);
     private ByteBuilder current = new ByteBuilder(CAPACITY);
     private volatile boolean closing;
 
@@ -27,12 +27,12 @@ final class StdinWriter implements Runnable {
         this.out = out;
     }
 
-    /** For the conductor: the bytes to append to. */
+    /** The buffer to append messages to. Conductor's thread. */
     ByteBuilder current() {
         return current;
     }
 
-    /** For the conductor: hands over what was appended, unless the writer has enough already. */
+    /** Queues the current buffer, unless the queue is full. Conductor's thread. */
     void flush() {
         if (current.length() > 0 && full.offer(current)) {
             ByteBuilder next = empty.poll();
@@ -40,7 +40,7 @@ final class StdinWriter implements Runnable {
         }
     }
 
-    /** Ends the stream, once what was handed over is written. For any thread. */
+    /** Closes the stream after the queued buffers are written. Any thread. */
     void close() {
         closing = true;
         full.offer(new ByteBuilder(0)); // wakes the writer if it has nothing to do
@@ -51,21 +51,21 @@ final class StdinWriter implements Runnable {
         try (out) {
             OutputStream to = out;
             while (!closing || !full.isEmpty()) {
-                ByteBuilder run = Uninterruptibles.takeUninterruptibly(full);
+                ByteBuilder buffer = Uninterruptibles.takeUninterruptibly(full);
                 try {
-                    to.write(run.array(), 0, run.length());
+                    to.write(buffer.array(), 0, buffer.length());
                     to.flush();
                 } catch (IOException e) {
-                    // Nobody reads any more: the process ended, which is reported elsewhere, or it closed its stdin.
+                    // The node has closed its stdin or exited. NodeProcess reports an exit.
                     to = OutputStream.nullOutputStream();
                 }
-                if (run.array().length <= LARGEST_KEPT) { // one that a slow node has made huge is not kept
-                    run.clear();
-                    empty.offer(run);
+                if (buffer.array().length <= LARGEST_KEPT) { // a slow node can make a buffer huge
+                    buffer.clear();
+                    empty.offer(buffer);
                 }
             }
         } catch (IOException e) {
-            // What could not be closed was closed at the other end.
+            // The node has already closed the pipe.
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.List;
  * into the inbox together.
  */
 public final class StdoutReader implements Runnable {
-    /** A line longer than this is no message, whatever it may be. */
+    /** A longer line is reported as unparsable and skipped. */
     static final int LONGEST_LINE = 1 << 26;
 
     private static final int CHUNK = 1 << 16;
@@ -29,7 +29,7 @@ public final class StdoutReader implements Runnable {
     private byte[] buffer = new byte[CHUNK];
     private int filled;
     private boolean skipping;
-    /** How much there is since the last line feed, for other threads; -1 before the first byte. */
+    /** The number of bytes since the last line feed, for other threads; -1 before the first byte. */
     private volatile int unfinished = -1;
 
     /**
@@ -53,7 +53,7 @@ public final class StdoutReader implements Runnable {
                 unfinished = filled;
             }
         } catch (IOException e) {
-            // The pipe of a process that was killed ends in either way; its exit is reported elsewhere.
+            // Reading from a killed process may fail. NodeProcess reports the exit.
         }
         if (filled > 0) {
             List<Message> last = new ArrayList<>();
@@ -63,8 +63,8 @@ public final class StdoutReader implements Runnable {
     }
 
     /**
-     * The beginning of what came after the last line feed; null when nothing has come at all. For any thread. It may be
-     * garbled when more comes at that moment, so it is for people only.
+     * Returns the start of the unfinished line, or null if the node has printed nothing. Any thread may call it. The
+     * text may be garbled by a concurrent read, so use it only in error messages.
      */
     String unfinishedLine() {
         int length = unfinished;

@@ -1,7 +1,6 @@
 /**
- * The nodes as processes: starting them, their three pipes, their end.
- * Each process has a thread for stdin and one for stdout; the conductor takes what the readers offer and never waits
- * for a pipe.
- * It knows lines and messages' envelopes, and nothing of what the messages mean.
+ * Runs the nodes as processes: starts, pauses and kills them, serves their pipes, and measures their CPU time. Each
+ * process has one thread for stdin and one for stdout, so the conductor never blocks on a pipe. The package parses
+ * messages, but does not interpret them.
  */
 package gcounter.maelstrom.cluster.process;

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The processor time of nodes that work for a while, say so, and then wait for the end of their stdin. */
+/** Tests the CPU time of nodes that work for a while, report it, and then wait for their stdin to close. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "not every system tells the processor time of other processes")
 class ClusterTest {
     private static final String WORK = "i=0; while [ $i -lt 200000 ]; do i=$((i+1)); done; times >&2; echo done; ";
-    /** Much more than anything takes; it keeps out NaN, which compares as greater than all numbers. */
+    /** An upper bound that rejects NaN, which compares as greater than all numbers. */
     private static final double MOST = 60;
 
     @TempDir
@@ -74,7 +74,7 @@ class ClusterTest {
         return cluster.cpuSeconds().get(0);
     }
 
-    /** What the shells that worked have told of themselves, less what rounding may take off. */
+    /** The CPU time that the shells have reported, minus a margin for rounding. */
     private double told() throws IOException {
         double seconds = 0;
         List<String> times = Files.readAllLines(directory.resolve("log")).stream()
@@ -103,7 +103,7 @@ class ClusterTest {
     }
 
     @Test
-    void whatItHadBeforeItWasKilledCountsToo() throws Exception {
+    void countsCpuTimeFromBeforeARestart() throws Exception {
         start(worker);
         for (int i = 0; i < 3; i++) {
             awaitWork();
@@ -115,21 +115,21 @@ class ClusterTest {
     }
 
     @Test
-    void soDoesWhatItsChildrenHad() throws Exception {
+    void countsCpuTimeOfChildProcesses() throws Exception {
         start(script("launcher", worker + "\necho ended"));
         awaitWork();
         assertThat(stop()).isBetween(told(), MOST);
     }
 
     @Test
-    void ofANodeThatHasEndedByItselfNothingIsKnown() throws Exception {
+    void cpuTimeIsUnknownAfterACrash() throws Exception {
         start(script("short", "echo done"));
         await(NodeEvent.Exited.class);
         assertThat(stop()).isNaN();
     }
 
     @Test
-    void whatItWritesToStderrIsLoggedAndShownToWhoWantsToSeeIt() throws Exception {
+    void logsStderrAndShowsItOnRequest() throws Exception {
         Path talker = script("talker", "echo one >&2; echo two >&2");
         List<String> shown = new ArrayList<>();
         for (Consumer<String> console : Arrays.<Consumer<String>>asList(null, shown::add)) {

@@ -38,7 +38,7 @@ class PauseTest {
         return pids;
     }
 
-    /** Waits until just these are stopped. */
+    /** Waits until exactly these processes are stopped. */
     private void expectStopped(int... places) throws Exception {
         List<Long> expected = pids(places);
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
@@ -71,7 +71,7 @@ class PauseTest {
     }
 
     @Test
-    void theDeadDoNotDisturbIt() throws Exception {
+    void ignoresProcessesThatHaveExited() throws Exception {
         sleepers.get(1).destroyForcibly().waitFor();
         List<Long> pids = pids(1, 0);
         sleepers.set(1, new ProcessBuilder("sleep", "600").start());

@@ -70,7 +70,7 @@ class StdinWriterTest {
     }
 
     @Test
-    void aNodeThatIsGoneIsWrittenToInVain() throws Exception {
+    void discardsWritesToANodeThatHasExited() throws Exception {
         OutputStream broken = new OutputStream() {
             @Override
             public void write(int b) throws IOException {

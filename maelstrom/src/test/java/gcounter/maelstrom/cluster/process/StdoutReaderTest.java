@@ -31,7 +31,7 @@ class StdoutReaderTest {
         return read;
     }
 
-    /** Gives out its bytes in bits of random length. */
+    /** Returns its bytes in chunks of random length. */
     private static InputStream dripping(String text) {
         Random random = new Random(1);
         return new ByteArrayInputStream(text.getBytes(UTF_8)) {
@@ -55,7 +55,7 @@ class StdoutReaderTest {
     }
 
     @Test
-    void garbageIsToldApartAndReadingGoesOn() {
+    void reportsGarbageAndKeepsReading() {
         assertThat(read(dripping(line(1, 0) + "\nhello\n\n" + line(2, 0) + "\r\n")))
                 .containsExactly("{\"i\":1,\"p\":\"\"}", "garbage hello", "garbage ", "{\"i\":2,\"p\":\"\"}");
     }
