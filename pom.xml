@@ -40,6 +40,7 @@
     <commons-math.version>3.6.1</commons-math.version>
     <async-profiler.version>4.6</async-profiler.version>
     <jfr-converter.version>4.5</jfr-converter.version>
+    <asm.version>9.10.1</asm.version>
     <jcstress.version>0.16</jcstress.version>
     <junit.version>6.1.3</junit.version>
     <!-- The last version for Jackson 2. -->
@@ -110,6 +111,11 @@
         <groupId>tools.profiler</groupId>
         <artifactId>jfr-converter</artifactId>
         <version>${jfr-converter.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jctools</groupId>

@@ -37,6 +37,11 @@
       <groupId>tools.profiler</groupId>
       <artifactId>jfr-converter</artifactId>
     </dependency>
+    <!-- Puts the calibration's known slowdown into the node's hot path. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+    </dependency>
     <!-- The statistics; JMH brings it anyway. -->
     <dependency>
       <groupId>org.apache.commons</groupId>

@@ -68,6 +68,15 @@ public record Contest(String param, List<Score> contenders) {
     }
 
     /**
+     * Returns the score that another is compared with, which differs from it in one thing only. Revisions come before
+     * {@code now}, and are compared with the first. JDKs and JVM options come after it, and are compared with it.
+     */
+    public Score reference(Score score) {
+        return contenders.subList(0, contenders.indexOf(score)).stream()
+                .filter(earlier -> earlier.param(VARIANT).equals("now")).findFirst().orElse(first());
+    }
+
+    /**
      * The figure in which contenders are compared first. For variants of a node this is its CPU time, where it is
      * known, because the driver takes part in the throughput.
      *

@@ -4,6 +4,7 @@ import gcounter.maelstrom.cluster.net.ByteBuilder;
 import gcounter.maelstrom.cluster.net.MalformedMessageException;
 import gcounter.maelstrom.cluster.net.MessageParser;
 import gcounter.maelstrom.cluster.net.Reply;
+import gcounter.maelstrom.cluster.process.CpuClock;
 import gcounter.node.intake.Doorbell;
 import gcounter.node.wire.LineFramer;
 import java.io.IOException;
@@ -140,8 +141,8 @@ public final class Driver {
     }
 
     /** The processor time that the node has had until now, in nanoseconds. */
-    public long cpuNanos() throws IOException {
-        return cpuClock.nanos();
+    public long cpuNanos() {
+        return cpuClock.read().total();
     }
 
     /** How many requests have had their answers. */

@@ -15,6 +15,8 @@ public enum Figure {
     ADD_P99("99th percentile latency of adds", "add p99", "ms", "/latency/add/p99", Better.LESS),
     READ_P99("99th percentile latency of reads", "read p99", "ms", "/latency/read/p99", Better.LESS),
     NODE_CPU("node CPU per operation", "node CPU/op", "µs", "/node-cpu/us-per-op", Better.LESS),
+    COLD_CPU("cold node CPU per operation", "cold CPU/op", "µs", "/node-cpu/cold-us-per-op", Better.LESS),
+    WARM_CPU("warm node CPU per operation", "warm CPU/op", "µs", "/node-cpu/warm-us-per-op", Better.LESS),
     MESSAGES("messages per operation", "messages/op", "", "/net/servers/msgs-per-op", Better.LESS);
 
     /** The direction in which a figure improves. */

@@ -35,6 +35,7 @@ final class Conductor implements AutoCloseable {
     private final TestBed bed;
     private final Clients clients;
     private final Saturation saturation;
+    private final CpuPhases cpuPhases;
     private final ProgressMeter progress;
     private final Supplier<Snapshot> snapshots = this::snapshot;
     private String phase = "starting";
@@ -53,6 +54,7 @@ final class Conductor implements AutoCloseable {
         bed = new TestBed(options, new SplittableRandom(options.seed()), clock, inbox, cluster, console);
         clients = bed.clients;
         saturation = new Saturation(options.nodes().names().size(), cluster::hasBacklog);
+        cpuPhases = new CpuPhases(options.nodes().names().size(), cluster::readCpuClocks);
         progress = new ProgressMeter(options.nodes().names().size());
     }
 
@@ -109,11 +111,13 @@ final class Conductor implements AutoCloseable {
                 boolean starving = !free && schedule.next() <= now;
                 endCycle(work, Math.min(Math.min(end, bed.nemesis.nextDue()), free ? schedule.next() : NEVER));
                 saturation.passed(clock.now() - now, starving);
+                cpuPhases.update(bed.history.count(Outcome.OK));
             }
         } finally {
             long last = Math.min(end, clock.now());
             asked = last - start;
             behind = Math.max(0, last - schedule.next());
+            cpuPhases.stop();
             cluster.stopCpuMeter();
         }
     }
@@ -174,7 +178,7 @@ final class Conductor implements AutoCloseable {
                 bed.unsolicited, bed.router.protocolErrors(), FrequentError.of(options.nodes().names(),
                         bed.router.errors(), bed.history, unfinished), bed.journal,
                 bed.messages,
-                bed.nemesis.faults(), saturation, cluster.cpuUse(), cluster.cpuSeconds());
+                bed.nemesis.faults(), saturation, cluster.cpuUse(), cluster.cpuSeconds(), cpuPhases);
     }
 
     @Override

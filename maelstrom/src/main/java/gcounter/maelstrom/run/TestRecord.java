@@ -32,7 +32,7 @@ record TestRecord(long start, Instant began, double asked, double behind, boolea
                    UnsolicitedReplies unsolicited, Map<String, Long> protocolErrors, List<FrequentError> errors,
                    Journal journal,
                    MessageLog messages, List<Fault> faults, Saturation saturation, CpuUse cpu,
-                   List<Double> nodeSeconds) {
+                   List<Double> nodeSeconds, CpuPhases cpuPhases) {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A time as seconds since the test began. */

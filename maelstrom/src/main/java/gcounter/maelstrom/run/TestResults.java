@@ -62,6 +62,7 @@ final class TestResults {
         Map<String, Object> nodeCpu = NodeCpu.results(options.nodes().names(), recorded.nodeSeconds(),
                 recorded.history());
         if (nodeCpu != null) {
+            nodeCpu.putAll(recorded.cpuPhases().results());
             map.put("node-cpu", nodeCpu);
         }
         map.put("faults", recorded.faults().stream().map(this::fault).toList());

@@ -178,6 +178,16 @@ public final class Cluster {
         measurements.execute(meter::stop);
     }
 
+    /** Reads the CPU time of all nodes in the background. The consumer is not called if a node has been killed. */
+    public void readCpuClocks(Consumer<CpuClock.Reading> consumer) {
+        measurements.execute(() -> {
+            List<CpuClock.Reading> readings = nodes.stream().flatMap(node -> node.readCpuClocks().stream()).toList();
+            if (readings.size() == nodes.size()) {
+                consumer.accept(readings.stream().reduce(CpuClock.Reading.ZERO, CpuClock.Reading::plus));
+            }
+        });
+    }
+
     /** The use of the processors as it was measured, once the nodes are stopped. */
     public CpuUse cpuUse() {
         return meter.use();

@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -33,6 +36,7 @@ final class NodeProcess {
     private final Inbox inbox;
     private final StdinWriter stdin;
     private final StdoutReader stdout;
+    private final Map<ProcessHandle, CpuClock> cpuClocks = new HashMap<>();
     private final List<Thread> readers = new ArrayList<>();
     private volatile CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
     private volatile List<ProcessHandle> descendants = List.of();
@@ -137,6 +141,14 @@ final class NodeProcess {
         return earlierCpuSeconds + process.info().totalCpuDuration().map(own -> own.toNanos() / NANOS
                 + descendants.stream().flatMap(child -> child.info().totalCpuDuration().stream())
                 .mapToDouble(Duration::toNanos).sum() / NANOS).orElse(Double.NaN);
+    }
+
+    /** Reads the clocks of this process and its descendants; empty after a kill. CPU meter's thread only. */
+    Optional<CpuClock.Reading> readCpuClocks() {
+        return incarnation > 0 || !process.isAlive() ? Optional.empty()
+                : Stream.concat(Stream.of(process.toHandle()), descendants.stream())
+                        .map(each -> cpuClocks.computeIfAbsent(each, CpuClock::new).read())
+                        .reduce(CpuClock.Reading::plus);
     }
 
     /** Reads {@link #cpuNow} while there is somebody to ask. The first reading stands: what comes after is the end. */

@@ -1,0 +1,79 @@
+package gcounter.maelstrom.run;
+
+import gcounter.maelstrom.cluster.process.CpuClock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Measures the nodes' CPU time per operation while they are cold, and again once they are warm. A JVM option that helps
+ * in one phase can double the cost in the other. Conductor's thread; the readings arrive on the CPU meter's thread.
+ */
+public final class CpuPhases {
+    /** A node is cold from its start until it has served this many operations: a whole life under Maelstrom. */
+    public static final int COLD_OPERATIONS = 10_000;
+    /** A node is warm after this many operations, when its hot path is compiled: see {@code maelstrom/node.sh}. */
+    public static final int WARM_OPERATIONS = 2_000_000;
+
+    private static final double NANOS_PER_MICRO = 1000;
+
+    private record Mark(long operations, CpuClock.Reading cpu) {
+        /** Rarely used code is compiled even later, but a long-lived node pays for that only once. */
+        long withoutCompiling() {
+            return cpu.total() - cpu.compiling();
+        }
+    }
+
+    private final long nodes;
+    private final Consumer<Consumer<CpuClock.Reading>> clock;
+    private long served;
+    private volatile Mark coldEnd;
+    private volatile Mark warmStart;
+    private volatile Mark warmEnd;
+
+    /** @param clock reads the CPU time of all nodes, and passes it to its argument */
+    CpuPhases(int nodes, Consumer<Consumer<CpuClock.Reading>> clock) {
+        this.nodes = nodes;
+        this.clock = clock;
+    }
+
+    /** Takes the number of operations that all nodes together have served so far. */
+    void update(long operations) {
+        if (crosses(COLD_OPERATIONS, operations)) {
+            clock.accept(cpu -> coldEnd = new Mark(operations, cpu));
+        }
+        if (crosses(WARM_OPERATIONS, operations)) {
+            clock.accept(cpu -> warmStart = new Mark(operations, cpu));
+        }
+        served = operations;
+    }
+
+    private boolean crosses(int perNode, long operations) {
+        return served < perNode * nodes && operations >= perNode * nodes;
+    }
+
+    /** Ends the warm phase. One that is shorter than the cold phase is too short to measure. */
+    void stop() {
+        long operations = served;
+        if (operations >= (WARM_OPERATIONS + COLD_OPERATIONS) * nodes) {
+            clock.accept(cpu -> warmEnd = new Mark(operations, cpu));
+        }
+    }
+
+    /** Returns the figures of the phases that the test completed, once the nodes are stopped. */
+    Map<String, Object> results() {
+        Map<String, Object> results = new LinkedHashMap<>();
+        if (coldEnd != null) {
+            results.put("cold-us-per-op", micros(coldEnd.cpu.total(), coldEnd.operations));
+        }
+        if (warmStart != null && warmEnd != null) {
+            results.put("warm-us-per-op", micros(warmEnd.withoutCompiling() - warmStart.withoutCompiling(),
+                    warmEnd.operations - warmStart.operations));
+        }
+        return results;
+    }
+
+    private static double micros(double nanos, long operations) {
+        return Math.round(nanos / operations) / NANOS_PER_MICRO;
+    }
+}
