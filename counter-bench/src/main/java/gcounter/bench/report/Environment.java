@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Where and when results were made. Shares are from 0 to 1, of all cores over the whole run; -1 where the system does
- * not tell.
+ * The record of a run's machine, time and command. Shares are from 0 to 1, of all cores over the whole run, or -1 if
+ * the system does not report them.
  *
- * @param command     what was asked for
- * @param commit      the repository's, with a + when there were changes beyond it
+ * @param command     the command line, for people
+ * @param commit      followed by + if there were uncommitted changes
  * @param date        in UTC
  * @param machine     processors, system and JDK, in a line
  * @param flags       of the JVMs that measured
  * @param loadBefore  the load average of the last minute
- * @param othersShare what other programs used
- * @param stealShare  what the hypervisor gave to others
+ * @param othersShare the share that other programs used
+ * @param stealShare  the share that the hypervisor gave to other guests
  * @param throttledSeconds for how long a quota stopped this run
- * @param arguments   with which {@code bench} repeats it; none when it can't
+ * @param arguments   the arguments of {@code bench} that repeat the run; empty if it can't be repeated
  */
 public record Environment(String command, String commit, String date, long seconds, String machine,
         List<String> flags, String jmh, double loadBefore, double loadAfter, double othersShare, double stealShare,
@@ -35,7 +35,7 @@ public record Environment(String command, String commit, String date, long secon
             .enable(SerializationFeature.INDENT_OUTPUT)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
-    /** A file of another release may lack some of it. */
+    /** Fills in the fields that a file of another release may lack. */
     public Environment {
         command = command == null ? "an unknown command" : command;
         commit = commit == null ? "unknown" : commit;
@@ -45,7 +45,7 @@ public record Environment(String command, String commit, String date, long secon
         arguments = arguments == null ? List.of() : arguments;
     }
 
-    /** Null when there is no such file, or none that can be understood. */
+    /** Null if the file is missing or unreadable. */
     public static Environment read(Path file) {
         try {
             return JSON.readValue(file.toFile(), Environment.class);
@@ -58,7 +58,16 @@ public record Environment(String command, String commit, String date, long secon
         JSON.writeValue(file.toFile(), this);
     }
 
-    /** Why the machine was not as quiet as it should have been, a sentence for each reason; none when it was. */
+    /** The facts, as lines for a report. */
+    List<String> description() {
+        return List.of("Machine: " + machine, "Flags: " + (flags.isEmpty() ? "none" : String.join(" ", flags)),
+                "Run: " + command + ", " + date + ", commit " + commit + ", "
+                        + (seconds < 120 ? seconds + " s" : Math.round(seconds / 60.0) + " min") + ", JMH " + jmh,
+                "Load average: " + loadBefore + " before, " + loadAfter + " after." + (othersShare < 0 ? ""
+                        : " During the run, other programs used " + percent(othersShare) + " of the machine."));
+    }
+
+    /** A sentence for each sign that the machine was busy. */
     public List<String> disturbances() {
         List<String> reasons = new ArrayList<>();
         if (othersShare > BUSY_OTHERS) {
@@ -76,7 +85,7 @@ public record Environment(String command, String commit, String date, long secon
         return reasons;
     }
 
-    /** What was not the same there, a sentence for each; a comparison of the two is a comparison of this as well. */
+    /** A sentence for each difference in machine, options or commit. */
     List<String> differencesFrom(Environment other) {
         List<String> differences = new ArrayList<>();
         difference("machine", other.machine, machine, differences);

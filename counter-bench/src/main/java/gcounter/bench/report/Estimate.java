@@ -1,70 +1,96 @@
 package gcounter.bench.report;
 
+import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Numbers;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.DoubleStream;
 import org.openjdk.jmh.util.ListStatistics;
 import org.openjdk.jmh.util.Statistics;
 
 /**
- * What was measured of one thing: one observation for each fork, their mean, and its 95 % confidence interval by
- * Student's t. Immutable.
+ * The values of one figure, one for each fork. A fork without the figure counts as NaN, so that the n-th value always
+ * belongs to the n-th round. Immutable.
  */
 public final class Estimate {
     static final double CONFIDENCE = 0.95;
+    /** Explains the mark of {@link #isWide()}. */
+    public static final String FOOTNOTE = "† The forks differ by more than 1.5×. Rely on the ratio, not on the mean.";
+
+    private static final double WIDE = 1.5;
 
     private final double[] observations;
 
-    /** @param observations one or more */
     public Estimate(double... observations) {
         this.observations = observations.clone();
     }
 
-    /** These observations and then those of another run. */
-    Estimate and(Estimate more) {
-        return new Estimate(DoubleStream.concat(observations(), more.observations()).toArray());
+    /** These values, padded to a number of rounds, and then those of later rounds. */
+    Estimate and(int rounds, Estimate later) {
+        DoubleStream padded = DoubleStream.concat(observations(), DoubleStream.generate(() -> Double.NaN));
+        return new Estimate(DoubleStream.concat(padded.limit(rounds), later.observations()).toArray());
     }
 
-    /** One for each fork, in their order. */
+    Estimate map(DoubleUnaryOperator conversion) {
+        return new Estimate(observations().map(conversion).toArray());
+    }
+
+    /** One value for each round; NaN where the fork has none. */
     public DoubleStream observations() {
         return Arrays.stream(observations);
     }
 
+    private DoubleStream known() {
+        return observations().filter(Double::isFinite);
+    }
+
+    /** The values without the gaps. */
+    List<Double> points() {
+        return known().boxed().toList();
+    }
+
     public double mean() {
-        return new ListStatistics(observations).getMean();
+        return known().average().orElse(Double.NaN);
     }
 
-    /** Half of the interval; NaN where two forks or less do not give one. */
+    /** Half of the mean's 95 % confidence interval, by Student's t; NaN with fewer than three forks. */
     public double error() {
-        return new ListStatistics(observations).getMeanErrorAt(CONFIDENCE);
+        return new ListStatistics(known().toArray()).getMeanErrorAt(CONFIDENCE);
     }
 
+    /** The number of forks that have a value. */
     public int forks() {
-        return observations.length;
+        return (int) known().count();
     }
 
-    double least() {
-        return observations().min().orElse(Double.NaN);
+    double min() {
+        return known().min().orElse(Double.NaN);
     }
 
-    double most() {
-        return observations().max().orElse(Double.NaN);
+    double max() {
+        return known().max().orElse(Double.NaN);
     }
 
-    /** From the least to the greatest, for people. */
-    String spread() {
-        return Numbers.format(least()) + " to " + Numbers.format(most());
+    /** Whether the forks differ so much that their mean says little. */
+    boolean isWide() {
+        return max() > WIDE * min();
     }
 
-    /** The logarithms of what was observed. */
+    /** The forks as points around their mean. */
+    DotPlot.Row row(String label, String color) {
+        return new DotPlot.Row(label, color, Double.NaN, mean(), Double.NaN, points(), Numbers.format(mean()), "");
+    }
+
     Statistics logarithms() {
-        return new ListStatistics(observations().map(Math::log).toArray());
+        return new ListStatistics(known().map(Math::log).toArray());
     }
 
-    /** For people, such as {@code 134 ± 49.8}. */
+    /** The range of the forks, such as {@code 55.7 to 106 †}. */
     @Override
     public String toString() {
-        double error = error();
-        return Numbers.format(mean()) + (Double.isNaN(error) ? "" : " ± " + Numbers.format(error));
+        String min = Numbers.format(min());
+        String max = Numbers.format(max());
+        return min.equals(max) ? min : min + " to " + max + (isWide() ? " †" : "");
     }
 }

@@ -3,54 +3,24 @@ package gcounter.bench.report;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.DoubleStream;
-import org.openjdk.jmh.util.ListStatistics;
-import org.openjdk.jmh.util.MultisetStatistics;
+import java.util.Optional;
 
 /**
- * Files of results in JMH's JSON: an array of entries, or several arrays one after another, as {@code cat} joins them.
- * One entry at a time is in memory, and of each a few numbers are kept. Forks of the same benchmark from several
- * arrays are joined. Stateless.
+ * Reads and writes JMH's JSON: an array of entries, or several arrays that {@code cat} has joined. Entries of the same
+ * benchmark are merged. Only one entry at a time is in memory. Stateless.
  */
 final class JmhFile {
-    private static final List<String> PERCENTILES = List.of("p50", "p90", "p99", "p99.9");
-    /** From so many iterations on, their median counts, because a few of them were disturbed. */
-    private static final int MANY = 10;
-    private static final double HALF = 50;
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-
-    private record Entry(String benchmark, String mode, int threads, Map<String, String> params, Metric primaryMetric,
-            Map<String, Metric> secondaryMetrics) {}
-
-    /**
-     * One thing that was measured, by forks and iterations.
-     *
-     * @param rawDataHistogram times and how often each was seen, where single operations were sampled
-     */
-    @SuppressWarnings("ArrayRecordComponent") // as JMH has them; nobody compares metrics
-    private record Metric(Double score, String scoreUnit, double[][] rawData, double[][][][] rawDataHistogram) {
-        /** One number for each fork: its iterations share what the compiler made of it, and are not independent. */
-        double[] forks() {
-            double[] forks = rawData == null ? new double[0] : Arrays.stream(rawData).map(ListStatistics::new)
-                    .mapToDouble(fork -> fork.getN() < MANY ? fork.getMean() : fork.getPercentile(HALF)).toArray();
-            // Some profilers have one value for all, and -Djmh.json.rawData=false leaves the single ones out.
-            return DoubleStream.of(forks).allMatch(Double::isNaN) && score != null ? new double[] {score} : forks;
-        }
-    }
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private JmhFile() {}
 
@@ -71,7 +41,8 @@ final class JmhFile {
                 }
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
                     entry++;
-                    Score score = score(JSON.readValue(parser, Entry.class));
+                    Score score = Optional.ofNullable(JSON.readValue(parser, JmhEntry.class))
+                            .orElseThrow(() -> new IllegalArgumentException("is null")).score();
                     scores.merge(score.identity(), score, Score::and);
                 }
             }
@@ -92,49 +63,7 @@ final class JmhFile {
                 + (e.getLocation() == null ? "" : "on line " + e.getLocation().getLineNr());
     }
 
-    private static Score score(Entry entry) {
-        if (entry == null || entry.benchmark == null || entry.mode == null || entry.primaryMetric == null) {
-            throw new IllegalArgumentException("lacks its benchmark, mode or primaryMetric");
-        }
-        Map<String, Estimate> figures = new TreeMap<>();
-        Metric primary = entry.primaryMetric;
-        if (primary.rawDataHistogram == null) {
-            put(figures, Score.MEAN, primary.forks());
-        } else {
-            List<MultisetStatistics> forks = Arrays.stream(primary.rawDataHistogram).map(JmhFile::merged).toList();
-            put(figures, Score.MEAN, forks.stream().mapToDouble(MultisetStatistics::getMean).toArray());
-            PERCENTILES.forEach(figure -> put(figures, figure, forks.stream()
-                    .mapToDouble(fork -> fork.getPercentile(Double.parseDouble(figure.substring(1)))).toArray()));
-        }
-        if (entry.secondaryMetrics != null) {
-            entry.secondaryMetrics.forEach((name, metric) -> put(figures, name, name.equals(Score.ALLOCATION)
-                    // Nothing is allocated by the fraction: that is the run's own upkeep, spread over its operations.
-                    ? Arrays.stream(metric.forks()).map(Math::rint).toArray() : metric.forks()));
-        }
-        Map<String, String> params = entry.params == null ? new LinkedHashMap<>() : entry.params;
-        params.values().removeIf(String::isEmpty); // a parameter that a later release has added, at its default
-        return new Score(entry.benchmark, entry.mode, entry.threads, params, primary.scoreUnit, figures);
-    }
-
-    private static void put(Map<String, Estimate> figures, String name, double[] forks) {
-        double[] known = DoubleStream.of(forks).filter(Double::isFinite).toArray();
-        if (known.length > 0) {
-            figures.put(name, new Estimate(known));
-        }
-    }
-
-    /** All iterations of a fork in one. */
-    private static MultisetStatistics merged(double[][][] iterations) {
-        MultisetStatistics all = new MultisetStatistics();
-        for (double[][] iteration : iterations) {
-            for (double[] seen : iteration) {
-                all.addValue(seen[0], Math.round(seen[1]));
-            }
-        }
-        return all;
-    }
-
-    /** Writes them as JMH would, for {@link #read} and for others that read JMH's JSON. */
+    /** Writes scores as JMH would, for {@link #read} and for others that read JMH's JSON. */
     static void write(Path file, List<Score> scores) throws IOException {
         ArrayNode entries = JSON.createArrayNode();
         for (Score score : scores) {
@@ -153,7 +82,7 @@ final class JmhFile {
     }
 
     private static void metric(ObjectNode node, String unit, Estimate estimate) {
-        node.put("score", estimate.mean()).put("scoreUnit", unit);
+        JmhEntry.putScore(node.put("scoreUnit", unit), estimate);
         ArrayNode forks = node.putArray("rawData");
         estimate.observations().forEach(fork -> forks.addArray().add(fork));
     }

@@ -1,53 +1,65 @@
 package gcounter.bench.report;
 
-import gcounter.bench.experiment.Quantity;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A question that the benchmarks answer with one plot: contenders, compared in one or more circumstances.
+ * A question that the report answers in one section, by comparing variants in one or more cases. Immutable.
  *
- * @param id           the plot's file name
- * @param heading      the question
- * @param benchmark    the class that measures it, with the method where it has others
- * @param only         which of its parameters have to have which values
- * @param figures      what is looked at: one figure, or several, which then are the circumstances
- * @param field        who is compared
- * @param circumstance how a circumstance is called, with parameters, or {@code threads}, in braces
- * @param quantity     what is compared, and whether more of it is better
- * @param unit         what the numbers count
- * @param logarithmic  whether the plot's axis is
- * @param headlines    the circumstances that have to be decided; the first sentence is about the first of them
+ * @param id        the file name of its plot
+ * @param label     its name in the overview, where {@code %s} stands for the case
+ * @param benchmark the start of the benchmark's name
+ * @param only      the values that parameters must have
+ * @param figures   the figure that is compared; if there are several, they are the cases
+ * @param cases     the name of a case, with parameters or {@code threads} in braces
+ * @param unit      JMH's unit to which the scores are converted; empty to leave them as they are
+ * @param headlines the cases that a run decides first; the section's sentence is about the first one
  */
-public record Question(String id, String heading, String benchmark, Map<String, String> only, List<String> figures,
-        Field field, String circumstance, Quantity quantity, String unit, boolean logarithmic,
-        List<String> headlines) {
+public record Question(String id, String heading, String label, String benchmark, Map<String, String> only,
+        List<String> figures, Field field, String cases, String unit, List<String> headlines) {
     private static final Pattern PARAM = Pattern.compile("\\{(\\w+)}");
 
     /**
-     * Who is compared.
+     * The variants that a benchmark compares.
      *
-     * @param param      the parameter that tells contenders apart
-     * @param ours       the contender that this repository has chosen
-     * @param rivals     those that it is compared with in words
-     * @param rivalsName what they are, in the singular
+     * @param param   the parameter that selects a variant
+     * @param ours    the variant that the product uses
+     * @param subject what sentences call ours
+     * @param rivals  the baselines that ours should beat
+     * @param best    what the overview calls the best of those; empty if it shows each of them
      */
-    public record Field(String param, String ours, List<String> rivals, String rivalsName) {}
+    public record Field(String param, String ours, String subject, List<String> rivals, String best) {}
+
+    /** A question for a score that fits none of the usual ones, for example because {@code -bm} changed its mode. */
+    static Question about(Score score) {
+        Field field = Questions.fieldOf(score);
+        Map<String, String> only = new TreeMap<>(score.params());
+        only.remove(field.param());
+        only.putAll(Map.of("threads", score.param("threads"), "mode", score.mode(), "name", score.name()));
+        String heading = score.keyWithout(field.param()) + " (" + score.mode() + ")";
+        return new Question(heading.replaceAll("\\W+", "-") + score.threads(), heading, heading + " %s", score.name(),
+                only, score.isSampled() ? Questions.TAIL : List.of(score.figure()), field, "", "", List.of());
+    }
 
     boolean asks(Score score) {
         return score.isOf(benchmark, only);
     }
 
-    /** Whether this score is in one of the headlines. */
     boolean isHeadline(Score score) {
-        return figures.size() > 1 || headlines.contains(circumstance(score, figures.get(0)));
+        return figures.size() > 1 || headlines.contains(caseOf(score, figures.get(0)));
     }
 
-    /** How the score's circumstance is called; the figure itself where several are looked at. */
-    String circumstance(Score score, String figure) {
+    String caseOf(Score score, String figure) {
         return figures.size() > 1 ? figure
-                : PARAM.matcher(circumstance).replaceAll(param -> score.param(param.group(1)))
-                        .replaceFirst("^1 (.*)s$", "1 $1");
+                : PARAM.matcher(cases).replaceAll(param -> Matcher.quoteReplacement(score.param(param.group(1))))
+                        .replaceFirst("^1 handlers$", "1 handler");
+    }
+
+    /** The name of one of its cases, outside of its section. */
+    String label(String caseName) {
+        return label.replace("%s", caseName).strip();
     }
 }

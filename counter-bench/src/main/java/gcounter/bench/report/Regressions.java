@@ -1,19 +1,17 @@
 package gcounter.bench.report;
 
-import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.plot.TextTable;
+import gcounter.bench.report.Advantage.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /**
- * What got slower from one run to another. A benchmark is slower when its slowdown is beyond the threshold and is no
- * accident: Welch's test on the logarithms of the forks' means at 5 %, with Holm's correction for the many benchmarks
- * that are looked at together. It is not slower when its interval rules out a slowdown beyond the threshold. Otherwise
- * the runs can't tell.
+ * Finds the benchmarks that got slower from one run to another. A benchmark is slower if its slowdown exceeds the
+ * threshold and is significant at 5 %, with Holm's correction for the number of benchmarks. It is not slower if its
+ * interval rules out such a slowdown. Otherwise the runs can't tell. Immutable.
  */
 public final class Regressions {
     private static final double SIGNIFICANCE = 0.05;
@@ -21,25 +19,18 @@ public final class Regressions {
     private static final List<String> PERCENTILES = List.of("p50", "p99");
     private static final int NAMES_SHOWN = 5;
 
-    /** How it stands with one benchmark. */
-    public enum Verdict {
-        SLOWER("slower"), FASTER("faster"), NOT_SLOWER("not slower"), UNKNOWN("can't tell");
-
-        private final String text;
-
-        Verdict(String text) {
-            this.text = text;
-        }
-    }
-
     /**
      * One benchmark in both runs.
      *
-     * @param slowdown how many times longer it takes now, or how many times less it does
+     * @param slowdown above 1 if a time has grown or a rate has fallen
      */
-    public record Change(String key, Estimate before, Estimate now, String unit, Slowdown slowdown, Verdict verdict) {
-        private Change judged(Verdict judgement) {
-            return new Change(key, before, now, unit, slowdown, judgement);
+    public record Change(String key, Estimate before, Estimate now, String unit, Slowdown slowdown, Kind verdict) {
+        Advantage advantage() {
+            return new Advantage(verdict, slowdown.value(), slowdown.low(), slowdown.high()).inverse();
+        }
+
+        private Change judged(Kind result) {
+            return new Change(key, before, now, unit, slowdown, result);
         }
     }
 
@@ -48,7 +39,7 @@ public final class Regressions {
     private final List<Change> changes;
     private final List<String> remarks = new ArrayList<>();
 
-    /** @param percent the slowdown from which it matters; 0 or more */
+    /** @param percent the largest acceptable slowdown; 0 or more */
     public Regressions(Results before, Results now, double percent) {
         this.percent = percent;
         this.threshold = 1 + percent / PERCENT;
@@ -66,8 +57,9 @@ public final class Regressions {
             if (old == null) {
                 fresh.add(score);
             } else {
-                (score.isSampled() ? PERCENTILES : List.of(score.figure()))
-                        .forEach(figure -> pair(old, score, figure, pairs));
+                for (String figure : score.isSampled() ? PERCENTILES : List.of(score.figure())) {
+                    pairs.add(change(score.key(figure, now.scores()), old.in(score.unit()), score, figure));
+                }
             }
         }
         remarkUnpaired(fresh, "new");
@@ -83,14 +75,19 @@ public final class Regressions {
         }
     }
 
-    private static void pair(Score old, Score score, String figure, List<Change> pairs) {
-        Estimate before = old.estimate(figure);
-        Estimate now = score.estimate(figure);
-        if (before != null && now != null) {
-            String key = figure.equals(score.figure()) ? score.key() : score.key() + " " + figure;
-            pairs.add(new Change(key, before, now, score.figureUnit(),
-                    score.isRate() ? Slowdown.of(before, now) : Slowdown.of(now, before), Verdict.UNKNOWN));
+    private Change change(String key, Score old, Score score, String figure) {
+        Estimate before = Objects.requireNonNullElse(old.estimate(figure), new Estimate());
+        Estimate now = Objects.requireNonNullElse(score.estimate(figure), new Estimate());
+        if (!old.unit(figure).equals(score.unit(figure))) {
+            remarks.add(key + " can't be compared: the old run is in " + old.unit(figure) + ", the new one in "
+                    + score.unit(figure) + ".");
+            before = new Estimate();
+        } else if (score.contradictsItsMode()) {
+            remarks.add(key + " has the mode " + score.mode() + ", but the unit " + score.unit()
+                    + ". The unit decides: " + (score.isRate() ? "more" : "less") + " is better.");
         }
+        return new Change(key, before, now, score.unit(figure),
+                score.isRate() ? Slowdown.of(before, now) : Slowdown.of(now, before), Kind.UNDECIDED);
     }
 
     /** Holm's step-down: the smallest p against 5 % of all, the next against 5 % of the rest, until one fails. */
@@ -107,14 +104,14 @@ public final class Regressions {
         return List.copyOf(judged);
     }
 
-    private Verdict verdict(Slowdown slowdown, boolean significant) {
+    private Kind verdict(Slowdown slowdown, boolean significant) {
         if (significant && slowdown.value() > threshold) {
-            return Verdict.SLOWER;
+            return Kind.SLOWER;
         }
         if (significant && slowdown.value() < 1 / threshold) {
-            return Verdict.FASTER;
+            return Kind.FASTER;
         }
-        return slowdown.high() <= threshold ? Verdict.NOT_SLOWER : Verdict.UNKNOWN;
+        return slowdown.high() <= threshold ? Kind.NOT_SLOWER : Kind.UNDECIDED;
     }
 
     private void remark(Environment before, Environment now) {
@@ -128,38 +125,30 @@ public final class Regressions {
         now.disturbances().forEach(reason -> remarks.add("New run: " + reason));
     }
 
-    /** From the most slowed down on. */
+    /** All changes, the largest slowdown first. */
     public List<Change> changes() {
         return changes;
     }
 
+    List<Change> changes(Kind verdict) {
+        return changes.stream().filter(change -> change.verdict() == verdict).toList();
+    }
+
     public boolean isSlower() {
-        return count(Verdict.SLOWER) > 0;
+        return !changes(Kind.SLOWER).isEmpty();
     }
 
-    /** Whether a slowdown beyond the threshold is certain or ruled out for each benchmark; not when there is none. */
+    /** Whether the runs have benchmarks in common, and each of those has a verdict. */
     public boolean isDecided() {
-        return !changes.isEmpty() && count(Verdict.UNKNOWN) == 0;
+        return !changes.isEmpty() && changes(Kind.UNDECIDED).isEmpty();
     }
 
-    private long count(Verdict verdict) {
-        return changes.stream().filter(change -> change.verdict() == verdict).count();
+    /** Notes on missing benchmarks, units and machines. */
+    List<String> remarks() {
+        return remarks;
     }
 
-    /** For people: a table and a sentence. */
-    public String text(boolean all) {
-        List<List<String>> rows = changes.stream().filter(change -> all || change.verdict() != Verdict.NOT_SLOWER)
-                .map(change -> List.of(change.key(), change.before().toString(), change.now().toString(),
-                        change.unit(), change.slowdown().toString(), change.verdict().text)).toList();
-        StringBuilder text = new StringBuilder(rows.isEmpty() ? "" : TextTable.of(List.of("benchmark", "#old", "#new",
-                "#unit", "#slower by", "#verdict"), rows) + "\n");
-        remarks.forEach(remark -> text.append(remark).append('\n'));
-        if (changes.isEmpty()) {
-            return text.append("The runs have no benchmark in common: can't tell.").toString();
-        }
-        text.append(String.format(Locale.ROOT, "%d slower, %d faster, %d not slower by more than %s %%, %d can't tell.",
-                count(Verdict.SLOWER), count(Verdict.FASTER), count(Verdict.NOT_SLOWER), Numbers.format(percent),
-                count(Verdict.UNKNOWN)));
-        return text.append(isDecided() ? "" : " To find out, measure both with more forks (-f).").toString();
+    double percent() {
+        return percent;
     }
 }

@@ -1,156 +1,198 @@
 package gcounter.bench.report;
 
-import gcounter.maelstrom.plot.Bars;
+import gcounter.maelstrom.cli.CommandText;
+import gcounter.maelstrom.plot.DataTable;
+import gcounter.maelstrom.plot.Drawing;
 import gcounter.maelstrom.plot.Html;
+import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.plot.Page;
-import gcounter.maelstrom.plot.TextTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes {@code report.html}, one file that needs nothing else, {@code report.txt}, and a folder {@code plots} with
- * each picture.
+ * Writes the report on a run: the self-contained {@code report.html}, {@code report.txt}, and each picture in
+ * {@code plots}. The answer comes first, then the details, then the method. One thread.
  */
 public final class Report {
     /** The directory with the flame graphs of a run, beside its report. */
     public static final String FLAME_GRAPHS = "flame-graphs";
 
     private static final String UNKNOWN = "Nothing is known of the machine: no record of it lies beside the results.";
+    private static final String FORKS = "Each pale point is a fork. The dots are their means.";
+    private static final String METHOD = "Variants run in rounds, with one fork of each in a round. A ratio is the "
+            + "trimmed geometric mean over the rounds, with its 95 % confidence interval in parentheses. After "
+            + "\"equal\" and \"can't tell\", above 1 is better.";
 
     private final Results results;
-    private final Page page = new Page("Benchmarks of the counter");
+    private final Page page;
     private final StringBuilder text = new StringBuilder();
+    private final Map<String, Drawing> plots = new LinkedHashMap<>();
+    private final List<String> sentences;
+    private final Overview overview;
 
     public Report(Results results) {
+        this(results, List.of(), page -> { });
+    }
+
+    /**
+     * @param answer      replaces the report's first sentences, unless it is empty
+     * @param explanation adds to the page, below the first picture
+     */
+    public Report(Results results, List<String> answer, Consumer<Page> explanation) {
         this.results = results;
+        boolean hasVariants = !Contest.variantsOf(results.scores()).isEmpty();
+        List<ChartData> charts = hasVariants ? List.of() : ChartData.of(results.scores());
+        VariantSection variants = new VariantSection(hasVariants ? results.scores() : List.of());
+        overview = new Overview(charts);
+        sentences = !answer.isEmpty() ? answer : hasVariants ? variants.sentences() : overview.sentences();
+        String title = hasVariants ? "The experiment" : charts.isEmpty() ? "Benchmarks" : Overview.TITLE;
+        page = new Page(title);
+        text.append(title).append("\n\n");
+        for (String sentence : sentences) {
+            page.lead(sentence);
+            text.append(sentence).append('\n');
+        }
+        if (hasVariants) {
+            plot("experiment", variants.ratios(), Advantage.CAPTION);
+        } else if (!overview.isEmpty()) {
+            page.drawing(overview.plot(), Overview.CAPTION);
+        }
+        warnIfBusy();
+        explanation.accept(page);
+        charts.forEach(this::question);
+        variants.details().forEach(this::variants);
+        if (!hasVariants) {
+            others(results.scores().stream().filter(score -> charts.stream().noneMatch(chart -> chart.has(score))));
+        }
+        method();
     }
 
-    /** Writes all files. */
+    /** The answer with which the report begins; empty if the run compares nothing. */
+    public List<String> sentences() {
+        return sentences;
+    }
+
+    /** Writes all files. Call it once. */
     public void write(Path directory) throws IOException {
-        circumstances();
-        if (Contest.variantsOf(results.scores()).isEmpty()) {
-            for (Question question : Questions.all()) {
-                Answer answer = new Answer(question, results.scores());
-                if (!answer.isEmpty()) {
-                    answer(answer, directory.resolve("plots"));
-                }
-            }
-        } else {
-            variants(new VariantSection(results.scores()));
+        Path pictures = Files.createDirectories(directory.resolve("plots"));
+        for (Map.Entry<String, Drawing> plot : plots.entrySet()) {
+            Files.writeString(pictures.resolve(plot.getKey() + ".svg"),
+                    plot.getValue().svg(Drawing.Screen.WIDE).text());
         }
-        everything();
-        flameGraphs(directory.resolve(FLAME_GRAPHS));
-        Files.createDirectories(directory);
-        page.write(directory.resolve("report.html"));
+        if (!overview.isEmpty()) {
+            overview.writePlots(pictures);
+        }
+        linkFlameGraphs(directory.resolve(FLAME_GRAPHS));
         Files.writeString(directory.resolve("report.txt"), text);
+        page.write(directory.resolve("report.html"));
     }
 
-    private void circumstances() {
-        Environment environment = results.environment();
-        if (environment == null) {
-            page.verdict("unknown", "An unknown machine", UNKNOWN);
-            text.append(UNKNOWN).append("\n\n");
-            return;
+    private void warnIfBusy() {
+        if (results.environment() != null && !results.environment().disturbances().isEmpty()) {
+            String reasons = String.join(" ", results.environment().disturbances());
+            page.verdict("unknown", "A busy machine: take the figures with care", reasons);
+            text.append("A busy machine: ").append(reasons).append('\n');
         }
-        List<String> disturbances = environment.disturbances();
-        if (disturbances.isEmpty()) {
-            page.verdict("valid", "A quiet machine", "Nothing of note ran beside the benchmarks.");
-        } else {
-            page.verdict("unknown", "A busy machine: take the figures with care",
-                    String.join(" ", disturbances));
+    }
+
+    private void question(ChartData chart) {
+        QuestionSection section = new QuestionSection(chart);
+        heading(chart.question().heading());
+        paragraph(section.sentence());
+        plot(chart.question().id(), section.plot(), plots.isEmpty() ? FORKS : "");
+        table(section.table());
+        command(section.arguments());
+    }
+
+    private void variants(VariantSection.Details details) {
+        heading(details.heading());
+        page.drawing(details.forks(), FORKS);
+        table(details.table());
+        command(List.of());
+    }
+
+    /** Lists the scores that belong to no question. */
+    private void others(Stream<Score> scores) {
+        List<List<?>> rows = new ArrayList<>();
+        scores.forEach(score -> score.compared().forEach(figure -> {
+            Estimate forks = score.estimate(figure);
+            rows.add(List.of(score.key(figure, results.scores()), Numbers.format(forks.mean()), score.unit(figure),
+                    forks, forks.forks(), score.allocation()));
+        }));
+        if (!rows.isEmpty()) {
+            heading(plots.isEmpty() ? "All figures" : "Other figures");
+            table(new DataTable(List.of("benchmark", "#mean", "unit", "#range", "#forks", "#bytes/op"), rows)
+                    .withoutEmptyColumns());
         }
-        List<List<String>> rows = List.of(
-                List.of("Machine", environment.machine()),
-                List.of("Flags", String.join(" ", environment.flags())),
-                List.of("Run", environment.command() + ", " + environment.date() + ", commit " + environment.commit()
-                        + ", " + environment.seconds() / 60 + " min, JMH " + environment.jmh()),
-                List.of("Load average", environment.loadBefore() + " before, " + environment.loadAfter() + " after"));
-        page.table(List.of("", ""), rows);
-        rows.forEach(row -> text.append(row.get(0)).append(": ").append(row.get(1)).append('\n'));
-        disturbances.forEach(reason -> text.append("A busy machine: ").append(reason).append('\n'));
-        text.append('\n');
     }
 
-    private void variants(VariantSection variants) {
-        page.section("The experiment");
-        variants.sentences().forEach(page::paragraph);
-        page.listing(variants.table());
-        text.append("The experiment\n\n").append(String.join("\n", variants.sentences())).append("\n\n")
-                .append(variants.table()).append('\n');
-    }
-
-    private static String table(List<List<String>> rows) {
-        List<String> head = new ArrayList<>(rows.get(0));
-        head.replaceAll(column -> column.equals(head.get(0)) ? column : "#" + column);
-        return TextTable.of(head, rows.subList(1, rows.size()));
-    }
-
-    private void answer(Answer answer, Path plots) throws IOException {
-        String summary = String.join(" ", new Summary(answer).all());
-        List<List<String>> duels = answer.duels();
-        String table = (duels.size() > 1 ? table(duels) + "\n" : "") + table(answer.rows());
-        Html picture = picture(answer);
-        Files.writeString(Files.createDirectories(plots).resolve(answer.question.id() + ".svg"), picture.text());
-        page.section(answer.question.heading()).paragraph(summary).figure(picture, "").listing(table);
-        text.append(answer.question.heading()).append("\n\n").append(summary).append("\n\n")
-                .append(table).append('\n');
-    }
-
-    /** A bar for each contender in each circumstance. */
-    private static Html picture(Answer answer) {
-        Question question = answer.question;
-        IntSummaryStatistics forks = answer.all().mapToInt(Estimate::forks).summaryStatistics();
-        Bars bars = new Bars(question.heading(), question.unit() + ": "
-                + (question.quantity().moreIsBetter() ? "more" : "less")
-                + " is better; lines are 95 % confidence, from " + (forks.getMin() == forks.getMax() ? ""
-                        : forks.getMin() + " to ") + forks.getMax() + " forks"
-                + (question.logarithmic() ? "; the scale is logarithmic" : ""), question.logarithmic());
-        for (String circumstance : answer.circumstances()) {
-            if (!circumstance.isEmpty()) {
-                bars.group(circumstance);
-            }
-            for (String contender : answer.contenders()) {
-                Estimate estimate = answer.estimate(contender, circumstance);
-                if (estimate != null) {
-                    bars.bar(contender, contender.equals(question.field().ours()) ? "blue" : "slate",
-                            estimate.toString(), estimate.mean(), estimate.error());
-                }
-            }
+    private void method() {
+        heading("How it was measured");
+        if (!plots.isEmpty()) {
+            paragraph(METHOD);
         }
-        return bars.svg();
+        (results.environment() == null ? List.of(UNKNOWN) : results.environment().description())
+                .forEach(this::paragraph);
     }
 
-    private void everything() {
-        List<List<String>> rows = new ArrayList<>();
-        for (Score score : results.scores()) {
-            Estimate allocated = score.estimate(Score.ALLOCATION);
-            Estimate estimate = score.estimate(score.figure());
-            rows.add(List.of(score.key(), Answer.cell(estimate), score.figureUnit(),
-                    estimate == null ? "" : estimate.spread(), estimate == null ? "" : "" + estimate.forks(),
-                    allocated == null ? "" : String.valueOf(Math.round(allocated.mean()))));
+    /** Shows the user's own {@code bench run}, because only that has JMH's options, or else the given arguments. */
+    private void command(List<String> selection) {
+        List<String> own = results.environment() == null ? List.of() : results.environment().arguments();
+        List<String> arguments = new ArrayList<>(own.indexOf("run") == 0 ? own : selection);
+        // With the same --out, the command would overwrite this report.
+        int out = arguments.indexOf("--out");
+        if (out >= 0) {
+            arguments.subList(out, out + 2).clear();
         }
-        String table = TextTable.of(
-                List.of("benchmark", "#score", "#unit", "#slowest to fastest fork", "#forks", "#bytes/op"), rows);
-        page.section("All figures").listing(table);
-        page.paragraph("± is half of the 95 % confidence interval, by Student's t over the forks' means. A ratio is the"
-                + " geometric mean of the ratios within each round, without the fifth at either end, and with its 95 %"
-                + " confidence interval.");
-        text.append("All figures\n\n").append(table);
+        arguments.removeIf(argument -> argument.startsWith("--out="));
+        if (!arguments.isEmpty()) {
+            String command = "counter-bench/bench "
+                    + arguments.stream().map(CommandText::quoted).collect(Collectors.joining(" "));
+            page.listing(command);
+            text.append("$ ").append(command).append('\n');
+        }
     }
 
-    /** Links to what is there. */
-    private void flameGraphs(Path graphs) throws IOException {
+    private void linkFlameGraphs(Path graphs) throws IOException {
         if (Files.isDirectory(graphs)) {
-            page.section("Where the time goes");
+            page.section("Flame graphs");
             try (Stream<Path> files = Files.list(graphs)) {
                 files.map(file -> file.getFileName().toString()).sorted().forEach(name -> page.html(
                         Html.of("<p><a href=\"%s\">%s</a></p>", Html.link(FLAME_GRAPHS + "/" + name), name)));
             }
+        }
+    }
+
+    private void heading(String heading) {
+        page.section(heading);
+        text.append("\n## ").append(heading).append('\n');
+    }
+
+    private void paragraph(String paragraph) {
+        page.paragraph(paragraph);
+        text.append(paragraph).append('\n');
+    }
+
+    private void plot(String id, Drawing plot, String caption) {
+        plots.put(id, plot);
+        page.drawing(plot, caption);
+    }
+
+    private void table(DataTable table) {
+        boolean needsFootnote = text.indexOf("†") < 0 && table.text().contains("†");
+        page.table(table);
+        text.append('\n').append(table.text()).append('\n');
+        if (needsFootnote) {
+            page.html(Html.of("<p><small>%s</small></p>", Estimate.FOOTNOTE));
+            text.append(Estimate.FOOTNOTE).append('\n');
         }
     }
 }

@@ -8,18 +8,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The results of a run, and the record of where and when that was, if it lies beside them.
+ * The scores of a run, with the record of its environment.
  *
  * @param environment null when there is none
  */
 public record Results(List<Score> scores, Environment environment) {
-    /** What a run calls its file of results. */
+    /** The name of a run's file of results. */
     public static final String FILE = "results.json";
 
     /** How precise a comparison within a run should be. */
     public static final StoppingRule RULE = StoppingRule.within(Duration.ofMinutes(10));
 
-    /** Where the environment of a file of results lies. */
+    /** The path of the environment that belongs to a file of results. */
     public static Path environmentOf(Path results) {
         String stem = results.getFileName().toString().replaceFirst("\\.json$", "");
         return results.resolveSibling(stem + ".environment.json");
@@ -31,7 +31,7 @@ public record Results(List<Score> scores, Environment environment) {
     }
 
     /**
-     * Reads those of a run of {@code bench}, or of JMH itself.
+     * Reads the results of a run of {@code bench}, or of JMH itself.
      *
      * @param path the file, or the directory of the run
      * @throws IOException that says what is wrong with which file
@@ -41,7 +41,7 @@ public record Results(List<Score> scores, Environment environment) {
         return new Results(JmhFile.read(file), Environment.read(environmentOf(file)));
     }
 
-    /** Writes them, and the environment beside them. */
+    /** Writes the scores, and the environment beside them. */
     public void write(Path file) throws IOException {
         JmhFile.write(file, scores);
         environment.write(environmentOf(file));

@@ -1,12 +1,14 @@
 package gcounter.bench.report;
 
-import java.util.LinkedHashMap;
+import gcounter.bench.experiment.Quantity;
+import gcounter.maelstrom.plot.Numbers;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * What came of one benchmark with one set of parameters: an entry of a file of results, reduced to one number for each
- * fork and figure, so that its size does not depend on how much was measured. Immutable.
+ * The result of one benchmark with one set of parameters, reduced to one value for each figure and fork. Immutable.
  *
  * @param benchmark class and method
  * @param mode      JMH's short name for it, such as {@code thrpt}
@@ -18,19 +20,21 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
         Map<String, Estimate> figures) {
     /** The figure that is JMH's score. */
     public static final String MEAN = "mean";
-    /** CPU time, where a benchmark counts it; its score then says nothing. */
+    /** CPU time, in benchmarks that measure it in place of JMH's score. */
     public static final String CPU = "cpu";
     /** The CPU time that a whole node takes for a request, where the score is its throughput. */
     public static final String NODE_CPU = "nodeCpu";
     /** Bytes that an operation allocates. */
     public static final String ALLOCATION = "gc.alloc.rate.norm";
 
-    private static final String RATE = "thrpt";
+    static final String THROUGHPUT = "thrpt";
+    static final List<String> PERCENTILES = List.of("p50", "p90", "p99", "p99.9");
+
     private static final String SAMPLED = "sample";
     private static final String MEDIAN = "p50";
 
     /**
-     * One observation that is not a benchmark of JMH's, in its form.
+     * Makes a score from a single measurement that did not come from JMH.
      *
      * @param others further figures, by name
      */
@@ -39,22 +43,54 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
         Map<String, Estimate> figures = new TreeMap<>();
         others.forEach((name, other) -> figures.put(name, new Estimate(other)));
         figures.put(MEAN, new Estimate(value));
-        return new Score(benchmark, RATE, 1, params, unit, figures);
+        return new Score(benchmark, THROUGHPUT, 1, params, unit, figures);
     }
 
-    /** Equal for what may be compared between runs: the package may have changed. */
+    /** Identifies the benchmark across runs. It leaves the package out, because that may have changed. */
     Object identity() {
-        return Map.of("name", name(), "mode", mode, "threads", threads, "params", params);
+        return identityWithout("");
     }
 
-    /** These forks and those of another run of the same benchmark. */
-    Score and(Score more) {
-        Map<String, Estimate> all = new LinkedHashMap<>(figures);
-        more.figures.forEach((name, estimate) -> all.merge(name, estimate, Estimate::and));
+    Object identityWithout(String param) {
+        Map<String, String> others = new TreeMap<>(params);
+        others.remove(param);
+        return List.of(name(), mode, threads, others);
+    }
+
+    /** Converts the score to another of JMH's units. Returns it unchanged if that is not possible. */
+    Score in(String otherUnit) {
+        return Unit.conversion(unit, otherUnit).map(conversion -> {
+            Map<String, Estimate> converted = new TreeMap<>(figures);
+            converted.replaceAll((name, forks) -> name.equals(MEAN) || (isSampled() && PERCENTILES.contains(name))
+                    ? forks.map(conversion) : forks);
+            return new Score(benchmark, mode, threads, params, otherUnit, converted);
+        }).orElse(this);
+    }
+
+    /**
+     * Appends the forks of a later run of the same benchmark.
+     *
+     * @throws IllegalArgumentException if its unit can't be converted
+     */
+    Score and(Score later) {
+        Score more = later.in(unit);
+        if (!more.unit(figure()).equals(unit(figure()))) {
+            throw new IllegalArgumentException("is in " + more.unit + ", but an earlier one of " + key() + " is in "
+                    + unit);
+        }
+        Estimate none = new Estimate();
+        Map<String, Estimate> all = new TreeMap<>(figures);
+        all.putAll(more.figures);
+        all.replaceAll((name, unused) -> figures.getOrDefault(name, none)
+                .and(rounds(), more.figures.getOrDefault(name, none).and(more.rounds(), none)));
         return new Score(benchmark, mode, threads, params, unit, all);
     }
 
-    /** Whether it is of such a benchmark, of which the beginning of the name is given, with such parameters. */
+    private int rounds() {
+        return figures.values().stream().mapToInt(forks -> (int) forks.observations().count()).max().orElse(0);
+    }
+
+    /** Whether the benchmark's name starts with this text, and its parameters include these. */
     public boolean isOf(String benchmarkName, Map<String, String> some) {
         return name().startsWith(benchmarkName)
                 && some.entrySet().stream().allMatch(one -> param(one.getKey()).equals(one.getValue()));
@@ -62,10 +98,10 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
 
     /** The benchmark's class, without its package, and method. */
     public String name() {
-        return benchmark.replaceFirst(".*\\.(?=.*\\.)", "");
+        return benchmark.substring(benchmark.lastIndexOf('.', benchmark.lastIndexOf('.') - 1) + 1);
     }
 
-    /** What is measured, for people: class, method, parameters. */
+    /** The name and the parameters, for people. */
     public String key() {
         return keyWithout("");
     }
@@ -76,9 +112,21 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
         return key.toString();
     }
 
-    /** A parameter's value, or {@code threads}; empty when there is none. */
+    /** The key of a figure, with the number of threads if nothing else distinguishes it from another score. */
+    String key(String figure, List<Score> others) {
+        boolean isAmbiguous = others.stream().anyMatch(other -> other.threads != threads
+                && other.benchmark.equals(benchmark) && other.params.equals(params));
+        return key() + (isAmbiguous ? " threads=" + threads : "") + (figure.equals(figure()) ? "" : " " + figure);
+    }
+
+    /** The value of a parameter, or of {@code threads}, {@code mode} or {@code name}; empty if there is none. */
     public String param(String param) {
-        return param.equals("threads") ? String.valueOf(threads) : params.getOrDefault(param, "");
+        return params.getOrDefault(param, switch (param) {
+            case "threads" -> String.valueOf(threads);
+            case "mode" -> mode;
+            case "name" -> name();
+            default -> "";
+        });
     }
 
     /** Whether the single times of operations were sampled, so that there are percentiles. */
@@ -86,28 +134,55 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
         return mode.equals(SAMPLED);
     }
 
-    /** The figure that was measured for. */
+    /** The benchmark's main figure. */
     public String figure() {
-        return figures.containsKey(CPU) ? CPU : MEAN;
+        return figures.containsKey(CPU) && AuxCounter.of(this, CPU).isPresent() ? CPU : MEAN;
     }
 
-    /** The figure that decides when contenders have been compared well enough. */
+    /** The figure that decides a comparison. */
     public String decisive() {
         return isSampled() ? MEDIAN : figure();
     }
 
-    /** Whether more is better. */
-    public boolean isRate() {
-        return mode.equals(RATE) && figure().equals(MEAN);
+    /** The measured figures that a table shows. */
+    List<String> compared() {
+        return Stream.concat(isSampled() ? Stream.of(MEDIAN, "p99", MEAN) : Stream.of(figure()),
+                AuxCounter.of(this).map(AuxCounter::name)).distinct().filter(figures::containsKey).toList();
     }
 
-    /** The unit of {@link #figure()}. */
-    public String figureUnit() {
-        return figure().equals(CPU) ? CPU : unit;
+    /** Whether more of the main figure is better. */
+    public boolean isRate() {
+        return quantity(figure()).moreIsBetter();
+    }
+
+    /** Whether the mode says rate and the unit says time, or the reverse. */
+    boolean contradictsItsMode() {
+        return figure().equals(MEAN) && isRate() != mode.equals(THROUGHPUT);
+    }
+
+    /** The meaning of a figure. The unit decides whether the score is a rate; the mode does if the unit is unknown. */
+    public Quantity quantity(String figure) {
+        if (figure.equals(MEAN) && Unit.parse(unit).map(Unit::isRate).orElse(mode.equals(THROUGHPUT))) {
+            return Quantity.SPEED;
+        }
+        String name = AuxCounter.of(this, figure).map(AuxCounter::meaning)
+                .orElse(figure.equals(MEAN) ? "time per operation" : figure + " latency");
+        return new Quantity(name, name.endsWith("latency") ? "has" : "takes", "more " + name, "less " + name, false);
+    }
+
+    /** The unit of a figure, for people. */
+    public String unit(String figure) {
+        return AuxCounter.of(this, figure).map(AuxCounter::unit).orElse(unit).replaceAll("\\bus\\b", "µs");
+    }
+
+    /** The bytes that an operation allocates. Empty for a whole node, because JMH sees only the driver's. */
+    String allocation() {
+        return !figures.containsKey(ALLOCATION) || benchmark.contains(".wholenode.") ? ""
+                : Numbers.format(Math.rint(figures.get(ALLOCATION).mean()));
     }
 
     /**
-     * What was measured, one observation for each fork.
+     * The values of a figure, one for each fork.
      *
      * @return null when there is no such figure
      */

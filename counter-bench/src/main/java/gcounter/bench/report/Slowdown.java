@@ -1,34 +1,27 @@
 package gcounter.bench.report;
 
-import java.util.Locale;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.openjdk.jmh.util.Statistics;
 
 /**
- * How many times slower a benchmark was in one run than in another, with the 95 % confidence interval: Welch's t on the
- * logarithms of the forks' means, because the errors of rates and times are proportional to them. Within one run,
- * contenders are compared by rounds instead. Immutable.
+ * The factor by which a benchmark got slower between two runs, with its 95 % confidence interval. It uses Welch's t on
+ * the logarithms of the forks, because the errors of rates and times are proportional to their size. Immutable.
  *
- * @param low NaN, as {@code high} and {@code p}, when one side has a single observation, or one that is not positive;
- *            where one side is 0 throughout and the other never, low and high are both the ratio, 0 or infinite;
- *            where both are 0 throughout, they are equal
- * @param p   how likely so great a difference is when there is none
+ * @param low NaN, like {@code high} and {@code p}, if a run has only one fork, or if only some of its forks are 0
+ * @param p   the probability of so large a difference between equal runs
  */
 public record Slowdown(double value, double low, double high, double p) {
-    private static final double WHOLE = 100;
-    private static final double ONE_DIGIT = 10;
-
-    /** How many times {@code other} is {@code one}. */
+    /** The ratio of {@code one} to {@code other}. */
     static Slowdown of(Estimate one, Estimate other) {
         double plain = one.mean() / other.mean();
         boolean several = one.forks() > 1 && other.forks() > 1;
-        if (several && one.most() == 0 && other.most() == 0) {
+        if (several && one.max() == 0 && other.max() == 0) {
             return new Slowdown(1, 1, 1, 1);
         }
-        if (several && (one.most() == 0 && other.least() > 0 || other.most() == 0 && one.least() > 0)) {
+        if (several && (one.max() == 0 && other.min() > 0 || other.max() == 0 && one.min() > 0)) {
             return new Slowdown(plain, plain, plain, 0);
         }
-        if (!several || one.least() <= 0 || other.least() <= 0) {
+        if (!several || one.min() <= 0 || other.min() <= 0) {
             return new Slowdown(plain, Double.NaN, Double.NaN, Double.NaN);
         }
         Statistics a = one.logarithms();
@@ -47,22 +40,5 @@ public record Slowdown(double value, double low, double high, double p) {
         double half = t.inverseCumulativeProbability((1 + Estimate.CONFIDENCE) / 2) * error;
         return new Slowdown(value, Math.exp(difference - half), Math.exp(difference + half),
                 2 * t.cumulativeProbability(-Math.abs(difference) / error));
-    }
-
-    /** For people: with the interval, or with the word that there is none. */
-    @Override
-    public String toString() {
-        return times(value, low, high);
-    }
-
-    /** A ratio for people, such as {@code 2.05 times (1.90 to 2.21)}. */
-    static String times(double value, double low, double high) {
-        return number(value) + " times "
-                + (Double.isNaN(low) ? "(no interval)" : "(" + number(low) + " to " + number(high) + ")");
-    }
-
-    private static String number(double ratio) {
-        String format = ratio >= WHOLE ? "%,.0f" : ratio >= ONE_DIGIT ? "%.1f" : "%.2f";
-        return String.format(Locale.ROOT, format, ratio);
     }
 }

@@ -1,48 +1,63 @@
 package gcounter.bench.report;
 
-import gcounter.bench.experiment.Quantity;
-import gcounter.maelstrom.plot.TextTable;
+import gcounter.maelstrom.plot.DataTable;
+import gcounter.maelstrom.plot.DotPlot;
+import gcounter.maelstrom.plot.Drawing;
+import gcounter.maelstrom.plot.Numbers;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** What an experiment says: each variant against the first, in everything that was measured, and in sentences. */
+/** Presents an experiment: each variant of the node against its baseline, in every figure that was measured. */
 final class VariantSection {
-    private static final Quantity MEDIAN =
-            new Quantity("median latency", "has", "more median latency", "less median latency", false);
-    private static final Quantity TAIL =
-            new Quantity("99th percentile", "has", "a higher 99th percentile", "a lower 99th percentile", false);
-    private static final Quantity CPU_TIME =
-            new Quantity("CPU time per request", "takes", "more CPU time per request", "less CPU time per request",
-                    false);
-    private static final Quantity TIME = new Quantity("time per operation", "takes", "more time", "less time", false);
-
     private final String param;
     private final List<String> sentences = new ArrayList<>();
-    private final List<List<String>> rows = new ArrayList<>();
+    private final DotPlot ratios = DotPlot.ofRatios("The variants against their baselines", Double.POSITIVE_INFINITY);
+    private final List<Details> details = new ArrayList<>();
+
+    /** The forks and the table of one benchmark. */
+    record Details(String heading, Drawing forks, DataTable table) {}
 
     /** @param scores those of a run with variants */
     VariantSection(List<Score> scores) {
         this.param = Contest.variantsOf(scores);
-        Contest.of(scores).forEach(this::compare);
+        Contest.of(scores).forEach(this::add);
     }
 
-    private void compare(Contest contest) {
+    private void add(Contest contest) {
         Score first = contest.first();
-        for (Score other : contest.contenders().subList(1, contest.contenders().size())) {
-            quantities(first).forEach((figure, quantity) -> {
-                if (other.estimate(figure) != null) {
-                    Duel duel = new Duel(name(other), other.estimate(figure), name(first), first.estimate(figure),
-                            quantity);
-                    rows.add(List.of(first.keyWithout(param), name(other), quantity.name(),
-                            first.estimate(figure).toString(), other.estimate(figure).toString(), duel.toString()));
-                    if (figure.equals(contest.decisive(first))) {
-                        sentences.add(first.keyWithout(param) + ": " + duel.sentence());
-                    }
+        String heading = first.keyWithout(param);
+        String decisive = contest.decisive(first);
+        DotPlot plot = DotPlot.ofValues(first.quantity(decisive).name() + " in " + first.unit(decisive));
+        List<List<?>> rows = new ArrayList<>();
+        for (String figure : Stream.concat(Stream.of(decisive), first.compared().stream()).distinct().toList()) {
+            for (Score score : contest.contenders()) {
+                Estimate forks = score.in(first.unit()).estimate(figure);
+                if (forks == null) {
+                    continue;
                 }
-            });
+                Optional<Pair> pair = pair(contest, score, figure);
+                pair.ifPresent(one -> ratios.add(one.variant() + " against " + one.baseline() + ": " + heading,
+                        one.advantage().row(one.quantity().name())));
+                if (figure.equals(decisive)) {
+                    plot.add("", forks.row(name(score), pair.isPresent() ? "blue" : "slate"));
+                    pair.ifPresent(one -> sentences.add(heading + ": " + one.sentence()));
+                }
+                rows.add(List.of(first.quantity(figure).name(), name(score), pair.map(Pair::baseline).orElse(""),
+                        pair.<Object>map(one -> one.advantage().cell()).orElse(""), Numbers.format(forks.mean()),
+                        first.unit(figure), forks, forks.forks(), score.allocation()));
+            }
         }
+        details.add(new Details(heading, plot, new DataTable(List.of("figure", param, "against", "it is", "#mean",
+                "unit", "#range", "#forks", "#bytes/op"), rows).withoutEmptyColumns()));
+    }
+
+    private Optional<Pair> pair(Contest contest, Score score, String figure) {
+        return Optional.of(score).filter(one -> !one.equals(contest.first())).map(contest::reference)
+                .filter(baseline -> baseline.estimate(figure) != null)
+                .map(baseline -> new Pair(name(score), score.in(baseline.unit()).estimate(figure), name(baseline),
+                        baseline.estimate(figure), score.quantity(figure)));
     }
 
     private String name(Score score) {
@@ -50,23 +65,15 @@ final class VariantSection {
         return name.isEmpty() ? "(none)" : name;
     }
 
-    private static Map<String, Quantity> quantities(Score score) {
-        Map<String, Quantity> quantities = new LinkedHashMap<>();
-        quantities.put(Score.MEAN, score.isRate() ? Quantity.SPEED : TIME);
-        quantities.put("p50", MEDIAN);
-        quantities.put("p99", TAIL);
-        quantities.put(Score.CPU, CPU_TIME);
-        quantities.put(Score.NODE_CPU, CPU_TIME);
-        quantities.keySet().removeIf(figure -> score.estimate(figure) == null
-                || figure.equals(Score.MEAN) && !score.figure().equals(Score.MEAN));
-        return quantities;
-    }
-
     List<String> sentences() {
         return sentences;
     }
 
-    String table() {
-        return TextTable.of(List.of("benchmark", param, "in", "#the first", "#this", "#this against the first"), rows);
+    Drawing ratios() {
+        return ratios;
+    }
+
+    List<Details> details() {
+        return details;
     }
 }

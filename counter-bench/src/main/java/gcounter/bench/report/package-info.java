@@ -1,5 +1,5 @@
 /**
- * What the figures say: results in JMH's JSON, the statistics on them, and the report with its plots and sentences.
+ * Reads results in JMH's JSON, and turns them into reports: {@code Report} for one run, {@code Regressions} for two.
  * One thread, after the run.
  * Knows JMH's file format and the names of the benchmarks, and runs nothing.
  */

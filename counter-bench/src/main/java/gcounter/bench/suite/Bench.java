@@ -2,7 +2,6 @@ package gcounter.bench.suite;
 
 import gcounter.bench.Home;
 import gcounter.bench.report.Environment;
-import gcounter.bench.report.Regressions;
 import gcounter.bench.report.Report;
 import gcounter.bench.report.Results;
 import gcounter.maelstrom.cli.OptionRules;
@@ -34,8 +33,6 @@ import picocli.CommandLine.Parameters;
 public final class Bench {
     static final String OUT_HELP = "Where the files go; store/bench/<time> when not given.";
 
-    private static final int SLOWER = 1;
-    private static final int CANT_TELL = 2;
     private static final int BAD_ARGUMENTS = 254;
     private static final int FAILED = 255;
     /** A few combinations for each question, and as few forks as give an interval. */
@@ -62,6 +59,7 @@ public final class Bench {
         PrintStream err = session.err();
         CommandLine commandLine = new CommandLine(new Bench(session))
                 .addSubcommand(RunCommand.commandLine(session))
+                .addSubcommand(new CompareCommand(session.out(), err))
                 .addSubcommand(new FullCommand(session))
                 .addSubcommand(new CalibrateCommand(session))
                 .addSubcommand(new ReadmeCommand(session));
@@ -125,23 +123,5 @@ public final class Bench {
         new Report(Results.read(results)).write(target);
         session.out().println("Report: " + target.resolve("report.html"));
         return 0;
-    }
-
-    @Command(name = "compare", mixinStandardHelpOptions = true, sortOptions = false,
-            description = {"What got slower from one run to another, with the statistics to believe it.",
-                "Exits 0 when nothing did, 1 when something did, 2 when it can't be told of every benchmark.",
-                "OLD, NEW: files of results, by bench or by JMH, joined with cat or not, or directories of runs."})
-    int compare(@Parameters(index = "0", paramLabel = "OLD") Path old,
-            @Parameters(index = "1", paramLabel = "NEW") Path now,
-            @Option(names = "--threshold", paramLabel = "PERCENT", defaultValue = "5",
-                    description = "How much slower is too slow. Default: ${DEFAULT-VALUE}") double threshold,
-            @Option(names = "--all", description = "Show also what is not slower.") boolean all) throws Exception {
-        if (!(threshold >= 0)) {
-            session.err().println("bench: --threshold must be 0 or more, not " + threshold);
-            return BAD_ARGUMENTS;
-        }
-        Regressions regressions = new Regressions(Results.read(old), Results.read(now), threshold);
-        session.out().println(regressions.text(all));
-        return regressions.isSlower() ? SLOWER : regressions.isDecided() ? 0 : CANT_TELL;
     }
 }

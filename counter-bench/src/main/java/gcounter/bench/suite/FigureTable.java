@@ -1,162 +1,157 @@
 package gcounter.bench.suite;
 
-import gcounter.bench.report.Answer;
-import gcounter.bench.report.Duel;
+import gcounter.bench.report.ChartData;
 import gcounter.bench.report.Environment;
 import gcounter.bench.report.Estimate;
-import gcounter.bench.report.Question;
+import gcounter.bench.report.Overview;
 import gcounter.bench.report.Questions;
 import gcounter.bench.report.Results;
 import gcounter.bench.report.Score;
+import gcounter.maelstrom.plot.DataTable;
+import gcounter.maelstrom.plot.Html;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * A table of figures as a README quotes it, with the machine, the date and the command that they are from.
- *
- * @param name       as in the README's marker
- * @param benchmarks whose results it takes: JMH's pattern for them
- * @param rows       from results to rows, the head first; a cell is empty where there is no figure for it
- */
-record FigureTable(String name, String benchmarks, Function<List<Score>, List<List<String>>> rows) {
-    /** What the node is compared with. */
-    private static final List<String> OTHERS = List.of("mutex", "cas_per_add", "floor");
+/** The list of the tables that the READMEs quote. Each names the benchmarks it needs and turns them into Markdown. */
+enum FigureTable {
+    /** A picture in place of a table. */
+    SPEED("wholenode.(Cold|Node|OneAdd)Benchmark"),
+    ADD_PATH("AddPathBenchmark"),
+    QUESTIONS("gcounter.bench"),
+    WORKBENCH(WorkbenchRuns.TEST),
+    DAEMON(WorkbenchRuns.LOAD),
+    CALIBRATION(Calibration.NAME);
 
-    static List<FigureTable> all() {
-        return List.of(
-                new FigureTable("speed", "wholenode.(Cold|Node|OneAdd)Benchmark", FigureTable::speed),
-                new FigureTable("add-path", "AddPathBenchmark",
-                        scores -> new Answer(Questions.ADD_PATH, scores).rows()),
-                new FigureTable("questions", "gcounter.bench", FigureTable::questions),
-                new FigureTable(WorkbenchRuns.TESTS, WorkbenchRuns.TEST, FigureTable::workbench),
-                new FigureTable(WorkbenchRuns.DAEMON, WorkbenchRuns.LOAD, FigureTable::daemon),
-                new FigureTable(Calibration.NAME, Calibration.NAME, Calibration::rows));
+    /** A pattern for the benchmarks that it needs. */
+    private final String benchmarks;
+
+    FigureTable(String benchmarks) {
+        this.benchmarks = benchmarks;
+    }
+
+    /** Its name in a README's marker, and for {@code --table}. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     boolean isIn(Results results) {
-        Pattern pattern = Pattern.compile(benchmarks);
-        return results.scores().stream().anyMatch(score -> pattern.matcher(score.benchmark()).find());
+        return results.scores().stream().map(Score::benchmark).anyMatch(Pattern.compile(benchmarks).asPredicate());
     }
 
-    /** Whether JMH measures what it shows. */
-    boolean isOfBenchmarks() {
-        return !List.of(WorkbenchRuns.TESTS, WorkbenchRuns.DAEMON, Calibration.NAME).contains(name);
+    /** The JMH runs that measure it. More combinations would leave too little time for each comparison. */
+    List<String> selections() {
+        return switch (this) {
+            case ADD_PATH -> List.of("AddPathBenchmark -p burst=1");
+            case SPEED, QUESTIONS -> List.of("AddPathBenchmark -p burst=1", "AddPathBenchmark.handlers4 -p burst=64",
+                    "NodeBenchmark -p window=4096", "NodeBenchmark -p window=64 -p mix=adds",
+                    "StoreBenchmark -p storeMicros=1000", "OneAddBenchmark", "ColdBenchmark -p requests=3000",
+                    "IdleBenchmark");
+            case WORKBENCH, DAEMON, CALIBRATION -> List.of();
+        };
     }
 
-    /** @throws IOException when a figure is missing; says which */
-    String markdown(List<Results> results) throws IOException {
-        List<Results> used = results.stream().filter(this::isIn).toList();
-        List<List<String>> lines = rows.apply(used.stream().flatMap(one -> one.scores().stream()).toList());
+    /** All scores of the runs that have its benchmarks. */
+    List<Score> scores(List<Results> results) {
+        return results.stream().filter(this::isIn).flatMap(run -> run.scores().stream()).toList();
+    }
+
+    /**
+     * The table, followed by the date, command and machine of its runs.
+     *
+     * @param plots the directory of the pictures, relative to the README
+     * @throws IOException if a figure is missing; says which
+     */
+    String markdown(List<Results> results, Path plots) throws IOException {
+        List<Score> scores = scores(results);
+        String table = switch (this) {
+            case SPEED -> picture(ChartData.of(scores), plots);
+            case ADD_PATH -> table(ranges(new ChartData(Questions.ADD_PATH, scores)));
+            case QUESTIONS -> table(headlines(ChartData.of(scores)));
+            case WORKBENCH -> table(WorkbenchRuns.testRows(scores));
+            case DAEMON -> table(WorkbenchRuns.daemonRows(scores));
+            case CALIBRATION -> table(Calibration.rows(scores));
+        };
+        return table + (table.contains("†") ? "\n" + Estimate.FOOTNOTE + "\n" : "") + results.stream()
+                .filter(this::isIn).map(run -> "\n" + origin(run.environment()) + "\n").collect(Collectors.joining());
+    }
+
+    /** @param lines the headings, and then the rows; an empty cell is a missing figure */
+    private String table(List<List<String>> lines) throws IOException {
         List<String> head = lines.get(0);
-        StringBuilder text = new StringBuilder(line(head))
-                .append("| --- |").append(" ---: |".repeat(head.size() - 1)).append('\n');
-        for (List<String> row : lines.subList(1, lines.size())) {
-            int missing = row.indexOf("");
-            if (missing >= 0) {
-                throw new IOException("the table " + name + " lacks a figure: " + row.get(0) + ", " + head.get(missing)
-                        + "; measure it with 'bench readme --table " + name + "'");
+        List<List<String>> rows = lines.subList(1, lines.size());
+        if (rows.isEmpty()) {
+            throw new IOException("there are no figures for the table " + this + " in these results");
+        }
+        for (List<String> row : rows) {
+            if (row.contains("")) {
+                throw missing(row.get(0) + ", " + head.get(row.indexOf("")));
             }
-            text.append(line(row));
         }
-        if (lines.size() == 1) {
-            throw new IOException("there are no figures for the table " + name + " in these results");
-        }
-        for (Results one : used) {
-            text.append('\n').append(origin(one.environment())).append('\n');
-        }
-        return text.toString();
+        return new DataTable(row(head.get(0), head.stream().skip(1).map(name -> "#" + name)), rows).markdown();
     }
 
-    private static String line(List<String> cells) {
-        return cells.stream().collect(Collectors.joining(" | ", "| ", " |\n"));
+    private String picture(List<ChartData> charts, Path plots) throws IOException {
+        for (String benchmark : List.of("NodeBenchmark", "OneAddBenchmark", "ColdBenchmark")) {
+            if (charts.stream().noneMatch(chart -> chart.question().benchmark().equals(benchmark)
+                    && chart.variants().containsAll(List.of("counter", "mutex", "cas_per_add", "floor")))) {
+                throw missing(benchmark + ", for one of counter, mutex, cas_per_add and floor");
+            }
+        }
+        return Html.of("""
+                %1$s
+
+                <picture>
+                <source media="(max-width: 700px)" srcset="%2$s-narrow.svg">
+                <img src="%2$s.svg" alt="The counter's ratios to its baselines">
+                </picture>
+
+                %3$s
+                """, String.join("\n", new Overview(charts).sentences()), plots.resolve(Overview.ID), Overview.CAPTION)
+                .text();
     }
 
-    private static String origin(Environment environment) {
-        if (environment == null) {
+    private IOException missing(String figure) {
+        return new IOException("the table " + this + " lacks a figure: " + figure
+                + "; measure it with 'bench readme --table " + this + "'");
+    }
+
+    private static List<List<String>> ranges(ChartData chart) {
+        List<List<String>> rows = new ArrayList<>(List.of(row("adds/µs", chart.cases().stream())));
+        chart.variants().forEach(variant -> rows.add(row(variant,
+                chart.cases().stream().map(name -> Objects.toString(chart.forks(variant, name), "")))));
+        return rows;
+    }
+
+    private static List<List<String>> headlines(List<ChartData> charts) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("question", "ours is", "against", "ours", "theirs", "unit"));
+        charts.forEach(chart -> chart.againstBest(chart.headline())
+                .filter(pair -> pair.variant().equals(chart.question().field().ours()))
+                .ifPresent(pair -> rows.add(row(chart.question().heading()
+                        + (chart.headline().isEmpty() ? "" : ": " + chart.headline()), Stream.of(pair.advantage(),
+                        "`" + pair.baseline() + "`", pair.variantForks(), pair.baselineForks(), chart.unit())))));
+        return rows;
+    }
+
+    private static List<String> row(String first, Stream<?> others) {
+        return Stream.concat(Stream.of(first), others.map(Object::toString)).toList();
+    }
+
+    private static String origin(Environment run) {
+        if (run == null) {
             return "Nobody has noted when and where this was measured.";
         }
-        String day = environment.date().replaceFirst("T.*", "");
-        String flags = environment.flags().isEmpty() ? "" : ", `" + String.join(" ", environment.flags()) + "`";
-        List<String> sentences = new ArrayList<>(List.of("Measured on " + day + " by `counter-bench/"
-                + environment.command() + "` at commit " + environment.commit() + ": " + environment.machine() + flags
-                + "."));
-        sentences.addAll(environment.disturbances());
-        return String.join(" ", sentences);
-    }
-
-    private static List<List<String>> speed(List<Score> scores) {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("", "this node", "against `mutex-node`", "against `cas-per-add-node`", "against the floor"));
-        for (Question question : Questions.all()) {
-            Answer answer = new Answer(question, scores);
-            List<String> circumstances = switch (question.id()) {
-                case "node", "cold", "cold-started", "cold-start", "cold-latency" -> question.headlines();
-                case "one-add" -> List.of("p50", "p99");
-                default -> List.of();
-            };
-            circumstances.forEach(where -> rows.add(against(answer, where)));
-        }
-        return rows;
-    }
-
-    private static List<String> against(Answer answer, String where) {
-        List<String> row = new ArrayList<>(List.of(heading(answer.question, where),
-                cell(answer.ours(where), " " + answer.question.unit())));
-        OTHERS.forEach(other -> row.add(Objects.toString(answer.duel(other, where), "")));
-        return row;
-    }
-
-    private static String heading(Question question, String where) {
-        return question.heading() + (where.isEmpty() ? "" : ": " + where);
-    }
-
-    private static List<List<String>> questions(List<Score> scores) {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("question", "ours", "best of the others", "ours is"));
-        for (Question question : Questions.all()) {
-            Answer answer = new Answer(question, scores);
-            String where = answer.isEmpty() ? "" : answer.headline();
-            Duel duel = answer.mainDuel(where);
-            if (duel != null) {
-                rows.add(List.of(heading(question, where), duel.our() + " " + question.unit(),
-                        "`" + duel.other() + "`: " + duel.their(), duel.toString()));
-            }
-        }
-        return rows;
-    }
-
-    private static List<List<String>> workbench(List<Score> scores) {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("`maelstrom/maelstrom test -w g-counter --bin maelstrom/counter` and",
-                "operations/s", "add p50 / p99", "messages between servers per operation"));
-        for (String flags : WorkbenchRuns.FLAGS) {
-            rows.add(run(flags, WorkbenchRuns.TEST, "messages", "", scores));
-        }
-        return rows;
-    }
-
-    private static List<List<String>> daemon(List<Score> scores) {
-        return List.of(
-                List.of("`maelstrom/maelstrom load`, the store in memory, and", "operations/s, a third adds",
-                        "add p50 / p99", "CPU of `counterd` per operation"),
-                run(WorkbenchRuns.LOAD_FLAGS, WorkbenchRuns.LOAD, Score.CPU, " µs", scores));
-    }
-
-    private static List<String> run(String flags, String benchmark, String last, String unit, List<Score> scores) {
-        return scores.stream().filter(score -> score.isOf(benchmark, Map.of("flags", flags))).findFirst()
-                .map(score -> List.of("`" + flags + "`", cell(score.estimate(Score.MEAN), ""),
-                        score.estimate("p50") + " / " + cell(score.estimate("p99"), " ms"),
-                        cell(score.estimate(last), unit)))
-                .orElse(List.of("`" + flags + "`", "", "", ""));
-    }
-
-    private static String cell(Estimate estimate, String unit) {
-        return estimate == null ? "" : estimate + unit;
+        String flags = run.flags().isEmpty() ? "" : ", `" + String.join(" ", run.flags()) + "`";
+        return ("Measured on " + run.date().replaceFirst("T.*", "") + " by `counter-bench/" + run.command()
+                + "` at commit " + run.commit() + ": " + run.machine() + flags + ". "
+                + String.join(" ", run.disturbances())).strip();
     }
 }

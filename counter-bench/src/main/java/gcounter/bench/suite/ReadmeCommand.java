@@ -1,24 +1,24 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.experiment.StoppingRule;
 import gcounter.bench.report.Results;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench readme}: the figures of the READMEs, measured anew or taken from earlier runs. Main thread. */
+/** {@code bench readme}: updates the figures in the READMEs, from a new run or from earlier ones. Main thread. */
 @Command(name = "readme", mixinStandardHelpOptions = true, sortOptions = false,
-        description = {"Measures anew what the READMEs quote, and draws each table again in its place, which is between"
-            + " a line <!-- figures: NAME --> and a line <!-- end -->.",
+        description = {"Measures the figures that the READMEs quote, and rewrites each table between its lines"
+            + " <!-- figures: NAME --> and <!-- end -->.",
             "NAME: speed, add-path, questions (all benchmarks), workbench, daemon. 'bench full' does all.", ""})
 final class ReadmeCommand implements Callable<Integer> {
     @Option(names = "--table", paramLabel = "NAME",
-            description = "This table alone; may be given again. Default: all that a README has.")
+            description = "Only this table; may be repeated. Default: all that a README has.")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--from", paramLabel = "RESULTS.json", arity = "1..*",
@@ -35,36 +35,47 @@ final class ReadmeCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         Readmes readmes = new Readmes(session.home());
         List<FigureTable> tables = readmes.tables(names);
-        List<Results> results = files.isEmpty() ? measure(tables) : read();
+        List<Results> results = new ArrayList<>();
+        for (Path file : files) {
+            results.add(Results.read(file));
+        }
+        if (files.isEmpty()) {
+            List<String> arguments = new ArrayList<>(List.of("readme"));
+            names.forEach(name -> arguments.addAll(List.of("--table", name)));
+            results.addAll(measure(session, session.directory(null), tables, arguments, null));
+        }
         if (names.isEmpty()) {
             tables = tables.stream().filter(table -> results.stream().anyMatch(table::isIn)).toList();
         }
         if (tables.isEmpty()) {
             throw new IOException(files + " has figures for none of the READMEs' tables");
         }
-        readmes.draw(tables, results).forEach(file -> session.out().println("Drawn anew: " + file));
+        readmes.draw(tables, results, session.out());
         return 0;
     }
 
-    private List<Results> read() throws IOException {
-        List<Results> results = new ArrayList<>();
-        for (Path file : files) {
-            results.add(Results.read(file));
+    /**
+     * Runs the benchmarks and tests that these tables need.
+     *
+     * @param rule null for the default
+     */
+    static List<Results> measure(Session session, RunDirectory directory, List<FigureTable> tables,
+            List<String> arguments, StoppingRule rule) throws Exception {
+        List<CommandLineOptions> selections = new ArrayList<>();
+        for (String line : tables.stream().flatMap(table -> table.selections().stream()).distinct().toList()) {
+            selections.add(new CommandLineOptions(line.split(" ")));
         }
-        return results;
-    }
-
-    private List<Results> measure(List<FigureTable> tables) throws Exception {
-        List<String> arguments = new ArrayList<>(List.of("readme"));
-        names.forEach(name -> arguments.addAll(List.of("--table", name)));
-        RunDirectory directory = session.directory(null);
-        List<Results> results = new ArrayList<>(new WorkbenchRuns(session.home(), directory.path(), session.err())
-                .of(tables, "bench " + String.join(" ", arguments)));
-        String benchmarks = tables.stream().filter(FigureTable::isOfBenchmarks).map(FigureTable::benchmarks)
-                .collect(Collectors.joining("|"));
-        if (!benchmarks.isEmpty()) {
-            results.add(session.measure(directory, new Experiment(arguments,
-                    List.of(new CommandLineOptions(benchmarks)), null)));
+        List<Results> results = new ArrayList<>();
+        if (!selections.isEmpty()) {
+            results.add(session.measure(directory, new Experiment(arguments, selections, rule)));
+        }
+        WorkbenchRuns runs = new WorkbenchRuns(session.home(), directory.path(), session.err());
+        String command = "bench " + String.join(" ", arguments);
+        if (tables.contains(FigureTable.WORKBENCH)) {
+            results.add(runs.tests(command));
+        }
+        if (tables.contains(FigureTable.DAEMON)) {
+            results.add(runs.daemon(command));
         }
         return results;
     }

@@ -1,11 +1,13 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.report.ChartData;
+import gcounter.bench.report.Overview;
 import gcounter.bench.report.Results;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,94 +17,77 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The READMEs of the repository and their further pages, which quote figures: each table stands between a line
- * {@code <!-- figures: NAME -->} and one with {@code <!-- end -->}, and is drawn anew in its place. Main thread.
+ * Rewrites the tables of figures in the repository's Markdown files. Each table stands between the lines
+ * {@code <!-- figures: NAME -->} and {@code <!-- end -->}. Main thread.
  */
 final class Readmes {
+    /** The directory of the committed results. */
+    static final String RESULTS = "counter-bench/results";
+
     private static final int DEPTH = 3;
     private static final Pattern FIGURES =
             Pattern.compile("(?ms)^<!-- figures: (\\S+) -->$(.*?)(^<!-- end -->$|^<!-- figures: |\\z)");
 
-    private final Map<Path, String> texts = new TreeMap<>();
-    private final List<String> names = new ArrayList<>();
+    private final Path plots;
+    private final Map<Path, List<FigureTable>> quoted = new TreeMap<>();
 
-    /**
-     * Reads them, and looks for the tables.
-     *
-     * @param home the repository
-     */
+    /** Finds and checks the markers, so that a mistake shows before anything is measured. */
     Readmes(Path home) throws IOException {
-        List<Path> files;
-        try (Stream<Path> found = Files.find(home, DEPTH, (file, attributes) -> file.toString().endsWith(".md"))) {
-            files = found.toList();
-        }
-        for (Path file : files) {
-            read(file, Files.readString(file));
-        }
-    }
-
-    private void read(Path file, String text) throws IOException {
-        texts.put(file, text);
-        Matcher matcher = FIGURES.matcher(text);
-        while (matcher.find()) {
-            if (!matcher.group(3).contains("end")) {
-                throw new IOException(file + ": the figures \"" + matcher.group(1)
-                        + "\" have no end: put a line <!-- end --> behind their table");
+        plots = home.toAbsolutePath().resolve(RESULTS).resolve("plots");
+        try (Stream<Path> files = Files.find(home, DEPTH, (file, attributes) -> file.toString().endsWith(".md"))) {
+            for (Path file : files.toList()) {
+                for (MatchResult marker : FIGURES.matcher(Files.readString(file)).results().toList()) {
+                    if (!marker.group(3).contains("end")) {
+                        throw new IOException(file + ": the figures \"" + marker.group(1)
+                                + "\" have no end: put a line <!-- end --> behind their table");
+                    }
+                    quoted.computeIfAbsent(file, unseen -> new ArrayList<>())
+                            .add(table(marker.group(1), file + " has figures called"));
+                }
             }
-            table(matcher.group(1), file + " has figures called");
-            names.add(matcher.group(1));
         }
     }
 
-    private static FigureTable table(String name, String whoAsks) throws IOException {
-        List<FigureTable> all = FigureTable.all();
-        return all.stream().filter(table -> table.name().equals(name)).findFirst().orElseThrow(() -> new IOException(
-                whoAsks + " \"" + name + "\", which is none of " + all.stream().map(FigureTable::name).toList()));
+    private static FigureTable table(String name, String source) throws IOException {
+        List<FigureTable> all = List.of(FigureTable.values());
+        return all.stream().filter(table -> table.toString().equals(name)).findFirst()
+                .orElseThrow(() -> new IOException(source + " \"" + name + "\", which is none of " + all));
     }
 
-    /**
-     * The tables that are to be drawn.
-     *
-     * @param wanted their names; none for all that a README has
-     */
-    List<FigureTable> tables(List<String> wanted) throws IOException {
-        List<FigureTable> tables = new ArrayList<>();
-        for (String name : wanted.isEmpty() ? names.stream().distinct().toList() : wanted) {
-            tables.add(table(name, "--table is"));
-            if (!names.contains(name)) {
+    /** The tables with these names, or all that a README quotes if there are no names. */
+    List<FigureTable> tables(List<String> names) throws IOException {
+        List<FigureTable> all = quoted.values().stream().flatMap(List::stream).distinct().toList();
+        for (String name : names) {
+            if (!all.contains(table(name, "--table is"))) {
                 throw new IOException("no README has a line <!-- figures: " + name + " --> to put the table behind");
             }
         }
-        if (tables.isEmpty()) {
+        if (all.isEmpty()) {
             throw new IOException("no README has a line <!-- figures: NAME --> to put a table behind");
         }
-        return tables;
+        return all.stream().filter(table -> names.isEmpty() || names.contains(table.toString())).toList();
     }
 
-    /**
-     * Draws all the tables, and then writes the READMEs that have changed.
-     *
-     * @return which those are
-     */
-    List<Path> draw(List<FigureTable> tables, List<Results> results) throws IOException {
-        Map<String, String> drawn = new LinkedHashMap<>();
-        for (FigureTable table : tables) {
-            drawn.put(table.name(), table.markdown(results));
+    /** Rewrites these tables, and prints the files that changed. Changes nothing if a figure is missing. */
+    void draw(List<FigureTable> tables, List<Results> results, PrintStream out) throws IOException {
+        Map<Path, String> texts = new TreeMap<>();
+        for (Path file : quoted.keySet()) {
+            String text = Files.readString(file);
+            for (FigureTable table : tables) {
+                String drawn = "<!-- figures: " + table + " -->\n"
+                        + table.markdown(results, file.toAbsolutePath().getParent().relativize(plots)) + "<!-- end -->";
+                text = FIGURES.matcher(text).replaceAll(marker ->
+                        marker.group(1).equals(table.toString()) ? Matcher.quoteReplacement(drawn) : "$0");
+            }
+            texts.put(file, text);
         }
-        List<Path> changed = new ArrayList<>();
+        if (tables.contains(FigureTable.SPEED)) {
+            new Overview(ChartData.of(FigureTable.SPEED.scores(results))).writePlots(plots);
+        }
         for (Map.Entry<Path, String> text : texts.entrySet()) {
-            String now = FIGURES.matcher(text.getValue()).replaceAll(figures -> Matcher.quoteReplacement(
-                    drawn.containsKey(figures.group(1)) ? between(figures, drawn.get(figures.group(1)))
-                            : figures.group()));
-            if (!now.equals(text.getValue())) {
-                Files.writeString(text.getKey(), now);
-                changed.add(text.getKey());
+            if (!text.getValue().equals(Files.readString(text.getKey()))) {
+                out.println("Drawn anew: " + Files.writeString(text.getKey(), text.getValue()));
             }
         }
-        return changed;
-    }
-
-    private static String between(MatchResult figures, String table) {
-        return "<!-- figures: " + figures.group(1) + " -->\n" + table + "<!-- end -->";
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.report.Contest;
+import gcounter.bench.report.JmhEntry;
 import gcounter.bench.report.Results;
 import gcounter.bench.report.Score;
 import java.io.ByteArrayOutputStream;
@@ -81,6 +82,10 @@ final class ResultsFile {
             entry.withObject("/params").put(Contest.VARIANT, contender.variant().name());
         }
         entry.withArray("jvmArgs").removeIf(flag -> !flag.asText().startsWith("-X"));
+        JmhEntry.correctScores(entry);
+        if (contender.variant().jvm().jdk() != null) {
+            JmhEntry.correctJdk(entry, contender.variant().jvm().jdk());
+        }
         return entry.toString();
     }
 

@@ -15,22 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/**
- * Measures what is no benchmark of JMH's: tests of the workbench, and its load on the daemon. What came of it is
- * written as JMH's results are. Main thread.
- */
+/** Measures tests of the workbench and a load on the daemon, and stores the figures in JMH's format. Main thread. */
 final class WorkbenchRuns {
-    /** The table of tests, and its file. */
-    static final String TESTS = "workbench";
-    /** The table of the daemon, and its file. */
-    static final String DAEMON = "daemon";
-    /** As what a test's figures stand in the results. */
+    /** The benchmark names under which the figures are stored. */
     static final String TEST = "maelstrom.test";
-    /** As what a load's figures stand in the results. */
     static final String LOAD = "maelstrom.load";
 
-    /** What is tested. */
+    /** The flags of each test. */
     static final List<String> FLAGS = List.of(
             "--node-count 3 --rate 100 --time-limit 20 --nemesis partition",
             "--node-count 25 --rate 200 --latency 50 --nemesis partition --time-limit 30",
@@ -38,10 +31,11 @@ final class WorkbenchRuns {
             "--node-count 20 --rate 100 --time-limit 20",
             "--node-count 20 --rate 100 --time-limit 20 --nemesis partition --nemesis-interval 3",
             "--node-count 1 --rate 500000 --concurrency 1000n --time-limit 10 --recovery-time 1");
-    /** What is asked of the daemon. */
     static final String LOAD_FLAGS =
             "--connections 4 --rate 100000 --concurrency 1000n --time-limit 10 --recovery-time 1";
 
+    private static final String TESTS = "workbench";
+    private static final String DAEMON = "daemon";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final double NANOS_PER_MICRO = 1000;
     private static final long END_SECONDS = 10;
@@ -51,12 +45,6 @@ final class WorkbenchRuns {
     private final PrintStream err;
     private final Surroundings surroundings;
 
-    /**
-     * Starts none yet.
-     *
-     * @param home      the repository
-     * @param directory where the files go
-     */
     WorkbenchRuns(Path home, Path directory, PrintStream err) {
         this.home = home.toAbsolutePath();
         this.directory = directory.toAbsolutePath();
@@ -64,20 +52,27 @@ final class WorkbenchRuns {
         this.surroundings = new Surroundings(home);
     }
 
-    /** Measures what these tables need, and nothing when they need nothing from here. */
-    List<Results> of(List<FigureTable> tables, String command) throws IOException, InterruptedException {
-        List<Results> results = new ArrayList<>();
-        for (FigureTable table : tables) {
-            switch (table.name()) {
-                case TESTS -> results.add(tests(command));
-                case DAEMON -> results.add(daemon(command));
-                default -> { }
-            }
-        }
-        return results;
+    static List<List<String>> testRows(List<Score> scores) {
+        return Stream.concat(Stream.of(List.of("`maelstrom/maelstrom test -w g-counter --bin maelstrom/counter` and",
+                "operations/s", "add p50 / p99", "messages between servers per operation")),
+                FLAGS.stream().map(flags -> row(scores, TEST, flags, "messages", ""))).toList();
     }
 
-    private Results tests(String command) throws IOException, InterruptedException {
+    static List<List<String>> daemonRows(List<Score> scores) {
+        return List.of(List.of("`maelstrom/maelstrom load`, the store in memory, and", "operations/s, a third adds",
+                "add p50 / p99", "CPU of `counterd` per operation, start included"),
+                row(scores, LOAD, LOAD_FLAGS, Score.CPU, " µs"));
+    }
+
+    private static List<String> row(List<Score> scores, String benchmark, String flags, String last, String unit) {
+        return scores.stream().filter(score -> score.isOf(benchmark, Map.of("flags", flags))
+                        && score.figures().keySet().containsAll(List.of(Score.MEAN, "p50", "p99", last))).findFirst()
+                .map(score -> List.of("`" + flags + "`", score.estimate(Score.MEAN).toString(),
+                        score.estimate("p50") + " / " + score.estimate("p99") + " ms", score.estimate(last) + unit))
+                .orElse(List.of("`" + flags + "`", "", "", ""));
+    }
+
+    Results tests(String command) throws IOException, InterruptedException {
         List<Score> scores = new ArrayList<>();
         for (String flags : FLAGS) {
             workbench(List.of("test", "-w", "g-counter", "--bin", home.resolve("maelstrom/counter").toString()), flags,
@@ -88,7 +83,7 @@ final class WorkbenchRuns {
         return write(scores, TESTS, command);
     }
 
-    private Results daemon(String command) throws IOException, InterruptedException {
+    Results daemon(String command) throws IOException, InterruptedException {
         String address = "127.0.0.1:" + freePort();
         Process daemon = start(DAEMON, List.of(home.resolve("maelstrom/counterd").toString(), "--listen", address));
         Score score;
@@ -103,7 +98,7 @@ final class WorkbenchRuns {
                 daemon.destroyForcibly();
             }
         }
-        return write(List.of(score), DAEMON, command); // now that the daemon's time counts as our own
+        return write(List.of(score), DAEMON, command); // a running daemon would count as another program
     }
 
     private static int freePort() throws IOException {
@@ -126,7 +121,7 @@ final class WorkbenchRuns {
         return results;
     }
 
-    /** Runs the workbench to its end; answers with what it said. */
+    /** Runs the workbench and returns its output. */
     private String workbench(List<String> what, String flags, String name) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(home.resolve("maelstrom/maelstrom").toString()));
         command.addAll(what);

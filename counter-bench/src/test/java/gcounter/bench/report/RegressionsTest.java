@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,13 +21,34 @@ class RegressionsTest {
                 now.results(directory.resolve("new.json")), THRESHOLD);
     }
 
+    private static String text(Regressions regressions) {
+        return new RegressionReport(regressions).text(false);
+    }
+
+    @Test
+    void beginsWithWhatIsDecidedAndFoldsTheRest() {
+        List<Score> before = new ArrayList<>(rates("Clear", 100, 101, 102).scores());
+        List<Score> now = new ArrayList<>(rates("Clear", 200, 202, 204).scores());
+        for (int i = 0; i < 10; i++) {
+            before.addAll(rates("Noisy" + i, 50, 100).scores());
+            now.addAll(rates("Noisy" + i, 40, 90).scores());
+        }
+        RegressionReport report = new RegressionReport(
+                new Regressions(new Results(before, null), new Results(now, null), THRESHOLD));
+        assertThat(report.text(false)).containsSubsequence("2.00× faster", "Noisy0", "Can't tell for 7 more")
+                .doesNotContain("Noisy9");
+        assertThat(report.text(true)).contains("Noisy9");
+        assertThat(report.page(directory, directory).body().text())
+                .containsSubsequence("<svg", "2.00× faster", "<details><summary>Can't tell: 10", "Noisy9");
+    }
+
     @Test
     void findsWhatGotSlower() throws Exception {
         Regressions regressions = compare(
                 new Sample(1, 0.02).addPath("lock", 1, 40).addPath("lock", 4, 40).cold("counter", 80),
                 new Sample(2, 0.02).addPath("lock", 1, 30).addPath("lock", 4, 40).cold("counter", 60));
         assertThat(regressions.isSlower()).isTrue();
-        assertThat(regressions.text(false)).contains("handlers1").doesNotContain("handlers4")
+        assertThat(text(regressions)).contains("handlers1").doesNotContain("handlers4")
                 .contains("1 slower, 1 faster, 1 not slower by more than 5 %, 0 can't tell.");
     }
 
@@ -36,7 +58,7 @@ class RegressionsTest {
                 new Sample(1, 0.01).addPath("lock", 1, 40).cold("counter", 80).oneAdd("counter", 10, 11, 12),
                 new Sample(2, 0.01).addPath("lock", 1, 20).cold("counter", 160).oneAdd("counter", 20, 22, 24));
         assertThat(regressions.changes()).hasSize(4)
-                .allMatch(change -> change.verdict() == Regressions.Verdict.SLOWER)
+                .allMatch(change -> change.verdict() == Advantage.Kind.SLOWER)
                 .allMatch(change -> Math.abs(change.slowdown().value() - 2) < 0.1);
     }
 
@@ -46,7 +68,7 @@ class RegressionsTest {
                 new Sample(1, 0.01).cold("counter", 50), new Sample(2, 0.01).cold("counter", 100));
         assertThat(regressions.changes()).hasSize(1);
         assertThat(regressions.isSlower()).isTrue();
-        assertThat(regressions.text(false)).contains("ColdBenchmark.requests node=counter").contains(" cpu ");
+        assertThat(text(regressions)).contains("ColdBenchmark.requests node=counter").contains(" µs/op");
     }
 
     @Test
@@ -76,9 +98,9 @@ class RegressionsTest {
         Results before = rates("a", 170_000, 200_000);
         Regressions regressions = new Regressions(before, rates("a", 5_000, 16_000), THRESHOLD);
         assertThat(regressions.changes()).extracting(Regressions.Change::verdict)
-                .containsExactly(Regressions.Verdict.UNKNOWN);
+                .containsExactly(Advantage.Kind.UNDECIDED);
         assertThat(regressions.isDecided()).isFalse();
-        assertThat(regressions.text(false)).contains("can't tell").contains("more forks");
+        assertThat(text(regressions)).contains("can't tell").contains("more forks");
         assertThat(new Regressions(before, rates("a", 10_000, 11_000), THRESHOLD).isSlower()).isTrue();
     }
 
@@ -100,7 +122,7 @@ class RegressionsTest {
         Regressions regressions = compare(
                 new Sample(1, 0.1).cold("counter", 100), new Sample(2, 0.1).cold("mutex", 103));
         assertThat(regressions.isDecided()).isFalse();
-        assertThat(regressions.text(false))
+        assertThat(text(regressions))
                 .contains("Only in the old run: ColdBenchmark.requests node=counter requests=9000.")
                 .contains("Only in the new run: ColdBenchmark.requests node=mutex requests=9000.")
                 .contains("No record of the machine").endsWith("The runs have no benchmark in common: can't tell.");
@@ -110,8 +132,8 @@ class RegressionsTest {
     void showsUnderWhichConditionsTheRunsDiffered() throws Exception {
         Files.writeString(directory.resolve("old.environment.json"), "{\"date\": \"2026-01-01\"}");
         Sample.environment(0).write(directory.resolve("new.environment.json"));
-        assertThat(compare(new Sample(1, 0.1).cold("counter", 100), new Sample(2, 0.1).cold("counter", 100))
-                .text(false)).contains("Different machine: an unknown machine, then 2 processors, Linux 6, Java 17.")
+        assertThat(text(compare(new Sample(1, 0.1).cold("counter", 100), new Sample(2, 0.1).cold("counter", 100))))
+                .contains("Different machine: an unknown machine, then 2 processors, Linux 6, Java 17.")
                 .contains("Different commit: unknown, then abc1234.");
     }
 }

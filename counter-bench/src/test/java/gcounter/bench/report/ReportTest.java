@@ -26,40 +26,64 @@ class ReportTest {
         String text = report(new Sample(1, 0.01).addPath("node", 1, 40).addPath("lock", 1, 20)
                 .addPath("node", 4, 40).addPath("lock", 4, 80)
                 .addPath("node", 16, 30).addPath("lock", 16, 30));
-        assertThat(text).containsPattern("At 4 handlers: node has 0\\.(49|50|51) times the speed of lock \\(");
-        assertThat(text).contains("node is ahead of the best mutex at 1 handler; behind the best mutex at 4 handlers;"
-                + " equal to the best mutex within 5 % at 16 handlers (95 % confidence).");
-        assertThat(text).containsPattern("lock +ahead: [12]\\.\\d\\d times \\(.*behind: 0\\.\\d\\d times \\(.*equal: ");
+        assertThat(text).containsPattern("Compared with lock, the lock-free add path is (1.9|2.0)\\d× better in 1 of 3"
+                + " cases, equal in 1, and (1.9|2.0)\\d× worse in 1\\.");
+        assertThat(text).containsPattern("4 handlers – node has 0\\.(49|50|51) times the speed of lock \\(")
+                .contains("$ counter-bench/bench run AddPathBenchmark -p path=node,lock -p burst=1\n");
+    }
+
+    @Test
+    void comparesWhateverWasMeasured() throws Exception {
+        assertThat(report(new Sample(1, 0).addPath("node", 4, 40).addPath("mine", 4, 4)))
+                .contains("Compared with mine, the lock-free add path is 10× better").doesNotContain("nothing to");
+        assertThat(report(new Sample(1, 0).addPath("lock", 4, 8).addPath("mine", 4, 4)))
+                .contains("Compared with mine, lock is 2.00× better").doesNotContain("nothing to");
+        assertThat(report(new Sample(1, 0).addPath("node", 4, 40))).contains("nothing to compare node with");
+    }
+
+    @Test
+    void theOverviewNamesEachBaselineAndShowsLosses() throws Exception {
+        report(new Sample(1, 0).cold("counter", 60).cold("mutex", 60).cold("locked", 90).cold("commit", 20));
+        assertThat(directory.resolve("plots/overview.svg")).content().containsSubsequence("mutex-node", ">equal<",
+                "locked hand-over", "1.50× better", "the least that keeps the promise", "3.00× worse");
+    }
+
+    @Test
+    void repeatsTheUsersCommandWithoutItsDirectory() throws Exception {
+        Files.writeString(Results.environmentOf(file()), """
+                {"arguments": ["run", "Node", "--out", "here", "-p", "options=a b,c", "-wi", "1"]}""");
+        assertThat(report(new Sample(2, 0.01).variant("a b", 1).variant("c", 2)))
+                .contains("$ counter-bench/bench run Node -p 'options=a b,c' -wi 1\n");
     }
 
     @Test
     void ofTimesLessIsBetter() throws Exception {
         String text = report(new Sample(8, 0.01).cold("counter", 55).cold("mutex", 100).cold("cas_per_add", 250));
-        assertThat(text).containsPattern("counter takes 4\\d % less CPU time than mutex \\(");
-        assertThat(text).contains("counter is ahead of the best baseline (95 % confidence)");
+        assertThat(text).containsPattern("counter takes 4\\d % less CPU time per request than mutex \\(");
+        assertThat(text).containsPattern("Compared with mutex-node, the whole node is 1.8\\d× better");
     }
 
     @Test
     void saysWhereItCantTell() throws Exception {
         String text = report(new Sample(1, 0.3).addPath("node", 1, 40).addPath("lock", 1, 40)
                 .addPath("node", 4, 40).addPath("lock", 4, 40));
-        assertThat(text).contains("At 4 handlers: Can't tell")
-                .contains("node is neither proven faster nor slower than the best mutex everywhere (95 % confidence).");
+        assertThat(text).contains("4 handlers – Can't tell")
+                .contains("the lock-free add path is undecided in 2 of 2 cases.");
     }
 
     @Test
     void nothingIsAheadOfSomething() throws Exception {
         String text = report(new Sample(7, 0.01).idle("park", 0).idle("spin", 1));
-        assertThat(text).containsPattern("park has a CPU time of 0 ± 0, and spin of [0-9.]+ ± [0-9.]+\\."
-                + " park is ahead of the best other strategy \\(95 % confidence\\)\\.");
+        assertThat(text).containsPattern("The idle CPU time of park is 0, and that of spin is [0-9.]+ to")
+                .contains("the parked node is better");
     }
 
     @Test
     void showsHowFarForksLieApart() throws Exception {
         String text = report(new Sample(1, 0.4).addPath("node", 4, 40).addPath("lock", 4, 40));
-        assertThat(text).containsPattern("The forks of node at 4 handlers lie far apart: "
-                + "[0-9.]+ to [0-9.]+ adds/µs\\.");
-        assertThat(report(new Sample(1, 0.01).addPath("node", 4, 40))).doesNotContain("far apart");
+        assertThat(text).containsPattern("4 handlers +node .* [0-9.]+ to [0-9.]+ †")
+                .containsOnlyOnce(Estimate.FOOTNOTE);
+        assertThat(report(new Sample(1, 0.01).addPath("node", 4, 40))).doesNotContain("†");
     }
 
     @Test
@@ -68,6 +92,7 @@ class ReportTest {
         assertThat(text).contains("The experiment")
                 .containsPattern("NodeBenchmark.request node=counter: now is (19|20|21) % faster than before \\(")
                 .doesNotContain("Requests through a whole node");
+        assertThat(directory.resolve("plots/experiment.svg")).content().contains("now against before", "× better");
     }
 
     @Test
@@ -89,8 +114,8 @@ class ReportTest {
         report(new Sample(4, 0.02).addPath("node", 1, 40).addPath("lock", 1, 20));
         String page = Files.readString(directory.resolve("report.html"))
                 .replace("\"http://www.w3.org/2000/svg\"", "a name that nobody asks for anything");
-        assertThat(page).contains("<!DOCTYPE html>").contains("A quiet machine").contains("abc1234")
-                .contains("AddPathBenchmark.handlers1 path=lock").doesNotContain("http://", "src=\"plots");
+        assertThat(page).contains("<!DOCTYPE html>").contains("other programs used 0 %").contains("abc1234")
+                .contains("'AddPathBenchmark.handlers1$'").doesNotContain("http://", "src=\"plots");
         assertThat(directory.resolve("plots/add-path.svg")).isNotEmptyFile();
     }
 

@@ -79,7 +79,7 @@ class ContenderTest {
     @CsvSource({"handlers4, true", "handlers2, false"})
     void knowsTheHeadlineOfTheAddPathBeforeItIsMeasured(String method, boolean isHeadline) {
         Score unmeasured = new Contender("gcounter.bench.addpath.AddPathBenchmark." + method, Mode.Throughput,
-                Map.of("path", "node", "burst", "1"), BuiltVariant.NONE).unmeasured();
+                Map.of("path", "node", "burst", "64"), BuiltVariant.NONE).unmeasured();
         assertThat(Contest.of(List.of(unmeasured)).get(0).isHeadline()).isEqualTo(isHeadline);
     }
 

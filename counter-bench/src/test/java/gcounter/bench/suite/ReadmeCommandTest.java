@@ -66,7 +66,8 @@ class ReadmeCommandTest {
     }
 
     private void add(String benchmark, double score, Map<String, String> params, Map<String, Double> others) {
-        scores.add(Score.single("gcounter.bench.wholenode." + benchmark, params, "ops/s", score, others));
+        String unit = benchmark.startsWith("Node") ? "ops/s" : "us/op";
+        scores.add(Score.single("gcounter.bench.wholenode." + benchmark, params, unit, score, others));
     }
 
     @Test
@@ -78,15 +79,15 @@ class ReadmeCommandTest {
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(first).content()
                 .startsWith("Before `<!-- figures: none -->`\n\n<!-- figures: speed -->\n"
-                        + "|  | this node | against `mutex-node` |")
-                .contains("| Requests through a whole node: adds, 64 under way"
-                        + " | 1,000,000 requests/s | can't tell: 1.00 times (no interval) |")
-                .contains("| One add at a time: p50 | 11 µs |")
+                        + "Compared with mutex-node, the whole node is")
+                .contains("src=\"counter-bench/results/plots/overview.svg")
                 .contains("Measured on 2026-01-02 by `counter-bench/bench readme` at commit abc1234:"
                         + " 2 processors, Linux 6, Java 17, `-XX:+UseSerialGC`.")
                 .contains("20 % of the machine was used by other programs.")
                 .endsWith("\n<!-- end -->\n\nAfter\n").doesNotContain("STALE");
-        assertThat(second).content().contains("adds, 64 under way |");
+        assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
+        assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
+                .contains("adds, 64 in flight", "Latency of one add, p50", "cas-per-add-node", "floor-node");
         assertThat(other).content().isEqualTo("No figures.\n");
     }
 
@@ -100,8 +101,8 @@ class ReadmeCommandTest {
         }
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content()
-                .contains("| The contended add path: 4 handlers | 60 adds/µs | `lock`: 20"
-                        + " | can't tell: 3.00 times (no interval) |")
+                .contains("| The contended add path: 4 handlers | can't tell (3.00, no interval)"
+                        + " | `lock` | 60 | 20 | ops/µs |")
                 .contains("""
                         | adds/µs | 4 handlers |
                         | --- | ---: |
@@ -140,8 +141,7 @@ class ReadmeCommandTest {
         speed("floor", "counter", "mutex");
         assertThat(readme("--from", results())).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("bench: the table speed lacks a figure:"
-                + " Requests through a whole node: adds, 4096 under way,"
-                + " against `cas-per-add-node`;"
+                + " NodeBenchmark, for one of counter, mutex, cas_per_add and floor;"
                 + " measure it with 'bench readme --table speed'\n");
         assertThat(file).content().isEqualTo(place("speed"));
     }

@@ -43,7 +43,9 @@ class ReleasedTest {
     @ParameterizedTest
     @CsvSource({"b89b819,1", "ca01803,2"})
     void comparesResults(String release, int slower) {
-        assertThat(bench("compare", results(release, "after"), results(release, "before"))).isEqualTo(1);
+        assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
+                directory.toString())).isEqualTo(1);
+        assertThat(directory.resolve("comparison.html")).content().contains("× slower");
         assertThat(text.toString(StandardCharsets.UTF_8)).contains(slower + " slower, 0 faster");
     }
 

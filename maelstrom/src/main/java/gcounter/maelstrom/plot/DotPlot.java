@@ -102,7 +102,7 @@ public final class DotPlot implements Drawing {
             details = screen.width - (screen == Screen.WIDE ? widthOf(Row::detail) + COLUMN_GAP : 0);
             right = details - widthOf(Row::text) - COLUMN_GAP;
             double gap = TICK_WIDTH / (right - left);
-            ticks = hasRatios() ? ruler.factors(gap * 0.8) : ruler.ticks(gap);
+            ticks = hasRatios() ? ruler.factors(gap * 0.85) : ruler.ticks(gap);
         }
 
         Html draw() {

@@ -18,7 +18,8 @@ public final class Page {
     /** The resource path of uPlot, which the build fills in. */
     private static final String UPLOT =
             ResourceBundle.getBundle("gcounter.maelstrom.web.uplot", Locale.ROOT).getString("place");
-    private static final String SCRIPT = read("uPlot.iife.min.js") + read("charts.js") + read("tables.js");
+    private static final String TABLES = read("tables.js");
+    private static final String CHARTS_AND_TABLES = read("uPlot.iife.min.js") + read("charts.js") + TABLES;
     /** The scripts of the releases b89b819 and ca01803, which are in the pages that they stored. */
     private static final List<String> RELEASED_SCRIPTS = List.of(
             "sha256-sXGrI21CzJxP52ISL/XEbip/VQVRIrBB0tlG0aYvKps=",
@@ -26,6 +27,7 @@ public final class Page {
 
     private final StringBuilder body = new StringBuilder();
     private final String title;
+    private boolean hasCharts;
 
     /** @param title also the page's first heading */
     public Page(String title) {
@@ -97,6 +99,7 @@ public final class Page {
 
     /** @param caption how to read it, in a sentence or more */
     public Page chart(Chart chart, String caption) {
+        hasCharts = true;
         return figure(chart.html(), caption);
     }
 
@@ -118,8 +121,8 @@ public final class Page {
 
     public String text() {
         return frame(title, Html.of("<meta name=\"color-scheme\" content=\"light dark\">\n<style>\n%s%s</style>",
-                new Html(read("page.css")), new Html(read("uPlot.min.css"))), Html.NONE, body(),
-                Html.of("<script>%s</script>\n", new Html(SCRIPT))).text();
+                new Html(read("page.css")), new Html(hasCharts ? read("uPlot.min.css") : "")), Html.NONE, body(),
+                Html.of("<script>%s</script>\n", new Html(hasCharts ? CHARTS_AND_TABLES : TABLES))).text();
     }
 
     /** Wraps the parts of a page in an HTML document. */
@@ -147,13 +150,14 @@ public final class Page {
 
     /** The sources for a content security policy that allows the scripts of our pages, stored ones included. */
     public static String scriptSources() {
-        return "'" + scriptHash() + "' '" + String.join("' '", RELEASED_SCRIPTS) + "'";
+        return "'" + hash(TABLES) + "' '" + hash(CHARTS_AND_TABLES) + "' '"
+                + String.join("' '", RELEASED_SCRIPTS) + "'";
     }
 
-    static String scriptHash() {
+    private static String hash(String script) {
         try {
             return "sha256-" + Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-256")
-                    .digest(SCRIPT.getBytes(StandardCharsets.UTF_8)));
+                    .digest(script.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has it", e);
         }

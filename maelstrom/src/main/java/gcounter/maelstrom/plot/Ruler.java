@@ -30,25 +30,19 @@ record Ruler(double min, double max, boolean logarithmic) {
     /** Round values, at least {@code gap} apart as a share of the axis. */
     double[] ticks(double gap) {
         if (logarithmic) {
-            return powers(Math.pow(10, Math.ceil(gap * Math.log10(max / min))));
+            double base = Math.pow(10, Math.ceil(gap * Math.log10(max / min)));
+            return IntStream.rangeClosed(-20, 20).mapToDouble(i -> Math.pow(base, i)).filter(this::contains).toArray();
         }
         double step = roundUp(gap * max);
         return IntStream.rangeClosed(0, (int) (max / step)).mapToDouble(i -> i * step).toArray();
     }
 
-    /** The powers of a base that lie on the axis. */
-    private double[] powers(double base) {
-        return IntStream.rangeClosed(-20, 20).mapToDouble(i -> Math.pow(base, i)).filter(this::contains).toArray();
-    }
-
     /** 1, and round factors to either side of it, at least {@code gap} apart as a share of the axis. */
     double[] factors(double gap) {
-        double least = Math.pow(max / min, gap);
-        if (least > 1.3) {
-            return powers(least <= 4 ? Math.ceil(least) : roundUp(least));
-        }
-        double step = roundUp(least - 1);
-        return DoubleStream.of(1 / (1 + step), 1, 1 + step).filter(this::contains).toArray();
+        double step = Math.pow(max / min, gap);
+        return DoubleStream.iterate(1, factor -> factor <= Math.max(max, 1 / min), factor ->
+                        factor * step <= 3 ? 1 + roundUp(factor * step - 1) : roundUp(factor * step))
+                .flatMap(factor -> DoubleStream.of(factor, 1 / factor)).distinct().filter(this::contains).toArray();
     }
 
     /** The next of 1, 2, 5, 10, 20 and so on. */

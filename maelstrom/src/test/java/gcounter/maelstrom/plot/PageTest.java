@@ -34,10 +34,12 @@ class PageTest {
 
     @Test
     void aPolicyCanAllowItsOnlyScript() throws Exception {
-        String html = new Page("x").text();
-        String script = html.substring(html.indexOf("<script>") + 8, html.indexOf("</script>"));
-        assertThat(Page.scriptHash()).isEqualTo("sha256-" + Base64.getEncoder().encodeToString(
-                MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8))));
+        for (Page page : List.of(new Page("x"), new Page("x").chart(chart("t"), ""))) {
+            String html = page.text();
+            String script = html.substring(html.indexOf("<script>") + 8, html.indexOf("</script>"));
+            assertThat(Page.scriptSources()).contains("'sha256-" + Base64.getEncoder().encodeToString(
+                    MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8))) + "'");
+        }
     }
 
     @Test

@@ -1,0 +1,86 @@
+package gcounter.bench.report;
+
+import gcounter.bench.experiment.Quantity;
+import gcounter.maelstrom.plot.DataTable;
+import gcounter.maelstrom.plot.DotPlot;
+import gcounter.maelstrom.plot.Drawing;
+import gcounter.maelstrom.plot.LinePlot;
+import gcounter.maelstrom.plot.Numbers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/** Presents the answer to one question as a sentence, a plot, a table and the command that measures it again. */
+record QuestionSection(ChartData data) {
+    private static final List<String> COLORS = List.of("blue", "orange", "purple", "teal", "ochre", "slate");
+
+    String sentence() {
+        String headline = data.headline();
+        boolean needsCase = !headline.isEmpty() && data.question().figures().size() == 1;
+        return data.againstBest(headline).map(pair -> (needsCase ? headline + " – " : "") + pair.sentence())
+                .orElse("There is nothing to compare " + data.subject() + " with in these results.");
+    }
+
+    Drawing plot() {
+        Quantity quantity = data.quantity(data.headline());
+        String title = (data.question().figures().size() > 1 ? "latency" : quantity.name()) + " in " + data.unit()
+                + (quantity.moreIsBetter() ? ", more is better" : ", less is better");
+        return data.hasSteps() ? lines(title) : dots(title);
+    }
+
+    private Drawing lines(String title) {
+        LinePlot plot = new LinePlot(title, data.cases());
+        for (String variant : data.variants()) {
+            plot.add(variant, color(variant), data.cases().stream().map(name -> data.forks(variant, name))
+                    .map(forks -> forks == null ? List.<Double>of() : forks.points()).toList());
+        }
+        return plot;
+    }
+
+    private Drawing dots(String title) {
+        DotPlot plot = DotPlot.ofValues(title);
+        forEachCell((variant, caseName) -> plot.add(data.cases().size() > 1 ? caseName : "",
+                data.forks(variant, caseName).row(variant, color(variant))));
+        return plot;
+    }
+
+    private String color(String variant) {
+        return COLORS.get(data.variants().indexOf(variant) % COLORS.size());
+    }
+
+    DataTable table() {
+        List<List<?>> rows = new ArrayList<>();
+        forEachCell((variant, caseName) -> {
+            Estimate forks = data.forks(variant, caseName);
+            Object advantage = data.pairs(caseName).stream().filter(pair -> pair.baseline().equals(variant))
+                    .<Object>map(pair -> pair.advantage().cell()).findFirst().orElse("");
+            rows.add(List.of(caseName, variant, advantage, Numbers.format(forks.mean()), forks, forks.forks(),
+                    data.score(variant, caseName).allocation()));
+        });
+        return new DataTable(List.of("case", "variant", "against it, " + data.subject() + " is",
+                "#mean " + data.unit(), "#range", "#forks", "#bytes/op"), rows).withoutEmptyColumns();
+    }
+
+    private void forEachCell(BiConsumer<String, String> action) {
+        for (String caseName : data.cases()) {
+            data.variants().stream().filter(variant -> data.score(variant, caseName) != null)
+                    .forEach(variant -> action.accept(variant, caseName));
+        }
+    }
+
+    /** The arguments of {@code bench} that select these benchmarks and parameters. */
+    List<String> arguments() {
+        List<String> names = data.scores().stream().map(Score::name).distinct().toList();
+        List<String> arguments = new ArrayList<>(List.of("run", names.size() > 1 ? data.question().benchmark()
+                : names.get(0).replaceFirst("1$", "1\\$"))); // handlers1 would also match handlers16
+        for (String param : data.scores().get(0).params().keySet()) {
+            arguments.addAll(List.of("-p", data.scores().stream().map(score -> score.param(param)).distinct()
+                    .collect(Collectors.joining(",", param + "=", ""))));
+        }
+        if (data.question().only().containsKey("mode")) {
+            arguments.addAll(List.of("-bm", data.question().only().get("mode")));
+        }
+        return arguments;
+    }
+}
