@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Programs that tests write and run. A process of its own writes each. If this JVM did, a process that another thread
- * starts at that moment would inherit the open file, and Linux runs no file that a process may still write to.
+ * Creates executable files for tests. A child process writes each file. If this JVM did, a process started by another
+ * thread could inherit the open file, and Linux does not execute a file that is open for writing.
  */
 public final class Programs {
     private Programs() {

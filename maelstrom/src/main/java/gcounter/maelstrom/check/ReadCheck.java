@@ -18,11 +18,11 @@ final class ReadCheck implements History.Visitor {
         /** At least the highest read that its node answered before it began. */
         MONOTONIC("a read there had answered %2$d before it began."),
         /** At least the sum that its node acknowledged before it began. */
-        OWN_ADDS("%1$s had acknowledged adds of %2$d before it began."),
+        OWN_ADDS("%1$s had acknowledged a sum of %2$d before it began."),
         /** At most the sum of the adds that began before it ended, except those that definitely failed. */
-        ALL_ASKED("adds of no more than %2$d had begun when it ended."),
+        ALL_ASKED("the adds sent until then come to only %2$d."),
         /** At least the sum that all nodes acknowledged before it began. */
-        ALL_ADDS("adds of %2$d had been acknowledged before it began.");
+        ALL_ADDS("a sum of %2$d had been acknowledged before it began.");
 
         private final String why;
 

@@ -47,11 +47,11 @@ final class ReplyCheck {
     /** Explains why a reply matches no request. */
     private String mismatch(UnsolicitedReply reply) {
         if (reply.id() != Reply.NONE) {
-            return ", which had not made that request: in_reply_to was " + reply.id() + ".";
+            return ", but that client had sent no such request: in_reply_to was " + reply.id() + ".";
         }
         return hasAsked(reply.client())
                 ? " without a whole number as in_reply_to: it has to be the msg_id of the request."
-                : ", which had not made that request.";
+                : ", but that client had sent no such request.";
     }
 
     private boolean hasAsked(String client) {

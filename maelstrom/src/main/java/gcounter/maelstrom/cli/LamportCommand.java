@@ -123,7 +123,8 @@ final class LamportCommand implements Callable<Integer> {
                     + "' is damaged: it has a line that is not JSON in UTF-8.");
         } catch (NoSuchFileException e) {
             throw new OptionRules.InvalidOptionException("There is no " + file + ": either '" + store
-                    + "' is not a test's directory, or the test did not store this file (see --help).");
+                    + "' is not a test's directory, or the test was too fast or too long to store this file, "
+                    + "or made no report.");
         } catch (IOException e) {
             throw new OptionRules.InvalidOptionException("The test can't be read: " + e + ".");
         }

@@ -74,6 +74,6 @@ final class CycleClock {
 
     /** How long the test has run; 0 before it has begun. */
     double seconds() {
-        return started ? (now - start) / NANOS : 0;
+        return started ? Math.max(0, now - start) / NANOS : 0;
     }
 }

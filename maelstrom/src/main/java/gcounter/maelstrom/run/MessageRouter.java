@@ -159,15 +159,15 @@ final class MessageRouter {
     }
 
     void unparsable(NodeEvent.Unparsable unparsable) {
-        report(UNPARSABLE, "Node " + nodes.get(unparsable.node()) + " " + describe(unparsable));
+        report(UNPARSABLE, "Node " + nodes.get(unparsable.node()) + " " + describe(unparsable) + ".");
         if (strict) {
             ignore(unparsable.node());
         }
     }
 
     static String describe(NodeEvent.Unparsable unparsable) {
-        return "printed a line on stdout that is not a message (" + unparsable.reason()
-                + "). Only messages may go to stdout, and everything else to stderr: " + unparsable.line();
+        return "printed a line on stdout that is not a message: `" + unparsable.line() + "` ("
+                + unparsable.reason() + "). Stdout is for messages only, so log to stderr";
     }
 
     /** Counts a protocol error, and prints the first few of each kind. */

@@ -2,6 +2,7 @@ package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.cluster.process.CpuUse;
 import gcounter.maelstrom.plot.Numbers;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,7 +90,7 @@ final class RateReport {
                     missing * 100, achieved, options.load().rate(), limit.reason(),
                     options.network().nemesis().isEmpty() ? "" : ". Faults may have lowered the rate too");
             remark += noCoreLeft() ? coreUse() : "";
-            if (!limit.name().equals("concurrency") && saturation.starved() >= FULL
+            if (!limit.name().equals("concurrency") && saturation.starved() >= FULL && Collections.max(waits) <= QUICK
                     && options.load().concurrency() < FEW_CLIENTS * nodes.size()) {
                 remark += " All clients were waiting, so a higher --concurrency, such as 100n, may reach more.";
             }

@@ -149,7 +149,8 @@ public final class InitHandshake {
     private String explanation(ClientState client) {
         String line = signs.unfinishedLine(client.node);
         if (mistaken[client.node] != null) {
-            return "It sent " + mistaken[client.node] + ", which lacks the msg_id of the request: Maelstrom expects "
+            return "It sent " + mistaken[client.node]
+                    + ", whose in_reply_to is not the request's msg_id: Maelstrom expects "
                     + expected(client);
         } else if (line == null) {
             return "It has printed nothing. If it starts slowly, raise --init-timeout. If it did answer, the reply is "
@@ -157,7 +158,7 @@ public final class InitHandshake {
         } else if (!line.isBlank()) {
             return "It printed this without a line feed at its end, and Maelstrom reads whole lines: " + line;
         }
-        return "It sent messages, but none to the sender of init: Maelstrom expects " + expected(client) + " for c"
+        return "None of its messages reached the sender of init: Maelstrom expects " + expected(client) + " for c"
                 + client.number;
     }
 

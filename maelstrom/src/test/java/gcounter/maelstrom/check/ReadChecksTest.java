@@ -15,9 +15,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/**
- * The checks of single reads: found when there, silent when not, and in agreement with the plain definitions.
- */
+/** Tests the checks of reads with examples, and against their plain definitions on random histories. */
 class ReadChecksTest {
     private static final List<String> NODES = List.of("n0", "n1", "n2");
 
@@ -122,7 +120,7 @@ class ReadChecksTest {
         assertThat(finding.reason()).endsWith("(And 49 more of this kind.)");
     }
 
-    /** What happened to an operation, by the numbers of its beginning and its end among all of them. */
+    /** An operation, with the positions of its start and its end among all events. */
     private record Event(Operation operation, int node, long value, Outcome outcome, int begin, int end) {
         boolean ok(Operation wanted) {
             return operation == wanted && outcome == Outcome.OK;
@@ -164,7 +162,7 @@ class ReadChecksTest {
         return expected;
     }
 
-    /** Clients that ask and get arbitrary answers in arbitrary order. */
+    /** A history with random values and a random order of events. */
     private static List<Event> chaos(History history, Random random) {
         int clients = 6;
         int[] open = new int[clients];
@@ -209,9 +207,7 @@ class ReadChecksTest {
         }
     }
 
-    /**
-     * A counter that everyone sees at once: adds count, and reads look, somewhere between beginning and end.
-     */
+    /** The history of a linearizable counter: each operation takes effect between its start and its end. */
     private static History fresh(Random random) {
         History history = new History();
         int clients = 6;

@@ -19,7 +19,7 @@ class SubsetSumsTest {
         return random.longs(count, 1, 1L << bits).toArray();
     }
 
-    /** The sum of an arbitrary choice. */
+    /** The sum of a random subset. */
     private long some(long[] amounts) {
         long sum = 0;
         for (long amount : amounts) {
@@ -80,7 +80,7 @@ class SubsetSumsTest {
         }
     }
 
-    /** Only who counts the one twice comes to such a sum. */
+    /** Such a sum can only come from counting one amount twice. */
     @Test
     void whereChanceFindsNothingNothingIsKnown() {
         long[] amounts = Arrays.stream(amounts(60, 20)).map(amount -> 1000 * amount).toArray();

@@ -52,7 +52,7 @@ final class Timeline {
         return ok(read(100 + node, node), value);
     }
 
-    /** An add of client 1 at the first node, the way it ended, before anything else begins. */
+    /** An add of client 1 at the first node, which ends before anything else begins. */
     Timeline add(long delta, Outcome outcome) {
         return whole(begin(Operation.ADD, 1, 0, delta), outcome, delta);
     }

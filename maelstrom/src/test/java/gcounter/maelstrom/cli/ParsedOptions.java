@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 
-/** What flags come to. */
+/** Parses flags into options, for tests. */
 public final class ParsedOptions {
     private ParsedOptions() {
     }
 
-    /** The options of a test, whose program is one that there is. */
+    /** The options of a test, with an existing program as {@code --bin}. */
     public static TestOptions ofTest(String... flags) {
         List<String> args = new ArrayList<>(List.of("test", "--bin", "/bin/sh"));
         args.addAll(List.of(flags));

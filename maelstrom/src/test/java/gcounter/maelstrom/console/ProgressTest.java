@@ -25,7 +25,7 @@ class ProgressTest {
         return new Console(new PrintWriter(text), columns);
     }
 
-    /** Is closed when it has been asked for so many snapshots. */
+    /** Closes the progress thread after it has taken this many snapshots. */
     private void progress(int columns, int snapshots) throws Exception {
         CountDownLatch asked = new CountDownLatch(snapshots);
         try (LiveFile file = new LiveFile(directory, Map.of("command", "x"));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A node holds a bounded amount of memory, whoever leaves it alone: those who should read its output, or the store. */
+/** Tests that a node's memory stays bounded if nobody reads its output, or if the store is silent. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // a blocked pipe can't be interrupted
 class BackPressureIT {
@@ -55,18 +55,15 @@ class BackPressureIT {
         writer.join();
     }
 
-    /**
-     * The errors that they get come to more than the heap holds, and are due at once after a while in which nobody
-     * read.
-     */
+    /** The error replies together are larger than the heap, and all fall due while nobody reads the output. */
     @Test
     void goesOnAfterManyAddsHaveWaitedForTheStoreInVain() throws Exception {
         start("-Xmx48m", "--max-waiting", Integer.toString(ADDS));
-        // By threads of their own: the node takes no more while nobody reads what it says.
+        // On separate threads, because the node stops reading while nobody reads its output.
         new Thread(() -> flood("\"type\":\"add\",\"delta\":1", ADDS, new AtomicLong())).start();
         Thread.sleep(4_700);
         awaitLine("\"type\":\"error\",\"code\":0");
-        // One that has waited for too long gets no answer either, so there are many.
+        // Many requests, because one that has waited too long gets no reply.
         new Thread(() -> flood("\"type\":\"read\"", REQUESTS, new AtomicLong())).start();
         awaitLine("\"type\":\"read_ok\"");
     }

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Nodes with which no test can begin: one sentence, their last words, status 255, and nobody left. */
+/**
+ * Tests nodes that fail before {@code init_ok}. The workbench has to explain why, exit with 255, and leave no process.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class BadNodeIT extends WorkbenchTest {
     @AfterEach
@@ -31,7 +33,7 @@ class BadNodeIT extends WorkbenchTest {
     @Test
     void itPrintsSomethingThatIsNoMessage() {
         assertThat(workbench.run("talks-at-start")).isEqualTo(255);
-        assertThat(lastLine()).contains("no message", "Hello, I am a node.");
+        assertThat(lastLine()).contains("not a message", "Hello, I am a node.");
     }
 
     @Test

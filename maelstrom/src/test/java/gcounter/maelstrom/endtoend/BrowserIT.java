@@ -19,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** The pages as a browser shows them, of tests that a workbench runs meanwhile. */
+/** Tests the pages of {@code serve} in a real browser, while tests are running. */
 class BrowserIT extends WorkbenchTest {
-    /** How a test stands, as it writes it again and again. */
+    /** A progress line of the live file. */
     private static final String SNAPSHOT = """
             {"seconds": 1, "total": 2, "ok": 1, "fail": 0, "info": 0, "rate": 1, "p50": 1, "p99": 1, "lags": [1],\
              "phase": "", "faults": ""}
@@ -59,7 +59,7 @@ class BrowserIT extends WorkbenchTest {
         browser.prefer("light");
     }
 
-    /** Whatever was done: no script complained, and nothing was asked of anybody else. */
+    /** Checks after each test that no script failed, and that no request went to another server. */
     @AfterEach
     void allIsQuiet() throws Exception {
         try {
@@ -103,7 +103,7 @@ class BrowserIT extends WorkbenchTest {
         browser.await(() -> column("asked/s").equals(List.of("100", "200", "300", "400")), "one that came later");
     }
 
-    /** The very element under a user's hands is still there when others have come, gone and changed their places. */
+    /** An element keeps its identity while other rows are added, removed and moved. */
     @Test
     void whatIsTickedAndFocusedStaysWhileTheListChanges() throws Exception {
         Path first = stored("20260101T000000.000Z", "true", 300, 7);
@@ -211,7 +211,7 @@ class BrowserIT extends WorkbenchTest {
         assertThat(directory.resolve("store/latest")).doesNotExist();
     }
 
-    /** Of a node that never answers. */
+    /** The node never answers. */
     private void start(String bin) {
         browser.one("input[id='test--bin']").clear();
         browser.one("input[id='test--bin']").sendKeys(bin);

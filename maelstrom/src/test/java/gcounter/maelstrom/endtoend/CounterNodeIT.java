@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The counter of this repository on the workbench of this repository, with latency and every fault. */
+/** Runs {@code maelstrom/counter} under the workbench, with latency and every fault. */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 class CounterNodeIT {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The faults on real processes. */
+/** Tests the faults on real processes. */
 @Execution(ExecutionMode.CONCURRENT)
 class FaultIT extends WorkbenchTest {
     private List<JsonNode> faults(String name) throws Exception {
@@ -112,8 +112,8 @@ class FaultIT extends WorkbenchTest {
     }
 
     /**
-     * What was broken, fault by fault and each in its order: the times are nearly the same, so two faults may come in
-     * either order, and one that is due at the end may come too late.
+     * The faults, grouped by kind. Timing varies a little, so two kinds may swap their order, and the last fault may be
+     * missing.
      */
     private Map<String, List<String>> broken() throws Exception {
         workbench.runOnce("correct", "--nemesis", "partition,kill,pause,loss,duplicate,kv-outage",

@@ -35,8 +35,8 @@ class FirstNodeIT {
      * A mistake.
      *
      * @param program   the counter that works, by its suffix
-     * @param right     what stands there
-     * @param wrong     what somebody wrote
+     * @param right     the text to replace
+     * @param wrong     the replacement, which has the mistake
      * @param explained what the output has to say, as a regular expression, however it breaks lines
      * @param flags     for the test
      */
@@ -55,9 +55,9 @@ class FirstNodeIT {
                 new Mistake("forgets the line feed", "js", " + '\\n'", "", "without a line feed at its end, and "
                         + "Maelstrom reads whole lines: \\{\"src\":\"n0\"", "--init-timeout", "5"),
                 new Mistake("prints a greeting", "sh", "total=0", "total=0; echo 'counter started'",
-                        "not a message .* everything else to stderr: counter started"),
+                        "not a message: `counter started` .* log to stderr"),
                 new Mistake("prints the language's own notation", "py", "json.dumps(message)", "message",
-                        "not well-formed JSON: .*double.quote.*: \\{'src': 'n0'"),
+                        "\\{'src': 'n0'.*not well-formed JSON: .*double.quote"),
                 new Mistake("prints JSON over several lines", "py", "json.dumps(message)",
                         "json.dumps(message, indent=2)", "a message has to be one line"),
                 new Mistake("encodes twice", "js", "src, body}",
@@ -65,11 +65,11 @@ class FirstNodeIT {
                 new Mistake("misspells a field of the message", "pl", "dest => $request->{src}",
                         "dst => $request->{src}", "an unknown field 'dst' beside src, dest and body"),
                 new Mistake("forgets in_reply_to", "pl", "$body{in_reply_to} = $request->{body}{msg_id};", "",
-                        "It sent \\{.*\"init_ok\".*, which lacks the msg_id of the request: Maelstrom expects "
+                        "It sent \\{.*\"init_ok\".*, whose in_reply_to is not the request's msg_id: Maelstrom expects "
                         + "\\{\"type\":\"init_ok\",\"in_reply_to\":1}", "--init-timeout", "5"),
                 new Mistake("answers add without in_reply_to", "c", "number(line, \"\\\"msg_id\\\":\")",
                         "strcmp(type, \"add\") ? number(line, \"\\\"msg_id\\\":\") : 0",
-                        "n0 answered c1 .*, which had not made that request: in_reply_to was 0"),
+                        "n0 answered c1 .*, but that client had sent no such request: in_reply_to was 0"),
                 new Mistake("answers with a string", "js", "value: total", "value: String(total)", "answered with "
                         + "\\{.*\"value\":\"\\d+\".*Maelstrom expects \\{\"type\":\"read_ok\",\"value\":WHOLE NUMBER"),
                 new Mistake("answers with another type", "sh", "answer '\"type\":\"add_ok\"'",

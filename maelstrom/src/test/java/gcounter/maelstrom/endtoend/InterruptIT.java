@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A signal to a workbench that runs a test: what was measured is reported. */
+/** Tests that a workbench which gets a signal still reports what it has measured. */
 class InterruptIT extends WorkbenchTest {
     private static final int SIGTERM = 15;
 

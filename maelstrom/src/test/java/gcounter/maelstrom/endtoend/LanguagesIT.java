@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Nodes in other languages, each written as people there would write it, through partitions. */
+/** Runs nodes in other languages through partitions. */
 @Execution(ExecutionMode.CONCURRENT)
 class LanguagesIT {
     private static final Path NODES = Path.of("src", "test", "nodes");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** {@code --checks maelstrom}: what Maelstrom thinks of these nodes, where it is of another mind than we are. */
+/** Tests {@code --checks maelstrom} with nodes on which Maelstrom's verdict differs from the workbench's. */
 @Execution(ExecutionMode.CONCURRENT)
 class MaelstromRulesIT extends WorkbenchTest {
     private int judge(String mode, String... flags) {

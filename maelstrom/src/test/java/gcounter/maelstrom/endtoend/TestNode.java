@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A node for tests: counts in memory, tells its peers its total every 50 ms, and does, according to its mode,
- * one thing wrong. It reads JSON by patterns, so that it starts without a library.
+ * A node for tests that makes one mistake, selected by its mode. It counts in memory and gossips its total every 50 ms.
+ * It reads JSON with regular expressions, so it needs no library.
  */
 public final class TestNode {
     /** Each node that has been started leaves a file whose name ends with this. */
@@ -173,7 +173,7 @@ public final class TestNode {
         }
     }
 
-    /** What is written there from now on fails, as on a full disk. */
+    /** Makes later writes to the file fail, as on a full disk. */
     private static void move(Path directory) {
         try {
             Files.move(directory, directory.resolveSibling("moved"));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Real processes, each kind wrong in its own way, and what the workbench makes of them. */
+/** Tests the verdicts on real processes, each with a different mistake. */
 @Execution(ExecutionMode.CONCURRENT)
 class VerdictIT extends WorkbenchTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -93,10 +93,10 @@ class VerdictIT extends WorkbenchTest {
         assertThat(workbench.run("dies-at-start")).isEqualTo(255);
         assertThat(workbench.store().resolve("results.json")).doesNotExist();
         assertThat(workbench.store().resolve("jepsen.log")).content().contains("before it answered init.");
-        assertThat(workbench.err.toString()).containsPattern("all of which is in .*node-logs.n\\d\\.log:");
+        assertThat(workbench.err.toString()).containsPattern("stderr, from .*node-logs.n\\d\\.log:");
     }
 
-    /** What people's scripts do with a test of Maelstrom's works with this one. */
+    /** Scripts that read Maelstrom's files and last line work with the workbench too. */
     @Test
     void leavesTheFilesOfMaelstrom() throws Exception {
         assertThat(workbench.run("correct", "--nemesis", "partition", "--nemesis-interval", "0.3")).isZero();
@@ -180,7 +180,7 @@ class VerdictIT extends WorkbenchTest {
                 .isEqualTo("enough is enough\n");
     }
 
-    /** How many it comes to until the time is up depends on the machine; what they are does not. */
+    /** The number of operations depends on the machine, but their sequence does not. */
     @Test
     void theSameSeedAsksTheSame() throws Exception {
         assertThat(workbench.run("correct", "--seed", "5", "--time-limit", "1")).isZero();
@@ -192,7 +192,7 @@ class VerdictIT extends WorkbenchTest {
         assertThat(second.subList(0, both)).isEqualTo(first.subList(0, both));
     }
 
-    /** What was asked before the final reads, in its order: when it was meant to be, and what was to be added. */
+    /** The scheduled time and the delta of each operation before the final reads. */
     private List<String> asked() throws IOException {
         List<String> asked = new ArrayList<>();
         for (String line : Files.readAllLines(workbench.store().resolve("history.jsonl"))) {

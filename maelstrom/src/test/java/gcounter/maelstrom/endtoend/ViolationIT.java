@@ -10,7 +10,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nodes that end up with the right sum, and break another rule on their way: each is found by its check. */
+/** Tests each check with a node that violates it and still ends with the right sum. */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(3)
 class ViolationIT extends WorkbenchTest {

@@ -35,7 +35,7 @@ final class Workbench {
         this.bin = script(directory, token);
     }
 
-    /** A program that starts a {@link TestNode}, and is the node: it leaves no shell behind. */
+    /** Writes a script that execs a {@link TestNode}. */
     private static Path script(Path directory, String token) throws IOException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         Path classes = Path.of("target", "test-classes").toAbsolutePath();
@@ -45,7 +45,7 @@ final class Workbench {
                 + "' gcounter.maelstrom.endtoend.TestNode \"$@\"\n");
     }
 
-    /** Runs a short test, or a longer one where it came to little; answers the exit status. */
+    /** Runs a short test, and returns the exit status. Runs a longer one if the machine was too slow. */
     int run(String mode, String... flags) {
         int status = runOnce(mode, flags);
         if (status <= CANT_TELL && cameToLittle()) {
@@ -81,7 +81,7 @@ final class Workbench {
         }
     }
 
-    /** Runs a short test, whatever it comes to; answers the exit status. */
+    /** Runs a short test exactly once, and returns the exit status. */
     int runOnce(String mode, String... flags) {
         forgetNodes();
         List<String> args = new ArrayList<>(List.of("test", "--bin", bin.toString(), "--node-count", "2",
@@ -91,7 +91,7 @@ final class Workbench {
         return execute(args.toArray(String[]::new));
     }
 
-    /** Runs any command; answers the exit status. */
+    /** Runs any command, and returns the exit status. */
     int execute(String... args) {
         return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(args);
     }
@@ -104,7 +104,7 @@ final class Workbench {
         return new ObjectMapper().readTree(store().resolve("results.json").toFile());
     }
 
-    /** What the last summary on stdout begins with. */
+    /** The verdict of the last summary on stdout. */
     String verdict() {
         String text = out.toString();
         int begin = Stream.of("Valid:", "Not valid:", "Can't tell:").mapToInt(text::lastIndexOf).max().orElse(-1);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A test with a workbench of its own, which has to leave no process behind. */
+/** The base class of tests that run a {@link Workbench}. It checks that no process is left behind. */
 abstract class WorkbenchTest {
     @TempDir
     Path directory;

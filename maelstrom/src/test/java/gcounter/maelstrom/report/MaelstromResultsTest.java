@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that Maelstrom itself has stored; the samples have its format, and figures of our own. */
+/** Tests reading Maelstrom's own results. The samples have its format and made-up figures. */
 class MaelstromResultsTest {
     private static final String LOST_ADDS = """
             {:perf {:latency-graph {:valid? true}, :valid? true},

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stops the workbench while an operation is under way, or so it seems by its clock. */
+/** Simulates a stall of the workbench by advancing its clock while an operation is in flight. */
 class ConductorTest {
     /** Answers everything, a read with 0. */
     private static final String NODE = """
@@ -34,7 +34,7 @@ class ConductorTest {
     private Conductor conductor;
     private long leapt;
 
-    /** Leaps when there is an operation that has begun and not ended. */
+    /** A clock that jumps ahead while an operation is in flight. */
     private long time() {
         if (conductor != null && !leaps.isEmpty()) {
             History history = conductor.recorded().history();

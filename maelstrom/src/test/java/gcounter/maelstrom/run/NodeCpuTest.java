@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class NodeCpuTest {
     private static final List<String> NODES = List.of("n0", "n1");
 
-    /** With so many operations for each node. */
+    /** A history with the given number of operations for each node. */
     private static Map<String, Object> results(int first, int second, Double... seconds) {
         History history = new History();
         for (int i = 0; i < first + second; i++) {

@@ -15,7 +15,7 @@ class RateReportTest {
     private static final List<Double> QUICK = List.of(3.0, 5.0);
     private static final CpuUse RESTING = new CpuUse(0.5, 0.2, List.of(0.1, 0.3), 0.1);
 
-    /** 1000 operations a second were asked for, of 20 clients and two nodes, for ten seconds. */
+    /** Ten seconds at 1000 operations a second, with 20 clients and two nodes. */
     private static TestOptions options(String... more) {
         List<String> flags = new ArrayList<>(List.of("--rate", "1000", "--node-count", "2", "--concurrency", "10n",
                 "--time-limit", "10"));
@@ -23,7 +23,7 @@ class RateReportTest {
         return ParsedOptions.ofTest(flags.toArray(String[]::new));
     }
 
-    /** Clients all waiting, and the second node's messages unread, for these parts of the time. */
+    /** Takes the fractions of the time in which all clients waited, and in which the second node had a backlog. */
     private static Saturation saturation(double starved, double unread) {
         int[] percent = {0};
         Saturation saturation = new Saturation(2, node -> node == 1 && percent[0] < 100 * unread);

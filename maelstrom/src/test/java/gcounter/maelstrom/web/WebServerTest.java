@@ -69,7 +69,7 @@ class WebServerTest {
                 .POST(HttpRequest.BodyPublishers.ofString(form)).build(), BodyHandlers.ofString());
     }
 
-    /** What the client of the JDK would not send. */
+    /** Sends a raw request, which the JDK's client would refuse to send. */
     private String raw(String request) throws IOException {
         try (Socket socket = new Socket("localhost", port)) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));

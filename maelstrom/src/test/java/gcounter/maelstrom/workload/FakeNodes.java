@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Nodes that are nothing but the bytes that were sent to them. */
+/** Fake nodes that only collect the bytes sent to them. */
 final class FakeNodes {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -75,7 +75,7 @@ class HistoryTest {
         assertThat(replayed).isEqualTo(expected);
     }
 
-    /** Notes beginnings as the numbers of their rows, counted from 1, and ends as the same with a minus. */
+    /** Records each start as its row's number, counted from 1, and each end as the negative number. */
     private static History.Visitor into(List<Integer> replayed) {
         return new History.Visitor() {
             @Override

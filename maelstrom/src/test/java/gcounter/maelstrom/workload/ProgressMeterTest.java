@@ -50,7 +50,7 @@ class ProgressMeterTest {
         history.complete(history.begin(Operation.ADD, 0, 0, 0, 0, delta), 0, Outcome.OK, 0);
     }
 
-    /** An add of a time in which the read was under way is none that it lacks. */
+    /** An add that overlaps a read does not count towards the read's lag. */
     @Test
     void aNodeLagsByWhatHadBeenAcknowledgedBefore() {
         add(100);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two clients of two nodes, of which one begins an add, and the same is asked for again. */
+/** Tests the retries of one add, with two clients and two nodes. */
 class RepeatsTest {
     private static final int CRASHED = 13;
     private static final int UNAVAILABLE = 11;
@@ -54,7 +54,7 @@ class RepeatsTest {
                 ? 1 : 0), now);
     }
 
-    /** What is sent to either node once the rest is over. */
+    /** The requests that are sent after the pause between two attempts. */
     private JsonNode repeated() {
         now += Repeats.REST;
         clients.repeat(now);

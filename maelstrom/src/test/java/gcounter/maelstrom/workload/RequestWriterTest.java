@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RequestWriterTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** A client that is about to make its so many-th request. */
+    /** A client whose next request has the given id. */
     private static ClientState client(int number, int node, int request) {
         ClientState client = new ClientState(number, 0, node);
         client.requests = request - 1;

@@ -42,7 +42,8 @@ public final class MessageParser {
                     "the JSON does not end with the line, and a message has to be one line");
         } catch (JsonProcessingException e) {
             throw new MalformedMessageException("not well-formed JSON: "
-                    + e.getOriginalMessage().lines().findFirst().orElse(""));
+                    + e.getOriginalMessage().lines().findFirst().orElse("")
+                            .replaceFirst(": was expecting \\(JSON String.*", ""));
         } catch (IOException e) {
             throw new MalformedMessageException("unreadable: " + e.getMessage());
         }

@@ -26,7 +26,7 @@ class NemesisTest {
     private final NetworkFaults networkFaults = new NetworkFaults(new Random(1));
     private final FakeNodeControl nodeControl = new FakeNodeControl();
 
-    /** Nodes that only note what became of them. */
+    /** Fake nodes that record the calls. */
     private static final class FakeNodeControl implements NodeControl {
         private final Set<Integer> killed = new TreeSet<>();
         private final Set<Integer> paused = new TreeSet<>();

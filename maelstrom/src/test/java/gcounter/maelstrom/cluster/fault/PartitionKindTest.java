@@ -28,7 +28,7 @@ class PartitionKindTest {
         return heard;
     }
 
-    /** Checks that there are two sides that hear themselves only, and answers the smaller one's size. */
+    /** Checks that there are two sides that hear only themselves, and returns the size of the smaller one. */
     private int smallerSide(PartitionKind kind, List<String> nodes) {
         Map<String, Set<String>> grudge = kind.draw(nodes, random);
         Set<Set<String>> sides = new HashSet<>();

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What happens to messages on purpose, and to which it does not. */
+/** Tests which messages the network's faults affect. */
 class NetworkFaultsTest {
     private static final int MESSAGES = 20_000;
 

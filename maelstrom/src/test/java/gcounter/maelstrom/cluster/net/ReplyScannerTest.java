@@ -20,7 +20,7 @@ class ReplyScannerTest {
         return new ReplyScanner("n0").scan(bytes, 1, bytes.length - 1);
     }
 
-    /** With a space in it, so that the scanner leaves it to the parser. */
+    /** Inserts a space, so that the scanner leaves the line to the parser. */
     private static Reply parse(String line) throws MalformedMessageException {
         byte[] bytes = ("{ " + line.substring(1)).getBytes(StandardCharsets.UTF_8);
         return new MessageParser("n0").parse(bytes, 0, bytes.length).reply();
@@ -32,7 +32,7 @@ class ReplyScannerTest {
         assertThat(scan(READ)).isNotNull().isEqualTo(parse(READ));
     }
 
-    /** Their text is not kept: it is made when somebody wants to see it. */
+    /** The text of a scanned reply is rebuilt on demand. */
     @ParameterizedTest
     @ValueSource(strings = {ADDED, READ})
     void canBeShownAsTheyCame(String line) throws Exception {

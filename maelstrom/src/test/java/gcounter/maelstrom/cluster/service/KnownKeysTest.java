@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cas with keys: value and keys in one step, on either store that keeps them. */
+/** Tests that a CAS stores its value and its idempotency keys atomically, in {@code seq-kv} and {@code lin-kv}. */
 class KnownKeysTest {
     private static final Duration RETENTION = Duration.ofNanos(100);
 

@@ -66,7 +66,7 @@ class LastWriteWinsTest {
         assertThat(store.handle("a", cas("'k'", 1, 2))).isEqualTo(body("{'type':'cas_ok'}"));
     }
 
-    /** Anything else is asked until the replicas are sure to have met. */
+    /** Sends unrelated requests until the replicas have merged. */
     private static void meet(Service store) throws ServiceException {
         for (int i = 0; i < 100; i++) {
             store.handle("a", read("'other'"));
@@ -101,7 +101,7 @@ class LastWriteWinsTest {
         assertThat(both).isTrue();
     }
 
-    /** Each replica counts its own writes: whoever has counted further wins, whatever the clock on the wall says. */
+    /** The write with the higher Lamport time wins, even if it happened earlier. */
     @Test
     void theWriteOfTheHigherTimestampWinsEvenIfItWasMadeEarlier() throws ServiceException {
         boolean earlierWon = false;

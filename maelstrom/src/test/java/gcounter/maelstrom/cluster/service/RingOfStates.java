@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/**
- * Maelstrom's {@code seq-kv} told step by step, without thrift: a ring of 32 whole states, oldest first, in which
- * places count around; and for each client the number of the state that it saw last.
- */
+/** A plain model of Maelstrom's {@code seq-kv}: a ring of 32 complete states, and each client's last state. */
 final class RingOfStates implements Service {
     private static final int ROOM = 32;
 

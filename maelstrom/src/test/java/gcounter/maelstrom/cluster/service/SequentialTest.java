@@ -11,10 +11,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/**
- * What a client may see of a store that lags behind. What is not told here in an example follows from the comparison
- * with {@link RingOfStates}.
- */
+/** Tests the stale values that {@code seq-kv} may return, with examples and against the model {@link RingOfStates}. */
 class SequentialTest {
     private final Random random = new Random(7);
     private Service store = sequential(random);
@@ -132,14 +129,14 @@ class SequentialTest {
         }
     }
 
-    /** Whatever is asked, by whomever, however far behind: the same chances, the same answers. */
+    /** With the same random choices, the store and the model give the same replies. */
     @Test
     void itAnswersWhatMaelstromsRingOfStatesAnswers() throws ServiceException {
         for (int seed = 0; seed < 20; seed++) {
             Service model = new RingOfStates(new Random(seed));
             store = sequential(new Random(seed));
             for (int i = 0; i < 1000; i++) {
-                // Some ask often and some hardly ever, so that they fall out of the ring.
+                // Some clients send requests so rarely that they fall out of the ring.
                 String client = "n" + (int) (10 * Math.pow(random.nextDouble(), 6));
                 ObjectNode body = anything();
                 assertThat(store.handle(client, body)).isEqualTo(model.handle(client, body));
@@ -181,7 +178,7 @@ class SequentialTest {
         assertThat(read).containsExactly(2, 3);
     }
 
-    /** A CAS is tried on states in which the key may be missing yet. */
+    /** A CAS may be tried on a state in which the key does not exist yet. */
     private String eventually(String client, ObjectNode body) throws ServiceException {
         String type = type(client, body);
         while (type.equals("error")) {
