@@ -39,7 +39,20 @@ public final class Main implements Runnable {
     }
 
     public static void main(String[] args) {
-        System.exit(commandLine(Path.of("")).execute(args));
+        int status = commandLine(Path.of("")).execute(args);
+        // After a signal the JVM exits by itself. A second exit could replace the signal's status, such as 143.
+        if (!isShuttingDown()) {
+            System.exit(status);
+        }
+    }
+
+    private static boolean isShuttingDown() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException e) {
+            return true;
+        }
     }
 
     /** @param directory the parent of {@code store/} */
