@@ -149,9 +149,8 @@ public final class InitHandshake {
     private String explanation(ClientState client) {
         String line = signs.unfinishedLine(client.node);
         if (mistaken[client.node] != null) {
-            return "It sent " + mistaken[client.node]
-                    + ", whose in_reply_to is not the request's msg_id: Maelstrom expects "
-                    + expected(client);
+            return "It sent " + mistaken[client.node] + ", whose in_reply_to is not the request's msg_id: "
+                    + "Maelstrom expects " + expected(client);
         } else if (line == null) {
             return "It has printed nothing. If it starts slowly, raise --init-timeout. If it did answer, the reply is "
                     + "still in a buffer: a node has to flush stdout after each line";

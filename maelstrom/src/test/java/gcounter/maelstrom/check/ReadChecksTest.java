@@ -67,7 +67,7 @@ class ReadChecksTest {
         timeline.added(0, 5).added(1, 7).answered(0, 5).answered(1, 6);
         Finding finding = check(Rule.OWN_ADDS);
         assertThat(count(finding)).isEqualTo(1);
-        assertThat(finding.reason()).contains("Read 3 at n1 answered 6", "n1 had acknowledged adds of 7");
+        assertThat(finding.reason()).contains("Read 3 at n1 answered 6", "n1 had acknowledged a sum of 7");
     }
 
     @Test
@@ -86,7 +86,7 @@ class ReadChecksTest {
         assertThat(check(Rule.OWN_ADDS).valid()).isEqualTo(Validity.VALID);
         Finding finding = check(Rule.ALL_ADDS);
         assertThat(finding.valid()).isEqualTo(Validity.INVALID);
-        assertThat(finding.reason()).contains("Read 1 at n1 answered 0", "adds of 5");
+        assertThat(finding.reason()).contains("Read 1 at n1 answered 0", "a sum of 5");
     }
 
     @Test
@@ -97,7 +97,7 @@ class ReadChecksTest {
         timeline.ok(open);
         Finding finding = check(Rule.ALL_ASKED);
         assertThat(count(finding)).isEqualTo(1);
-        assertThat(finding.reason()).contains("Read 3 at n1 answered 6", "no more than 5");
+        assertThat(finding.reason()).contains("Read 3 at n1 answered 6", "come to only 5");
     }
 
     @Test

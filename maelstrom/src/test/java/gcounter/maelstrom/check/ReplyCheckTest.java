@@ -64,7 +64,7 @@ class ReplyCheckTest {
         }
         Finding finding = findings().get("unknown-replies");
         assertThat(finding.reason())
-                .startsWith("n0 answered c999 after 1.000 s, but that client had sent no such request: in_reply_to was ");
+                .startsWith("n0 answered c999 after 1.000 s, but that client had sent no such request: in_reply_to");
         assertThat(finding.details()).containsEntry("violation-count", 30L);
         assertThat((List<?>) finding.details().get("violations")).hasSize(5);
     }

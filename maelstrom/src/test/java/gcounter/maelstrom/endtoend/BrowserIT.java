@@ -201,7 +201,7 @@ class BrowserIT extends WorkbenchTest {
         start("/bin/cat");
         browser.await(() -> browser.texts("code").size() == 2, "one that waits");
         start("/bin/true");
-        assertThat(browser.one("[role=alert]").getText()).startsWith("One runs and one waits already");
+        assertThat(browser.one("[role=alert]").getText()).startsWith("One command is running");
         browser.one("#cancel").click();
         browser.await(() -> {
             browser.open(url + "run");

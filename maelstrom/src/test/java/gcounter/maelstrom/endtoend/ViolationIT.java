@@ -17,11 +17,11 @@ class ViolationIT extends WorkbenchTest {
     @ParameterizedTest
     @CsvSource({
         "goes-down, reads-going-down, Read",
-        "forgets-own, reads-below-own-adds, had acknowledged adds of",
-        "exaggerates, reads-above-all-adds, no more than",
+        "forgets-own, reads-below-own-adds, had acknowledged a sum of",
+        "exaggerates, reads-above-all-adds, come to only",
         "answers-late, late-replies, after it had begun",
         "answers-twice, second-replies, once more",
-        "answers-strangers, unknown-replies, had not made that request",
+        "answers-strangers, unknown-replies, had sent no such request",
     })
     void itIsFound(String mode, String check, String words) throws Exception {
         assertThat(workbench.run(mode)).isEqualTo(1);

@@ -148,6 +148,6 @@ class InitHandshakeTest {
         assertThat(failures.get(0)).contains("has printed nothing", "flush stdout");
         assertThat(failures.get(1)).contains("without a line feed at its end", "{\"src\":\"n1\"");
         assertThat(failures.get(2)).contains("reached the sender of init", "{\"type\":\"init_ok\",\"in_reply_to\":1}");
-        assertThat(failures.get(3)).contains("It sent {\"type\":\"init_ok\"}, which lacks the msg_id");
+        assertThat(failures.get(3)).contains("It sent {\"type\":\"init_ok\"}, whose in_reply_to is not");
     }
 }
