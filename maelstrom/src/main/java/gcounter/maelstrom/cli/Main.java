@@ -63,7 +63,7 @@ public final class Main implements Runnable {
         commandLine.addSubcommand(test);
         commandLine.addSubcommand(ServiceLoader.load(SweepProvider.class).findFirst()
                 .map(provider -> provider.command(directory)).orElseGet(SweepPlaceholder::new));
-        commandLine.addSubcommand(new CompareCommand(directory));
+        commandLine.addSubcommand(new CompareTestsCommand(directory));
         commandLine.addSubcommand(new LamportCommand());
         commandLine.addSubcommand(new WebCommand(directory));
         commandLine.addSubcommand(new LoadCommand(directory));

@@ -2,8 +2,8 @@ package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.plot.Page;
-import gcounter.maelstrom.report.Report;
 import gcounter.maelstrom.report.TestDirectory;
+import gcounter.maelstrom.report.TestReport;
 import gcounter.maelstrom.report.lamport.MessageFile;
 import gcounter.maelstrom.report.lamport.TimedMessage;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class ReportWriter {
                     results.valid().name().toLowerCase(Locale.ROOT), results.valid().headline(), results.reason());
             results.remarks().forEach(page::paragraph);
             page.listing(options.command());
-            new Report(page, results.map(), recorded.history(), messages).write(store.directory());
+            new TestReport(page, results.map(), recorded.history(), messages).write(store.directory());
         } catch (IOException | RuntimeException | Error e) {
             // Errors too: the verdict is already printed, and the exit status has to match it.
             console.line("The report could not be made: " + e + ".");

@@ -71,23 +71,23 @@ public final class WebServer implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            Reply reply = new Reply(exchange, runPage != null);
+            Responder responder = new Responder(exchange, runPage != null);
             String refusal = hosts.refusal(exchange);
             if (!refusal.isEmpty()) {
-                reply.failure(403, refusal);
+                responder.failure(403, refusal);
             } else if (exchange.getRequestMethod().equals("POST") && runPage != null) {
-                post(exchange, reply);
-            } else if (exchange.getRequestMethod().equals("GET") || reply.isHead()) {
-                get(exchange, reply);
+                post(exchange, responder);
+            } else if (exchange.getRequestMethod().equals("GET") || responder.isHead()) {
+                get(exchange, responder);
             } else {
-                reply.failure(405, "This server accepts only GET and HEAD requests.");
+                responder.failure(405, "This server accepts only GET and HEAD requests.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void get(HttpExchange exchange, Reply reply) throws IOException, InterruptedException {
+    private void get(HttpExchange exchange, Responder responder) throws IOException, InterruptedException {
         String path = exchange.getRequestURI().getPath();
         String[] parts = path.substring(1).split("/", 2);
         String rest = parts.length < 2 ? "" : parts[1];
@@ -95,20 +95,21 @@ public final class WebServer implements AutoCloseable {
         try {
             query = Query.of(exchange.getRequestURI().getRawQuery());
         } catch (IllegalArgumentException e) {
-            reply.failure(400, "The query string can't be decoded.");
+            responder.failure(400, "The query string can't be decoded.");
             return;
         }
         switch (parts[0]) {
-            case "" -> reply.page("Tests", list(query));
-            case "list" -> reply.fragment(listing(query));
-            case "compare" -> compare(query, reply);
-            case "assets" -> reply.asset(rest);
-            case "store" -> file(rest, path, reply);
-            case "test", "main", "stream" -> test(exchange, parts[0], files.find(rest), reply);
-            case "run" -> run(reply);
-            case "running" -> reply.redirect(store.entries().stream().filter(one -> one.state() == Entry.State.RUNNING)
+            case "" -> responder.page("Tests", list(query));
+            case "list" -> responder.fragment(listing(query));
+            case "compare" -> compare(query, responder);
+            case "assets" -> responder.asset(rest);
+            case "store" -> file(rest, path, responder);
+            case "test", "main", "stream" -> test(exchange, parts[0], files.find(rest), responder);
+            case "run" -> run(responder);
+            case "running" -> responder.redirect(store.entries().stream()
+                    .filter(one -> one.state() == Entry.State.RUNNING)
                     .findFirst().map(one -> "/test/" + Html.link(one.path())).orElse("/"));
-            default -> reply.failure(404, "There is no page '" + path + "'.");
+            default -> responder.failure(404, "There is no page '" + path + "'.");
         }
     }
 
@@ -132,59 +133,60 @@ public final class WebServer implements AutoCloseable {
                 """, query.get("q"), states, listing(query));
     }
 
-    private void compare(Query query, Reply reply) throws IOException {
+    private void compare(Query query, Responder responder) throws IOException {
         List<Path> tests = query.all("t").stream().map(path -> {
             Path found = files.find(path);
             return found == null ? store.root().resolve("none") : found;
         }).toList();
         if (tests.size() != 2) {
-            reply.failure(400, "Tick two tests to compare them; there are " + tests.size() + ".");
+            responder.failure(400, "Tick two tests to compare them; there are " + tests.size() + ".");
             return;
         }
         try {
-            reply.page("Two tests side by side", TestComparison.of(tests.get(0), tests.get(1))
+            responder.page("Two tests side by side", TestComparison.of(tests.get(0), tests.get(1))
                     .page(files::test).body());
         } catch (NotATestException e) {
-            reply.failure(404, e.getMessage() + ".");
+            responder.failure(404, e.getMessage() + ".");
         }
     }
 
-    private void file(String rest, String path, Reply reply) throws IOException {
+    private void file(String rest, String path, Responder responder) throws IOException {
         Path found = files.find(rest);
         if (found == null) {
-            reply.failure(404, "There is nothing at '" + path + "'.");
+            responder.failure(404, "There is nothing at '" + path + "'.");
         } else if (Files.exists(found.resolve("live.jsonl"))) { // a test has its own page
-            reply.redirect(files.test(found.toRealPath()));
+            responder.redirect(files.test(found.toRealPath()));
         } else if (Files.isDirectory(found)) {
-            reply.page(rest, files.listing(found));
+            responder.page(rest, files.listing(found));
         } else {
-            reply.file(found);
+            responder.file(found);
         }
     }
 
-    private void test(HttpExchange exchange, String what, Path directory, Reply reply)
+    private void test(HttpExchange exchange, String what, Path directory, Responder responder)
             throws IOException, InterruptedException {
         if (directory == null || !Files.isDirectory(directory)) {
-            reply.failure(404, "There is no such test, or not any more.");
+            responder.failure(404, "There is no such test, or not any more.");
         } else if (what.equals("stream")) {
-            stream(exchange, directory, reply);
+            stream(exchange, directory, responder);
         } else {
             TestPage page = new TestPage(store, files, directory);
             if (what.equals("test")) {
-                reply.page(page.title(), page.html());
+                responder.page(page.title(), page.html());
             } else {
-                reply.fragment(page.html());
+                responder.fragment(page.html());
             }
         }
     }
 
     /** Streams a test's progress. The number of streams is limited, because each occupies a thread. */
-    private void stream(HttpExchange exchange, Path directory, Reply reply) throws IOException, InterruptedException {
-        if (reply.isHead()) {
-            reply.failure(405, "A stream has no end, so only GET reads it.");
+    private void stream(HttpExchange exchange, Path directory, Responder responder)
+            throws IOException, InterruptedException {
+        if (responder.isHead()) {
+            responder.failure(405, "A stream has no end, so only GET reads it.");
             return;
         } else if (!streams.tryAcquire()) {
-            reply.failure(503, MOST_STREAMS + " pages are already following running tests: close one of them.");
+            responder.failure(503, MOST_STREAMS + " pages are already following running tests: close one of them.");
             return;
         }
         try {
@@ -194,28 +196,28 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    private void run(Reply reply) throws IOException {
+    private void run(Responder responder) throws IOException {
         if (runPage == null) {
-            reply.failure(404, "To start tests from this page, run maelstrom serve --allow-runs.");
+            responder.failure(404, "To start tests from this page, run maelstrom serve --allow-runs.");
         } else {
-            reply.page("Start a test", runPage.page(""));
+            responder.page("Start a test", runPage.page(""));
         }
     }
 
-    private void post(HttpExchange exchange, Reply reply) throws IOException {
+    private void post(HttpExchange exchange, Responder responder) throws IOException {
         Query form = Query.of(new String(exchange.getRequestBody().readNBytes(LONGEST_FORM), StandardCharsets.UTF_8));
         String path = exchange.getRequestURI().getPath();
         if (!runPage.hasToken(form)) {
-            reply.failure(403, "This form has expired or comes from another site. Reload the page.");
+            responder.failure(403, "This form has expired or comes from another site. Reload the page.");
         } else if (path.equals("/cancel")) {
             runPage.cancel();
-            reply.redirect("/run");
+            responder.redirect("/run");
         } else {
             String complaint = runPage.start(form);
             if (complaint.isEmpty()) {
-                reply.redirect("/run");
+                responder.redirect("/run");
             } else {
-                reply.page("Start a test", runPage.page(complaint));
+                responder.page("Start a test", runPage.page(complaint));
             }
         }
     }

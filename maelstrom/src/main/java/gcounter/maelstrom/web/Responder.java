@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /** Sends the response to one request, with headers that restrict what the browser may do. The request's thread. */
-final class Reply {
+final class Responder {
     /** Pages may load scripts, styles and images only from this server, and have none inline. */
     private static final String PAGE_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
             + "img-src 'self'; connect-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; "
@@ -44,7 +44,7 @@ final class Reply {
     private final boolean runs;
 
     /** @param runs whether tests may be started from a page */
-    Reply(HttpExchange exchange, boolean runs) {
+    Responder(HttpExchange exchange, boolean runs) {
         this.exchange = exchange;
         this.headers = exchange.getResponseHeaders();
         this.runs = runs;

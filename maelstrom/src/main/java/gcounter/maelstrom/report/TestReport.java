@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes {@code report.html}: a test's figures, violations, charts, faults and options on one page. */
-public final class Report {
+public final class TestReport {
     private static final double LITTLE = 0.001;
     private static final long NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -36,7 +36,7 @@ public final class Report {
      * @param results  the content of {@code results.json}
      * @param messages the messages that were kept
      */
-    public Report(Page page, Map<String, Object> results, History history, List<TimedMessage> messages) {
+    public TestReport(Page page, Map<String, Object> results, History history, List<TimedMessage> messages) {
         this.page = page;
         this.results = new ObjectMapper().valueToTree(results);
         this.history = history;

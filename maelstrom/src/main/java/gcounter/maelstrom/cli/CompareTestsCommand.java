@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         footer = {"", "For example:",
             "  maelstrom compare store/g-counter/20260101T120000.000Z store/latest", "",
             "Exit status: 0, whatever the verdicts; 254 if one of the directories holds no test."})
-final class CompareCommand implements Callable<Integer> {
+final class CompareTestsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
@@ -40,7 +40,7 @@ final class CompareCommand implements Callable<Integer> {
     private final Path directory;
 
     /** @param directory the parent of {@code store/} */
-    CompareCommand(Path directory) {
+    CompareTestsCommand(Path directory) {
         this.directory = directory;
     }
 

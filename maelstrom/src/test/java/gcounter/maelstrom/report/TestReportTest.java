@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
-class ReportTest {
+class TestReportTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     @TempDir
@@ -42,7 +42,7 @@ class ReportTest {
         all.put("nodes", Map.of("crash", Map.of("seconds", 0.7)));
         all.put("faults", List.of(Map.of("fault", "kill", "nodes", List.of("n0"), "begin", 0.2, "end", 0.4),
                 Map.of("fault", "partition", "kind", "majority", "begin", 0.3)));
-        new Report(new Page("A <test>").paragraph("A <read> went down."), all, history, messages).write(directory);
+        new TestReport(new Page("A <test>").paragraph("A <read> went down."), all, history, messages).write(directory);
         return Files.readString(directory.resolve("report.html"));
     }
 
