@@ -165,6 +165,20 @@
           <name>!quick</name>
         </property>
       </activation>
+      <dependencies>
+        <!-- Tests the pages in a real browser. -->
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Selenium's classes carry these annotations, and the compiler warns where it can't find them. -->
+        <dependency>
+          <groupId>com.google.auto.service</groupId>
+          <artifactId>auto-service-annotations</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

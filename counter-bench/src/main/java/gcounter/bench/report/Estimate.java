@@ -79,7 +79,7 @@ public final class Estimate {
 
     /** The forks as points around their mean. */
     DotPlot.Row row(String label, String color) {
-        return new DotPlot.Row(label, color, Double.NaN, mean(), Double.NaN, points(), Numbers.format(mean()), "");
+        return new DotPlot.Row(label, color, Double.NaN, mean(), Double.NaN, points(), Numbers.brief(mean()), "");
     }
 
     Statistics logarithms() {
@@ -89,8 +89,8 @@ public final class Estimate {
     /** The range of the forks, such as {@code 55.7 to 106 †}. */
     @Override
     public String toString() {
-        String min = Numbers.format(min());
-        String max = Numbers.format(max());
+        String min = Numbers.brief(min());
+        String max = Numbers.brief(max());
         return min.equals(max) ? min : min + " to " + max + (isWide() ? " †" : "");
     }
 }

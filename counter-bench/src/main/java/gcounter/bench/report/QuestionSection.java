@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Presents the answer to one question as a sentence, a plot, a table and the command that measures it again. */
 record QuestionSection(ChartData data) {
@@ -45,8 +46,11 @@ record QuestionSection(ChartData data) {
         return plot;
     }
 
+    /** A usual baseline keeps its colour in every plot, whichever others were measured. */
     private String color(String variant) {
-        return COLORS.get(data.variants().indexOf(variant) % COLORS.size());
+        List<String> order = Stream.of(List.of(data.subject()), data.question().field().rivals(), data.variants())
+                .flatMap(List::stream).distinct().toList();
+        return COLORS.get(order.indexOf(variant) % COLORS.size());
     }
 
     DataTable table() {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Collects the shapes and texts of a {@link Drawing}. Styles are the CSS classes of {@link Svg}. One thread. */
 final class Canvas {
     /** The width of a letter in a wide font. The browser chooses the font, so text can't be measured here. */
-    static final double LETTER = 6.8;
+    static final double LETTER = 7.1;
     /** The height of a line of text. */
     static final int LINE = 15;
     static final int MARGIN = 4;

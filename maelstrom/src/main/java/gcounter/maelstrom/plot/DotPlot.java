@@ -64,7 +64,7 @@ public final class DotPlot implements Drawing {
 
     private Ruler ruler() {
         if (!hasRatios()) {
-            return Ruler.of(rows().flatMap(row -> row.points.stream()).mapToDouble(point -> point));
+            return Ruler.fromZero(rows().flatMap(row -> row.points.stream()).reduce(0.0, Math::max));
         }
         // A very wide interval runs off the edge. Otherwise it would squeeze all other rows.
         DoubleSummaryStatistics all = rows().flatMapToDouble(row -> DoubleStream.of(row.value,
@@ -98,9 +98,9 @@ public final class DotPlot implements Drawing {
 
         Layout(Screen screen) {
             this.screen = screen;
-            left = Math.min(screen.width * 0.33, widthOf(Row::label)) + COLUMN_GAP;
+            left = Math.min(screen.width * 0.35, widthOf(Row::label)) + COLUMN_GAP;
             details = screen.width - (screen == Screen.WIDE ? widthOf(Row::detail) + COLUMN_GAP : 0);
-            right = details - widthOf(Row::text) - COLUMN_GAP;
+            right = Math.max(left + TICK_WIDTH, details - widthOf(Row::text) - COLUMN_GAP);
             double gap = TICK_WIDTH / (right - left);
             ticks = hasRatios() ? ruler.factors(gap * 0.85) : ruler.ticks(gap);
         }
@@ -112,7 +112,7 @@ public final class DotPlot implements Drawing {
                 canvas.text("quiet", x(1) + COLUMN_GAP, top + 7, "better →");
                 top += Canvas.LINE;
             } else {
-                top += canvas.paragraph("head", top, width, ruler.title(title)) + ROW_GAP;
+                top += canvas.paragraph("head", top, width, title) + ROW_GAP;
             }
             for (double tick : ticks) {
                 canvas.text("quiet middle", x(tick), top + 7, !hasRatios() ? Ruler.label(tick)

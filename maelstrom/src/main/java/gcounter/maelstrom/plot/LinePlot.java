@@ -34,7 +34,8 @@ public final class LinePlot implements Drawing {
         Ruler ruler = Ruler.of(lines.stream().flatMap(line -> line.points.stream()).flatMap(List::stream)
                 .mapToDouble(point -> point));
         int right = screen.width - Canvas.MARGIN;
-        int heading = canvas.paragraph("head", Canvas.MARGIN, right, ruler.title(title));
+        int heading = canvas.paragraph("head", Canvas.MARGIN, right,
+                ruler.logarithmic() ? title + " (log scale)" : title);
         int bottom = legend(canvas, heading + Canvas.LINE, right) + HEIGHT;
         DoubleUnaryOperator y = value -> bottom - HEIGHT * ruler.place(value);
         for (double tick : ruler.ticks(0.14)) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 /** Formats numbers for people. Stateless. */
 public final class Numbers {
     private static final double THOUSAND = 1000;
+    private static final double MILLION = 1e6;
     private static final MathContext SIGNIFICANT = new MathContext(3);
 
     private Numbers() {
@@ -19,5 +20,10 @@ public final class Numbers {
         }
         return Math.abs(value) >= THOUSAND || value == Math.rint(value) ? String.format(Locale.ROOT, "%,.0f", value)
                 : new BigDecimal(value).round(SIGNIFICANT).stripTrailingZeros().toPlainString();
+    }
+
+    /** Like {@link #format}, but abbreviates millions: {@code 2.05M}. */
+    public static String brief(double value) {
+        return value >= MILLION ? format(value / MILLION) + "M" : format(value);
     }
 }

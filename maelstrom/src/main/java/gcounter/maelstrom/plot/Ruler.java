@@ -9,12 +9,15 @@ record Ruler(double min, double max, boolean logarithmic) {
     /** Values that differ by more than this factor get a logarithmic axis. */
     private static final double WIDE_RANGE = 20;
 
-    /** An axis for absolute values. A linear one starts at 0. */
+    /** An axis for absolute values. It is logarithmic if they cover a wide range. */
     static Ruler of(DoubleStream values) {
         DoubleSummaryStatistics all = values.filter(Double::isFinite).summaryStatistics();
         return all.getMin() > 0 && all.getMax() > WIDE_RANGE * all.getMin()
-                ? new Ruler(all.getMin() / 1.4, all.getMax() * 1.4, true)
-                : new Ruler(0, all.getMax() > 0 ? all.getMax() * 1.05 : 1, false);
+                ? new Ruler(all.getMin() / 1.4, all.getMax() * 1.4, true) : fromZero(all.getMax());
+    }
+
+    static Ruler fromZero(double largest) {
+        return new Ruler(0, largest > 0 ? largest * 1.05 : 1, false);
     }
 
     /** The position of a value, from 0 to 1. Values outside the axis are placed at its ends. */
@@ -53,12 +56,6 @@ record Ruler(double min, double max, boolean logarithmic) {
 
     /** A tick's label, such as {@code 2.5M}. */
     static String label(double value) {
-        return value >= 1e6 ? Numbers.format(value / 1e6) + "M"
-                : value >= 1e3 ? Numbers.format(value / 1e3) + "k" : Numbers.format(value);
-    }
-
-    /** The title of a drawing with this axis. */
-    String title(String title) {
-        return logarithmic ? title + " (log scale)" : title;
+        return value >= 1e3 && value < 1e6 ? Numbers.format(value / 1e3) + "k" : Numbers.brief(value);
     }
 }

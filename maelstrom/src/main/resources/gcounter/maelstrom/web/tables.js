@@ -1,8 +1,8 @@
 // Lets the reader sort each table of figures by a column, and copy it for a spreadsheet.
 document.querySelectorAll(".data table").forEach(table => {
   const plain = cell => cell.matches(".n") ? cell.textContent.replace(/(?<=\d),(?=\d{3})/g, "") : cell.textContent;
-  const number = cell =>
-    parseFloat(cell.querySelector("[data-order]")?.dataset.order ?? (cell.matches(".n") ? plain(cell) : ""));
+  const number = cell => parseFloat(cell.querySelector("[data-order]")?.dataset.order
+    ?? (cell.matches(".n") ? plain(cell).replace("M", "e6") : ""));
   // Cells without a number come last in both directions.
   const compare = (a, b, sign) => isNaN(number(a)) - isNaN(number(b))
     || sign * (number(a) - number(b) || plain(a).localeCompare(plain(b), "en", {numeric: true}));
