@@ -34,6 +34,9 @@ final class Readmes {
     /** Finds and checks the markers, so that a mistake shows before anything is measured. */
     Readmes(Path home) throws IOException {
         plots = home.toAbsolutePath().resolve(RESULTS).resolve("plots");
+        if (!Files.exists(home.resolve("README.md"))) {
+            return; // not a repository: a jar that was copied elsewhere must not rewrite the files around it
+        }
         try (Stream<Path> files = Files.find(home, DEPTH, (file, attributes) -> file.toString().endsWith(".md"))) {
             for (Path file : files.toList()) {
                 for (MatchResult marker : FIGURES.matcher(Files.readString(file)).results().toList()) {

@@ -147,6 +147,14 @@ class ReadmeCommandTest {
     }
 
     @Test
+    void leavesFilesAloneOutsideOfARepository() throws Exception {
+        Path file = write("another clone/README.md", place("speed"));
+        speed("floor", "counter", "mutex", "cas_per_add");
+        fails("no README has a line", "--from", results());
+        assertThat(file).content().isEqualTo(place("speed"));
+    }
+
+    @Test
     void mistakesAreNamed() throws Exception {
         speed("counter");
         String results = results();
