@@ -9,12 +9,11 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * How everything here is measured: the one place for forks, warm-up, heap and collector. Every benchmark extends it,
- * and measures a rate unless it says otherwise.
+ * The base of every benchmark, with the defaults for forks, warm-up, heap and collector. A benchmark measures a rate
+ * unless it says otherwise.
  *
- * <p>Five forks, because what the compiler makes of a program differs more from fork to fork than from iteration to
- * iteration: the report takes a fork as one observation. A fixed heap and the serial collector, which the node runs on
- * as well. Options of the command line overrule these.
+ * <p>There are five forks, because compiled code differs more between forks than between iterations. The heap is
+ * fixed, and the collector is the node's. The user's options replace these.
  */
 @State(Scope.Benchmark)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

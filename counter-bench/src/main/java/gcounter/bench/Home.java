@@ -3,24 +3,22 @@ package gcounter.bench;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 
-/** Where the programs lie that are measured: a clone, or an unpacked package. Stateless. */
+/** Finds the clone or the unpacked package that holds the programs to measure. Stateless. */
 public final class Home {
     private Home() {}
 
-    /**
-     * As the launcher says, by a variable that the JVMs that measure inherit. Without a launcher it is the clone: this
-     * class lies in {@code counter-bench/target/} then, in a jar or in a folder of classes.
-     */
+    /** Returns the directory that the launcher names. Without a launcher, this code is in a clone's target folder. */
     public static Path path() {
-        String said = System.getenv("GCOUNTER_HOME");
-        if (said != null) {
-            return Path.of(said);
-        }
+        String named = System.getenv("GCOUNTER_HOME");
+        return named != null ? Path.of(named) : code().resolve("../../..").normalize();
+    }
+
+    /** Returns the jar or the folder with the benchmarks' classes. */
+    public static Path code() {
         try {
-            return Path.of(Home.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-                    .resolve("../../..").normalize();
+            return Path.of(Home.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("a place of code that is no URI", e);
+            throw new IllegalStateException("the location of the benchmarks' classes is not a URI", e);
         }
     }
 }

@@ -1,6 +1,5 @@
 /**
- * Benchmarks, a package for each question, and how all of them are measured.
- * JMH runs them, in a process of its own for each fork.
- * They may know everything of the node, and the node knows nothing of them.
+ * Everything that compares: benchmarks, baselines, sweeps, their statistics and their reports. This module depends on
+ * the node and the workbench, and neither depends on it.
  */
 package gcounter.bench;

@@ -1,65 +1,100 @@
 package gcounter.bench.baseline;
 
+import gcounter.bench.Home;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
+import java.security.ProtectionDomain;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
- * Makes a JVM take more processor time, by a known part: a Java agent for the calibration of experiments. Use it with
- * {@code -javaagent:counter-bench-app.jar=0.05} for 5 %, and with 0 for a JVM that differs in nothing else. A thread of
- * its own spends the time.
+ * A Java agent that slows the node's hot path down by a known share, to calibrate experiments. With
+ * {@code -javaagent:counter-bench-app.jar=0.05}, the node takes 5 % more CPU time. The agent inserts a call before each
+ * read of the node's input, so the handler's thread spends that time.
  */
-public final class Handicap implements Runnable {
-    private static final int TURN_MILLIS = 10;
+public final class Handicap implements ClassFileTransformer {
+    /** The function that a profile should blame. */
+    public static final String FUNCTION = "Handicap.waste";
 
-    private final double part;
-    private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    /** The CPU time of a process advances in steps of this length. */
+    private static final long INTERVAL_NANOS = 10_000_000;
+    /** Some 20 µs of work: much more than reading the clock takes. */
+    private static final int STEPS = 20_000;
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    private Handicap(double part) {
-        this.part = part;
+    private static double share;
+    private static long lastCall = System.nanoTime();
+    private static long wastedNanos;
+    /** Keeps the compiler from removing the work. */
+    private static long sink;
+
+    private Handicap() {
     }
 
-    /** The JVM option that loads it from the jar of this class. */
-    public static String option(double part) {
-        try {
-            return "-javaagent:" + Path.of(Handicap.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-                    + "=" + part;
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("a place of code that is no URI", e);
+    /** Returns the JVM option that loads the agent from the jar of this class. */
+    public static String option(double extraShare) {
+        return "-javaagent:" + Home.code() + "=" + extraShare;
+    }
+
+    /** @param extraShare the time to waste, as a share of the time that the node takes otherwise */
+    public static void premain(String extraShare, Instrumentation instrumentation) {
+        share = Double.parseDouble(extraShare);
+        instrumentation.addTransformer(new Handicap());
+    }
+
+    /** Wastes the time that is due. Handler's thread only. */
+    public static void beforeRead() {
+        if (System.nanoTime() - lastCall >= INTERVAL_NANOS) {
+            lastCall = System.nanoTime();
+            long useful = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos() - wastedNanos;
+            long start = THREADS.getCurrentThreadCpuTime() - wastedNanos;
+            while (wastedNanos < share * useful) {
+                waste();
+                wastedNanos = THREADS.getCurrentThreadCpuTime() - start;
+            }
         }
     }
 
-    /** @param part of the time that all other threads take */
-    public static void premain(String part) {
-        Thread thread = new Thread(new Handicap(Double.parseDouble(part)), "handicap");
-        thread.setDaemon(true);
-        thread.start();
+    private static void waste() {
+        for (int i = 0; i < STEPS; i++) {
+            sink = sink * sink + i;
+        }
     }
 
     @Override
-    public void run() {
-        try {
-            long known = others();
-            while (true) {
-                Thread.sleep(TURN_MILLIS);
-                long now = others();
-                long end = own() + (long) (part * (now - known));
-                known = now;
-                while (own() < end) {
-                    Thread.onSpinWait();
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] code) {
+        if (name == null || !name.startsWith("gcounter/node/")) {
+            return null;
         }
+        ClassWriter writer = new ClassWriter(0);
+        new ClassReader(code).accept(new ClassVisitor(Opcodes.ASM9, writer) {
+            @Override
+            public MethodVisitor visitMethod(int access, String method, String type, String generic, String[] thrown) {
+                return new ReadHook(super.visitMethod(access, method, type, generic, thrown));
+            }
+        }, 0);
+        return writer.toByteArray();
     }
 
-    private long others() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos() - own();
-    }
+    /** Inserts {@link #beforeRead} before each call of {@code InputStream.read}. */
+    private static final class ReadHook extends MethodVisitor {
+        ReadHook(MethodVisitor next) {
+            super(Opcodes.ASM9, next);
+        }
 
-    private long own() {
-        return threads.getCurrentThreadCpuTime();
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String type, boolean isInterface) {
+            if (owner.endsWith("InputStream") && name.equals("read")) {
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(Handicap.class), "beforeRead", "()V",
+                        false);
+            }
+            super.visitMethodInsn(opcode, owner, name, type, isInterface);
+        }
     }
 }

@@ -1,7 +1,6 @@
 /**
- * The statistics of an experiment: contenders run in turn, in rounds, and are compared within each round, because the
- * speed of a machine drifts from minute to minute.
- * Any thread; all classes are immutable.
- * It knows numbers only, and nothing of what was measured.
+ * The parts that {@code bench run}, {@code bench calibrate} and {@code maelstrom sweep} share. {@link Rounds} measures
+ * variants in turn until the {@link StoppingRule} is met. An {@link Answer} says whether they differ and by how much,
+ * and an {@link Explanation} says why. Main thread. The package does not know how a variant is measured.
  */
 package gcounter.bench.experiment;

@@ -1,7 +1,7 @@
 package gcounter.bench.report;
 
+import gcounter.bench.experiment.Conclusion;
 import gcounter.bench.experiment.Ratio;
-import gcounter.bench.experiment.Verdict;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Numbers;
@@ -42,7 +42,7 @@ public record Advantage(Kind kind, double value, double low, double high) {
 
     /** @param ratio the variant's figure divided by that of its baseline */
     public static Advantage of(Ratio ratio, boolean moreIsBetter) {
-        Kind kind = switch (Verdict.of(ratio).outcome()) {
+        Kind kind = switch (Conclusion.of(ratio).kind()) {
             case MORE -> moreIsBetter ? Kind.BETTER : Kind.WORSE;
             case LESS -> moreIsBetter ? Kind.WORSE : Kind.BETTER;
             case EQUAL -> Kind.EQUAL;

@@ -23,7 +23,7 @@ record AuxCounter(String benchmark, String name, String meaning, String unit) {
             new AuxCounter("ColdBenchmark.", "p50", "p50 latency", "us"),
             new AuxCounter("IdleBenchmark.nap", Score.CPU, "idle CPU time", CORES),
             new AuxCounter("NodeBenchmark.", Score.NODE_CPU, "CPU time per request", "us/op"),
-            new AuxCounter("NodeBenchmark.", "coldCpu", "cold CPU time per request", "us/op"),
+            new AuxCounter("NodeBenchmark.", Score.COLD_CPU, "cold CPU time per request", "us/op"),
             new AuxCounter("maelstrom.load", Score.CPU, "CPU time per operation", "us/op"));
 
     /** The counters that a score's benchmark has. */

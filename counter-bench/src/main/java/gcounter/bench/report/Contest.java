@@ -1,6 +1,6 @@
 package gcounter.bench.report;
 
-import gcounter.bench.experiment.Ratio;
+import gcounter.bench.experiment.Variant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Contenders that are compared with each other, because everything else about them is the same: variants of the node,
- * nodes with different options, or whatever a question compares. Immutable.
+ * The scores that are compared with each other, because they differ in one parameter only: the variant, the node's
+ * options, or the implementation. Immutable.
  *
  * @param param      the parameter in which they differ; empty when nothing is to be compared
- * @param contenders one or more; the first is the one that the others are compared with
+ * @param contenders one or more
  */
 public record Contest(String param, List<Score> contenders) {
     /** The parameter with the name of a variant of the node, such as another revision. */
@@ -67,13 +67,15 @@ public record Contest(String param, List<Score> contenders) {
         return contenders.get(0);
     }
 
-    /**
-     * Returns the score that another is compared with, which differs from it in one thing only. Revisions come before
-     * {@code now}, and are compared with the first. JDKs and JVM options come after it, and are compared with it.
-     */
+    /** Returns the score that another is compared with, which differs from it in one thing only. */
     public Score reference(Score score) {
-        return contenders.subList(0, contenders.indexOf(score)).stream()
-                .filter(earlier -> earlier.param(VARIANT).equals("now")).findFirst().orElse(first());
+        return contenders.get(Variant.referenceOf(contenders.indexOf(score),
+                contenders.stream().map(each -> each.param(VARIANT)).toList()));
+    }
+
+    /** Returns whether it compares variants of our node, and not our node with baselines. */
+    public boolean hasVariants() {
+        return !variantsOf(contenders).isEmpty();
     }
 
     /**
@@ -87,16 +89,9 @@ public record Contest(String param, List<Score> contenders) {
                 : Score.NODE_CPU;
     }
 
-    /** How many times the first one's result another's is, in the decisive figure. */
-    public Ratio ratio(Score other) {
-        String figure = decisive(first());
-        return Ratio.of(first().estimate(figure).observations().boxed().toList(),
-                other.estimate(figure).observations().boxed().toList());
-    }
-
     /** Whether one of the headlines is about these. */
     public boolean isHeadline() {
-        return !variantsOf(contenders).isEmpty() || headlines() > 0;
+        return hasVariants() || headlines() > 0;
     }
 
     /** How many questions have a headline about these. */
@@ -112,7 +107,7 @@ public record Contest(String param, List<Score> contenders) {
     public List<String> figures(Score measured) {
         List<String> asked = headlineQuestions().map(question -> question.figures().get(0))
                 .filter(figure -> measured.estimate(figure) != null).distinct().toList();
-        return asked.isEmpty() || !variantsOf(contenders).isEmpty() ? List.of(decisive(measured)) : asked;
+        return asked.isEmpty() || hasVariants() ? List.of(decisive(measured)) : asked;
     }
 
     private Stream<Question> headlineQuestions() {

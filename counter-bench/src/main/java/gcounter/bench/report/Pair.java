@@ -1,8 +1,8 @@
 package gcounter.bench.report;
 
+import gcounter.bench.experiment.Conclusion;
 import gcounter.bench.experiment.Quantity;
 import gcounter.bench.experiment.Ratio;
-import gcounter.bench.experiment.Verdict;
 
 /** A variant and its baseline in one figure. Their forks are compared round by round. Immutable. */
 public record Pair(String variant, Estimate variantForks, String baseline, Estimate baselineForks, Quantity quantity) {
@@ -34,6 +34,6 @@ public record Pair(String variant, Estimate variantForks, String baseline, Estim
         if (ratio().high() < 0.1) { // "3,700 times" is easier to read than "0.00027 times"
             return new Pair(baseline, baselineForks, variant, variantForks, quantity).sentence();
         }
-        return Verdict.of(ratio()).sentence(variant, baseline, quantity, Results.RULE);
+        return Conclusion.of(ratio()).sentence(variant, baseline, quantity);
     }
 }

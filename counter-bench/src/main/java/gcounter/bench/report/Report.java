@@ -1,5 +1,6 @@
 package gcounter.bench.report;
 
+import gcounter.bench.experiment.Explanation;
 import gcounter.maelstrom.cli.CommandText;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.Drawing;
@@ -22,9 +23,6 @@ import java.util.stream.Stream;
  * {@code plots}. The answer comes first, then the details, then the method. One thread.
  */
 public final class Report {
-    /** The directory with the flame graphs of a run, beside its report. */
-    public static final String FLAME_GRAPHS = "flame-graphs";
-
     private static final String UNKNOWN = "Nothing is known of the machine: no record of it lies beside the results.";
     private static final String FORKS = "Each pale point is a fork. The dots are their means.";
     private static final String METHOD = "Variants run in rounds, with one fork of each in a round. A ratio is the "
@@ -90,7 +88,7 @@ public final class Report {
         if (!overview.isEmpty()) {
             overview.writePlots(pictures);
         }
-        linkFlameGraphs(directory.resolve(FLAME_GRAPHS));
+        linkFlameGraphs(directory.resolve(Explanation.DIRECTORY));
         Files.writeString(directory.resolve("report.txt"), text);
         page.write(directory.resolve("report.html"));
     }
@@ -166,7 +164,7 @@ public final class Report {
             page.section("Flame graphs");
             try (Stream<Path> files = Files.list(graphs)) {
                 files.map(file -> file.getFileName().toString()).sorted().forEach(name -> page.html(
-                        Html.of("<p><a href=\"%s\">%s</a></p>", Html.link(FLAME_GRAPHS + "/" + name), name)));
+                        Html.of("<p><a href=\"%s\">%s</a></p>", Html.link(Explanation.DIRECTORY + "/" + name), name)));
             }
         }
     }

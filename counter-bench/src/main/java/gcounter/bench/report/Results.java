@@ -1,10 +1,8 @@
 package gcounter.bench.report;
 
-import gcounter.bench.experiment.StoppingRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -15,9 +13,6 @@ import java.util.List;
 public record Results(List<Score> scores, Environment environment) {
     /** The name of a run's file of results. */
     public static final String FILE = "results.json";
-
-    /** How precise a comparison within a run should be. */
-    public static final StoppingRule RULE = StoppingRule.within(Duration.ofMinutes(10));
 
     /** The path of the environment that belongs to a file of results. */
     public static Path environmentOf(Path results) {

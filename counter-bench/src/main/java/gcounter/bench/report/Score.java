@@ -24,6 +24,8 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
     public static final String CPU = "cpu";
     /** The CPU time that a whole node takes for a request, where the score is its throughput. */
     public static final String NODE_CPU = "nodeCpu";
+    /** The same over the first requests of a node, its start included. */
+    public static final String COLD_CPU = "coldCpu";
     /** Bytes that an operation allocates. */
     public static final String ALLOCATION = "gc.alloc.rate.norm";
 
@@ -86,7 +88,7 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
         return new Score(benchmark, mode, threads, params, unit, all);
     }
 
-    private int rounds() {
+    public int rounds() {
         return figures.values().stream().mapToInt(forks -> (int) forks.observations().count()).max().orElse(0);
     }
 
@@ -106,7 +108,7 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
         return keyWithout("");
     }
 
-    String keyWithout(String param) {
+    public String keyWithout(String param) {
         StringBuilder key = new StringBuilder(name());
         params.forEach((name, value) -> key.append(name.equals(param) ? "" : " " + name + "=" + value));
         return key.toString();

@@ -13,7 +13,6 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
 import org.openjdk.jmh.runner.Runner;
-import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The program behind {@code counter-bench/bench}. Main thread. */
+/** The entry point of {@code counter-bench/bench}, with its small commands. Main thread. */
 @Command(name = "bench", mixinStandardHelpOptions = true, versionProvider = ProgramVersion.class, usageHelpWidth = 100,
         synopsisSubcommandLabel = "COMMAND",
         description = {"Measures the parts of the counter beside their baselines, with JMH, and says what the figures"
@@ -39,10 +38,10 @@ public final class Bench {
     private static final String[] QUICK = {".", "-f", "3", "-wi", "1", "-i", "1", "-p", "window=4096", "-p",
         "storeMicros=1000", "-p", "requests=900"};
 
-    private final Session session;
+    private final BenchContext context;
 
-    private Bench(Session session) {
-        this.session = session;
+    private Bench(BenchContext context) {
+        this.context = context;
     }
 
     public static void main(String[] args) {
@@ -52,18 +51,18 @@ public final class Bench {
 
     /** @param home the repository */
     static int execute(Path home, PrintStream out, PrintStream err, String... args) {
-        return execute(new Session(home, out, err, null), args);
+        return execute(new BenchContext(home, out, err, null), args);
     }
 
-    private static int execute(Session session, String... args) {
-        PrintStream err = session.err();
-        CommandLine commandLine = new CommandLine(new Bench(session))
-                .addSubcommand(RunCommand.commandLine(session))
-                .addSubcommand(new CompareCommand(session.out(), err))
-                .addSubcommand(new FullCommand(session))
-                .addSubcommand(new CalibrateCommand(session))
-                .addSubcommand(new ReadmeCommand(session));
-        commandLine.setOut(new PrintWriter(session.out(), true, Charset.defaultCharset()))
+    private static int execute(BenchContext context, String... args) {
+        PrintStream err = context.err();
+        CommandLine commandLine = new CommandLine(new Bench(context))
+                .addSubcommand(RunCommand.commandLine(context))
+                .addSubcommand(new CompareCommand(context.out(), err))
+                .addSubcommand(new FullCommand(context))
+                .addSubcommand(new CalibrateCommand(context))
+                .addSubcommand(new ReadmeCommand(context));
+        commandLine.setOut(new PrintWriter(context.out(), true, Charset.defaultCharset()))
                 .setErr(new PrintWriter(err, true, Charset.defaultCharset()));
         commandLine.setParameterExceptionHandler((e, given) -> {
             err.println("bench: " + e.getMessage() + "; see bench --help");
@@ -72,7 +71,7 @@ public final class Bench {
         commandLine.setExecutionExceptionHandler((e, command, parsed) -> {
             boolean isMistake = e instanceof CommandLineOptionException
                     || e instanceof OptionRules.InvalidOptionException;
-            if (!(isMistake || e instanceof IOException || e instanceof RunnerException)) {
+            if (!(isMistake || e instanceof IOException)) {
                 throw e;
             }
             err.println("bench: " + e.getMessage());
@@ -88,26 +87,26 @@ public final class Bench {
     @Command(name = "quick", mixinStandardHelpOptions = true, sortOptions = false,
             description = "Every question, with few combinations and three forks: five minutes on two cores.")
     int quick(@Option(names = "--out", paramLabel = "DIR", description = OUT_HELP) Path directory) throws Exception {
-        session.measure(session.directory(directory), new Experiment(List.of("quick"),
+        context.measure(context.directory(directory), new Experiment(List.of("quick"),
                 List.of(new CommandLineOptions(QUICK)), null));
         return 0;
     }
 
     @Command(name = "resume", mixinStandardHelpOptions = true,
             description = "Goes on with a run that was interrupted, or that failed, and keeps what it has measured.")
-    int resume(@Parameters(paramLabel = "DIR", description = "The run's.") Path directory) throws Exception {
+    int resume(@Parameters(paramLabel = "DIR", description = "The run's directory.") Path directory) throws Exception {
         Environment environment = Environment.read(Results.environmentOf(Results.fileOf(directory)));
         if (environment == null || environment.arguments().isEmpty()) {
             throw new IOException(directory + " does not say what was run there: start it again with its command");
         }
-        return execute(new Session(session.home(), session.out(), session.err(), directory),
+        return execute(new BenchContext(context.home(), context.out(), context.err(), directory),
                 environment.arguments().toArray(String[]::new));
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "The benchmarks with their parameters.")
     int list() throws Exception {
         CommandLineOptions all = new CommandLineOptions();
-        new Runner(all, OutputFormatFactory.createFormatInstance(session.out(), VerboseMode.NORMAL))
+        new Runner(all, OutputFormatFactory.createFormatInstance(context.out(), VerboseMode.NORMAL))
                 .listWithParams(all);
         return 0;
     }
@@ -121,7 +120,7 @@ public final class Bench {
             throws Exception {
         Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
         new Report(Results.read(results)).write(target);
-        session.out().println("Report: " + target.resolve("report.html"));
+        context.out().println("Report: " + target.resolve("report.html"));
         return 0;
     }
 }

@@ -1,6 +1,7 @@
 package gcounter.bench.suite;
 
-import gcounter.bench.sweep.Variant;
+import gcounter.bench.experiment.Builds;
+import gcounter.bench.experiment.Variant;
 import gcounter.maelstrom.program.NodeJvm;
 import gcounter.maelstrom.program.Revision;
 import java.io.File;
@@ -16,10 +17,10 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 
 /**
- * A variant of the node whose program is there. Benchmarks of whole nodes start that program. The others run the node's
+ * A variant of the node whose program is built. Benchmarks of whole nodes start that program. The others run the node's
  * classes in the fork itself, so there the fork gets the JDK, the JVM options and the classes. Immutable.
  *
- * @param name    for people; empty when the run has no variants
+ * @param name    the name in answers; empty when the run has no variants
  * @param counter the launcher of another revision; null for the one in the repository
  */
 record BuiltVariant(String name, Path counter, NodeJvm jvm) {
@@ -31,35 +32,23 @@ record BuiltVariant(String name, Path counter, NodeJvm jvm) {
     private static final String CLASS_PATH = "java.class.path";
 
     /**
-     * Builds the revisions among variants. When there is one, the program as it is comes from a directory of its own as
-     * well, so that no later build changes it.
+     * Builds the revisions among the variants.
      *
      * @param home    the repository
      * @param console takes a line for each build
      */
     static List<BuiltVariant> of(List<Variant> variants, Path home, Consumer<String> console)
-            throws IOException, InterruptedException {
-        boolean builds = variants.stream().anyMatch(variant -> !variant.revision().isEmpty());
+            throws IOException, InterruptedException, Revision.BuildException {
+        Builds builds = new Builds(variants, console);
         List<BuiltVariant> built = new ArrayList<>();
         for (Variant variant : variants) {
-            built.add(new BuiltVariant(variant.name(), builds ? program(variant.revision(), home, console) : null,
+            built.add(new BuiltVariant(variant.name(), builds.program(home.resolve(LAUNCHER), variant).orElse(null),
                     variant.jvm()));
         }
         return built;
     }
 
-    private static Path program(String revision, Path home, Consumer<String> console)
-            throws IOException, InterruptedException {
-        Path launcher = home.resolve(LAUNCHER);
-        try {
-            return Revision.containing(launcher, console).program(launcher,
-                    revision.isEmpty() ? Revision.WORKING_TREE : revision);
-        } catch (Revision.BuildException e) {
-            throw new IOException(e.getMessage(), e);
-        }
-    }
-
-    /** The same with one more JVM option. */
+    /** Returns a copy with one more JVM option. */
     BuiltVariant with(String option) {
         return new BuiltVariant(name, counter, new NodeJvm(jvm.jdk(), (jvm.options() + " " + option).strip()));
     }

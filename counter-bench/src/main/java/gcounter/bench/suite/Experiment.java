@@ -1,23 +1,23 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.experiment.ExperimentException;
+import gcounter.bench.experiment.Rounds;
 import gcounter.bench.experiment.StoppingRule;
-import gcounter.bench.report.Contest;
 import gcounter.bench.report.Question;
 import gcounter.bench.report.Questions;
 import gcounter.maelstrom.profile.Profile;
 import java.time.Duration;
 import java.util.List;
-import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.options.Options;
 
 /**
- * What a run measures, and for how long.
+ * The plan of a run: the benchmarks, the variants and the stopping rule. Immutable.
  *
- * @param arguments  what {@code bench} was called with, so that the run can be resumed
+ * @param arguments  the arguments of {@code bench}, so that the run can be resumed
  * @param selections benchmarks with their parameters. The first one's other options count for all
  * @param variants   of the node; each benchmark runs with all of them
- * @param profile    what the flame graphs show; null for none
+ * @param profile    the kind of flame graph; null for none
  * @param rule       null for the usual one, with a minute for each comparison, and five at the least
  */
 record Experiment(List<String> arguments, List<? extends Options> selections, List<BuiltVariant> variants,
@@ -34,7 +34,6 @@ record Experiment(List<String> arguments, List<? extends Options> selections, Li
         return selections.get(0);
     }
 
-    /** For the records. */
     String command() {
         return "bench " + String.join(" ", arguments);
     }
@@ -42,28 +41,32 @@ record Experiment(List<String> arguments, List<? extends Options> selections, Li
     /**
      * Expands the benchmarks' patterns and parameters.
      *
-     * @param log where JMH may say something about the patterns
+     * @param log takes JMH's remarks on the patterns
      */
-    Schedule schedule(OutputFormat log) throws RunnerException {
-        List<Contender> contenders = selections.stream()
-                .flatMap(selection -> Contender.of(selection, variants, log).stream())
-                .filter(this::isAskedFor).toList();
-        if (contenders.isEmpty()) {
-            throw new RunnerException("no benchmark is called " + String.join(" or ", jmh().getIncludes())
+    List<BenchmarkCase> cases(OutputFormat log) throws ExperimentException {
+        List<BenchmarkCase> cases = selections.stream()
+                .flatMap(selection -> BenchmarkCase.of(selection, variants, log).stream())
+                .filter(this::isAskedFor).distinct().toList();
+        if (cases.isEmpty()) {
+            throw new ExperimentException("no benchmark is called " + String.join(" or ", jmh().getIncludes())
                     + "; bench list shows all");
         }
-        // With -f the number of rounds is given, and with -f 0 there is one, in this very JVM.
-        int forks = jmh().getForkCount().hasValue() ? Math.max(1, jmh().getForkCount().get()) : 0;
-        int comparisons = Contest.of(contenders.stream().map(Contender::unmeasured).toList()).size();
-        Duration usual = forks > 0 ? Duration.ofDays(1)
-                : Duration.ofMinutes(Math.max(LEAST_MINUTES, comparisons));
-        return new Schedule(contenders, forks, rule != null ? rule : StoppingRule.within(usual));
+        return cases;
     }
 
-    /** Variants of the node change none of its rivals, so these run only when they are named. */
-    private boolean isAskedFor(Contender contender) {
-        Question.Field field = Questions.fieldOf(contender.unmeasured());
+    /** JMH's {@code -f} fixes the number of rounds. With {@code -f 0} there is one, in this JVM. */
+    Rounds rounds(int comparisons) {
+        if (jmh().getForkCount().hasValue()) {
+            return Rounds.exactly(Math.max(1, jmh().getForkCount().get()), rule == null ? null : rule.budget());
+        }
+        return Rounds.atLeast(0, rule != null ? rule
+                : StoppingRule.within(Duration.ofMinutes(Math.max(LEAST_MINUTES, comparisons))));
+    }
+
+    /** An experiment with variants of the node runs baselines only if the user names them. */
+    private boolean isAskedFor(BenchmarkCase one) {
+        Question.Field field = Questions.fieldOf(one.resultKey());
         return variants.size() == 1 || jmh().getParameter(field.param()).hasValue()
-                || contender.unmeasured().param(field.param()).equals(field.ours());
+                || one.resultKey().param(field.param()).equals(field.ours());
     }
 }

@@ -29,28 +29,28 @@ final class FullCommand implements Callable<Integer> {
             description = "How long the benchmarks may take; the workbench and the daemon take 4m more. Default: 30m")
     private Duration budget;
 
-    private final Session session;
+    private final BenchContext context;
 
-    FullCommand(Session session) {
-        this.session = session;
+    FullCommand(BenchContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        Readmes readmes = new Readmes(session.home());
+        Readmes readmes = new Readmes(context.home());
         List<FigureTable> tables = readmes.tables(List.of());
-        RunDirectory directory = session.directory(wanted);
-        List<Results> results = ReadmeCommand.measure(session, directory,
+        RunDirectory directory = context.directory(wanted);
+        List<Results> results = ReadmeCommand.measure(context, directory,
                 Stream.concat(Stream.of(FigureTable.QUESTIONS), tables.stream()).toList(),
                 List.of("full", "--budget", budget.toSeconds() + "s"), StoppingRule.forMany(budget));
         readmes.draw(tables.stream().filter(table -> results.stream().anyMatch(table::isIn)).toList(), results,
-                session.out());
-        Path kept = session.home().resolve(Readmes.RESULTS);
+                context.out());
+        Path kept = context.home().resolve(Readmes.RESULTS);
         Files.createDirectories(kept.resolve("plots"));
         for (String file : KEPT) {
             Files.copy(directory.path().resolve(file), kept.resolve(file), StandardCopyOption.REPLACE_EXISTING);
         }
-        session.out().println("Kept: " + kept);
+        context.out().println("Kept: " + kept);
         return 0;
     }
 }

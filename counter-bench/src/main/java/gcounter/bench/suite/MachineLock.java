@@ -18,7 +18,7 @@ final class MachineLock implements Closeable {
 
     private final FileChannel channel;
 
-    /** @throws IOException when somebody else measures */
+    /** @throws IOException if another run holds the lock */
     MachineLock() throws IOException {
         channel = IS_IGNORED ? null
                 : FileChannel.open(FILE, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -31,7 +31,7 @@ final class MachineLock implements Closeable {
         boolean unused = file.setWritable(true, false); // other users take the same one
     }
 
-    /** JMH looks once, when its runner is loaded: call this before. */
+    /** Switches JMH's own locking off. Call it before JMH's runner is loaded, which reads the property once. */
     static void takeFromJmh() {
         System.setProperty(IGNORE, "true");
     }

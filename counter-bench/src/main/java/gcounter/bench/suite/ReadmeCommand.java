@@ -25,15 +25,15 @@ final class ReadmeCommand implements Callable<Integer> {
             description = "Measures nothing, but takes the figures from these runs.")
     private List<Path> files = new ArrayList<>();
 
-    private final Session session;
+    private final BenchContext context;
 
-    ReadmeCommand(Session session) {
-        this.session = session;
+    ReadmeCommand(BenchContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
-        Readmes readmes = new Readmes(session.home());
+        Readmes readmes = new Readmes(context.home());
         List<FigureTable> tables = readmes.tables(names);
         List<Results> results = new ArrayList<>();
         for (Path file : files) {
@@ -42,7 +42,7 @@ final class ReadmeCommand implements Callable<Integer> {
         if (files.isEmpty()) {
             List<String> arguments = new ArrayList<>(List.of("readme"));
             names.forEach(name -> arguments.addAll(List.of("--table", name)));
-            results.addAll(measure(session, session.directory(null), tables, arguments, null));
+            results.addAll(measure(context, context.directory(null), tables, arguments, null));
         }
         if (names.isEmpty()) {
             tables = tables.stream().filter(table -> results.stream().anyMatch(table::isIn)).toList();
@@ -50,7 +50,7 @@ final class ReadmeCommand implements Callable<Integer> {
         if (tables.isEmpty()) {
             throw new IOException(files + " has figures for none of the READMEs' tables");
         }
-        readmes.draw(tables, results, session.out());
+        readmes.draw(tables, results, context.out());
         return 0;
     }
 
@@ -59,7 +59,7 @@ final class ReadmeCommand implements Callable<Integer> {
      *
      * @param rule null for the default
      */
-    static List<Results> measure(Session session, RunDirectory directory, List<FigureTable> tables,
+    static List<Results> measure(BenchContext context, RunDirectory directory, List<FigureTable> tables,
             List<String> arguments, StoppingRule rule) throws Exception {
         List<CommandLineOptions> selections = new ArrayList<>();
         for (String line : tables.stream().flatMap(table -> table.selections().stream()).distinct().toList()) {
@@ -67,9 +67,9 @@ final class ReadmeCommand implements Callable<Integer> {
         }
         List<Results> results = new ArrayList<>();
         if (!selections.isEmpty()) {
-            results.add(session.measure(directory, new Experiment(arguments, selections, rule)));
+            results.add(context.measure(directory, new Experiment(arguments, selections, rule)));
         }
-        WorkbenchRuns runs = new WorkbenchRuns(session.home(), directory.path(), session.err());
+        WorkbenchRuns runs = new WorkbenchRuns(context.home(), directory.path(), context.err());
         String command = "bench " + String.join(" ", arguments);
         if (tables.contains(FigureTable.WORKBENCH)) {
             results.add(runs.tests(command));

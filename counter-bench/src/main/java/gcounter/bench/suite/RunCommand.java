@@ -1,10 +1,15 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.experiment.Answer;
+import gcounter.bench.experiment.Answers;
 import gcounter.bench.experiment.StoppingRule;
-import gcounter.bench.sweep.Variant;
-import gcounter.bench.sweep.VariantFlags;
+import gcounter.bench.experiment.Variant;
+import gcounter.bench.experiment.VariantFlags;
+import gcounter.maelstrom.cli.ExitStatus;
+import gcounter.maelstrom.cli.OptionRules;
 import gcounter.maelstrom.cli.TimeSpan;
 import gcounter.maelstrom.profile.Profile;
+import gcounter.maelstrom.program.Revision;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,10 +28,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code bench run}: any benchmarks, with JMH's own options. Main thread. */
+/** The command {@code bench run}: runs any benchmarks, with JMH's own options. Main thread. */
 @Command(name = "run", sortOptions = false,
         description = {"Any benchmarks, chosen and set up with JMH's own patterns and options.",
-            "For example, some contenders; and the node with your changes against the last commit:",
+            "For example, two add paths; and your changes against the last commit:",
             "  bench run AddPathBenchmark.handlers4 -p path=node,lock -f 3",
             "  bench run NodeBenchmark --rev before=HEAD --budget 5m --profile cpu"})
 final class RunCommand implements Callable<Integer> {
@@ -42,8 +47,12 @@ final class RunCommand implements Callable<Integer> {
     private final VariantFlags variants = new VariantFlags();
 
     @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
-            description = "Draw a flame graph for each contender: cpu, alloc or lock. Default: none")
+            description = "After the rounds, draw flame graphs of the variants and of their differences: cpu, alloc or"
+                + " lock. cpu also lists the functions that changed most. Default: none")
     private Profile profile;
+
+    @Option(names = "--bisect", description = Answers.BISECT_HELP)
+    private boolean bisect;
 
     @Option(names = {"-h", "--help"}, description = "Show this help, and JMH's options.")
     private boolean help;
@@ -54,20 +63,20 @@ final class RunCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    private final Session session;
+    private final BenchContext context;
 
-    private RunCommand(Session session) {
-        this.session = session;
+    private RunCommand(BenchContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
         CommandLineOptions options = new CommandLineOptions(jmh.toArray(String[]::new));
         if (help) {
-            spec.commandLine().usage(session.out());
-            session.out().println("\nJMH's options:\n");
+            spec.commandLine().usage(context.out());
+            context.out().println("\nJMH's options:\n");
             options.showHelp();
-        } else if (!isAnswered(options)) {
+        } else if (!printList(options)) {
             if (options.getIncludes().isEmpty()) {
                 throw new CommandLineOptionException("which benchmarks? Give a part of their names, or . for all;"
                         + " bench list shows them");
@@ -79,31 +88,41 @@ final class RunCommand implements Callable<Integer> {
             }
             if (!options.shouldFailOnError().orElse(true)) {
                 throw new CommandLineOptionException("-foe false is not possible, because a comparison needs all of its"
-                        + " contenders; -e PATTERN leaves a benchmark out");
+                        + " variants; -e PATTERN leaves a benchmark out");
             }
-            session.measure(session.directory(directory), new Experiment(
-                    spec.root().commandLine().getParseResult().originalArgs(), List.of(options), variants(options),
-                    profile, budget == null ? null : StoppingRule.within(budget)));
+            return run(options);
         }
         return 0;
     }
 
-    private List<BuiltVariant> variants(CommandLineOptions options) throws Exception {
+    private int run(CommandLineOptions options) throws Exception {
         List<Variant> wanted = variants.variants();
-        if (wanted.size() == 1) {
-            return List.of(BuiltVariant.NONE);
-        }
-        if (options.getForkCount().orElse(1) == 0) {
+        OptionRules.require(!bisect || wanted.size() > 1, "--bisect needs a variant to compare with, such as --rev");
+        if (!wanted.contains(Variant.NONE) && options.getForkCount().orElse(1) == 0) {
             throw new CommandLineOptionException("-f 0 is not possible with --rev, --jdk or --java-opts, because each"
                     + " variant needs processes of its own");
         }
-        return BuiltVariant.of(wanted, session.home(), session.err()::println);
+        RunDirectory files = context.directory(directory);
+        List<BuiltVariant> built;
+        try {
+            built = BuiltVariant.of(wanted, context.home(), context.err()::println);
+        } catch (Revision.BuildException e) {
+            context.err().println("bench: " + e.getMessage());
+            return bisect ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
+        }
+        List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
+        Answers answers = context.answer(files, new Experiment(typed, List.of(options), built, profile,
+                budget == null ? null : StoppingRule.within(budget)));
+        if (profile == null) {
+            answers.profileHint("counter-bench/bench", typed).ifPresent(context.err()::println);
+        }
+        return bisect ? answers.bisectStatus() : 0;
     }
 
-    /** Answers what JMH answers without a run. */
-    private boolean isAnswered(CommandLineOptions options) throws Exception {
+    /** Prints the list that one of JMH's options asks for. Returns false if none does. */
+    private boolean printList(CommandLineOptions options) throws Exception {
         Runner runner = new Runner(options,
-                OutputFormatFactory.createFormatInstance(session.out(), VerboseMode.NORMAL));
+                OutputFormatFactory.createFormatInstance(context.out(), VerboseMode.NORMAL));
         if (options.shouldList()) {
             runner.list();
         } else if (options.shouldListWithParams()) {
@@ -119,7 +138,7 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** JMH's options begin with one dash, and are not picocli's. */
-    static CommandLine commandLine(Session session) {
-        return new CommandLine(new RunCommand(session)).setUnmatchedOptionsArePositionalParams(true);
+    static CommandLine commandLine(BenchContext context) {
+        return new CommandLine(new RunCommand(context)).setUnmatchedOptionsArePositionalParams(true);
     }
 }

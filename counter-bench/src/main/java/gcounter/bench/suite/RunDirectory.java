@@ -1,5 +1,6 @@
 package gcounter.bench.suite;
 
+import gcounter.bench.experiment.Explanation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,38 +8,45 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import org.openjdk.jmh.runner.options.Options;
 
 /**
- * Where the files of a run go.
+ * The directory with the files of a run. Immutable.
  *
- * @param isNamed   whether the user has chosen it; {@code latest} is the last of the others
- * @param isResumed whether the run goes on with what lies there
+ * @param isResumed whether the run goes on with the results in it
  */
-record RunDirectory(Path path, boolean isNamed, boolean isResumed) {
+record RunDirectory(Path path, boolean isResumed) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
 
     /**
-     * Makes the directory for a run that begins.
+     * Creates the directory for a new run.
      *
-     * @param wanted null for {@code store/bench/<time>}
+     * @param wanted null for {@code store/bench/<time>}, which becomes {@code latest} at once, even if the run fails
      */
     static RunDirectory fresh(Path wanted) throws IOException {
-        Path path = wanted != null ? wanted
-                : Path.of("store", "bench", TIME.format(LocalDateTime.now(ZoneOffset.UTC)));
-        return new RunDirectory(Files.createDirectories(path), wanted != null, false);
+        if (wanted != null) {
+            return new RunDirectory(Files.createDirectories(wanted), false);
+        }
+        Path path = Files.createDirectories(Path.of("store", "bench", TIME.format(LocalDateTime.now(ZoneOffset.UTC))));
+        Path latest = path.resolveSibling("latest");
+        Files.deleteIfExists(latest);
+        Files.createSymbolicLink(latest, path.getFileName());
+        return new RunDirectory(path, false);
     }
 
-    /** JMH's words for people: where its {@code -o} says, or here. */
-    Path log(Options jmh) {
-        return jmh.getOutput().hasValue() ? Path.of(jmh.getOutput().get()) : path.resolve("jmh.log");
-    }
-
-    void markLatest() throws IOException {
-        if (!isNamed && !isResumed) {
-            Path latest = path.resolveSibling("latest");
-            Files.deleteIfExists(latest);
-            Files.createSymbolicLink(latest, path.getFileName());
+    /** Deletes the report and the flame graphs of an earlier run, which could be mistaken for those of this one. */
+    void removeEarlierReport() throws IOException {
+        if (isResumed) {
+            return;
+        }
+        Files.deleteIfExists(path.resolve("report.html"));
+        Files.deleteIfExists(path.resolve("report.txt"));
+        Path parent = path.resolve(Explanation.DIRECTORY);
+        if (Files.isDirectory(parent)) {
+            try (var graphs = Files.newDirectoryStream(parent, "*-{cpu,alloc,lock}.html")) {
+                for (Path graph : graphs) {
+                    Files.delete(graph);
+                }
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 package gcounter.bench.suite;
 
 import gcounter.bench.report.Environment;
+import gcounter.maelstrom.program.CpuQuota;
 import gcounter.maelstrom.report.Machine;
 import gcounter.node.ProgramVersion;
 import java.io.IOException;
@@ -16,10 +17,9 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import org.openjdk.jmh.util.Version;
 
-/** Looks at the machine when a run begins and when it ends: what it is, and what else it did in between. */
+/** Records the machine of a run, and the load that other programs put on it meanwhile. Main thread. */
 final class Surroundings {
     private static final double NANOS = 1e9;
-    private static final double MICROS = 1e6;
     private static final double HUNDREDTHS = 100;
     private static final double THOUSANDTHS = 1000;
     // Places in /proc/stat's first line, and in /proc/self/stat from behind the program's name.
@@ -31,7 +31,7 @@ final class Surroundings {
     private static final int OWN_TIMES_END = 15;
 
     /**
-     * Ticks since the machine started; NaN where it does not tell (other systems than Linux).
+     * Ticks since the machine started; NaN on systems other than Linux.
      *
      * @param own of this process and of its children that have ended
      */
@@ -46,11 +46,11 @@ final class Surroundings {
 
     /** @param home the repository */
     Surroundings(Path home) {
-        this.commit = commit(home); // now: what the run writes may itself change the repository
+        this.commit = commit(home); // now, because the run may write to the repository
     }
 
     /**
-     * What there is to say by now.
+     * Returns the record of the run so far.
      *
      * @param arguments with which {@code bench} repeats it; none when it can't
      * @param flags     of the JVMs that measured
@@ -98,10 +98,9 @@ final class Surroundings {
         return Arrays.stream(line.split("\\s+"), from, to).mapToDouble(Double::parseDouble).toArray();
     }
 
-    /** For how long a quota has stopped this group of processes; 0 where there is none. */
+    /** Returns the time for which a CPU quota has stopped this cgroup; 0 without a quota. */
     private static double throttledSeconds() {
-        return lines("/sys/fs/cgroup/cpu.stat").stream().filter(line -> line.startsWith("throttled_usec"))
-                .mapToDouble(line -> Double.parseDouble(line.split(" ")[1]) / MICROS).findFirst().orElse(0);
+        return CpuQuota.current().map(CpuQuota::throttledSeconds).orElse(0.0);
     }
 
     private static List<String> lines(String file) {
@@ -112,7 +111,7 @@ final class Surroundings {
         }
     }
 
-    /** As git says it; that of the program's version where there is no git or no repository, as in a package. */
+    /** Returns the current commit. Without git or a repository, returns the commit that was built. */
     private static String commit(Path home) {
         String built = ProgramVersion.number().replaceFirst("^[^+]*\\+g", "");
         try {

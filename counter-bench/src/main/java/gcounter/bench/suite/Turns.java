@@ -12,20 +12,23 @@ import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.WorkloadParams;
 
 /**
- * Divides what a fork has measured among the contenders that took turns in it, one iteration each. JMH believes that
- * all iterations were the first contender's. Stateless.
+ * Divides the result of a fork among the cases that took turns in it, one iteration each. JMH assumes that
+ * all iterations were the first case's. Stateless.
  */
 final class Turns {
     private Turns() {}
 
-    /** The result of each contender, in their order. */
-    static Map<Contender, RunResult> divide(RunResult fork, List<Contender> contenders) {
-        Map<Contender, RunResult> results = new LinkedHashMap<>();
-        for (Contender contender : contenders) {
-            BenchmarkParams params = params(fork.getParams(), contender.params());
+    /** The result of each case, in their order. */
+    static Map<BenchmarkCase, RunResult> divide(RunResult fork, List<BenchmarkCase> cases) {
+        if (cases.size() == 1) {
+            return Map.of(cases.get(0), fork); // keeps the results of profilers that cover the whole fork
+        }
+        Map<BenchmarkCase, RunResult> results = new LinkedHashMap<>();
+        for (BenchmarkCase one : cases) {
+            BenchmarkParams params = params(fork.getParams(), one.params());
             int turn = results.size();
-            results.put(contender, new RunResult(params, fork.getBenchmarkResults().stream()
-                    .map(all -> new BenchmarkResult(params, part(all.getIterationResults(), turn, contenders.size())))
+            results.put(one, new RunResult(params, fork.getBenchmarkResults().stream()
+                    .map(all -> new BenchmarkResult(params, part(all.getIterationResults(), turn, cases.size())))
                     .toList()));
         }
         return results;
@@ -42,7 +45,7 @@ final class Turns {
         return part;
     }
 
-    /** The same with other parameters of the benchmark. JMH has no shorter way. */
+    /** Copies a fork's settings with other parameters. JMH has no method for that. */
     private static BenchmarkParams params(BenchmarkParams fork, Map<String, String> params) {
         WorkloadParams own = new WorkloadParams();
         params.forEach((name, value) -> own.put(name, value, 0));

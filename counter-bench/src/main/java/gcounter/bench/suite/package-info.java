@@ -1,7 +1,5 @@
 /**
- * The program behind {@code counter-bench/bench}: what is run, how far it is, where it ran, what is left behind,
- * and the tables of figures in the READMEs.
- * The main thread; JMH's forks measure.
- * Knows JMH and the report, and the benchmarks by name only.
+ * The commands of {@code counter-bench/bench}: they select benchmarks, run JMH's forks and store the results.
+ * Main thread. The package uses JMH and the report, and knows the benchmarks by name only.
  */
 package gcounter.bench.suite;

@@ -1,60 +1,80 @@
 package gcounter.bench.sweep;
 
+import gcounter.bench.experiment.Builds;
+import gcounter.maelstrom.program.Revision;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * What a sweep is to try: every setup at every rate, so many times; or every setup at rates that a search for its knee
- * asks for. Immutable.
+ * The plan of a sweep: every series at every rate, or at the rates that a search for its knee picks. Immutable.
  *
- * @param rates       in rising order; of a search the first one alone
- * @param repetitions of a search, how often the rates next to the knee are tried
- * @param mostP99     how long 99 % of the operations may take for a search, in milliseconds; NaN for no search
- * @param flags       of every test
+ * @param rates       in rising order; a search has only the rate at which it starts
+ * @param repetitions the number of rounds; in a search, how often the rates next to the knee are tested
+ * @param mostP99     a search's bound on the 99th percentile latency, in milliseconds; NaN without a search
+ * @param flags       the flags that all tests share
  */
-public record Grid(List<Setup> setups, List<Double> rates, int repetitions, double mostP99, List<String> flags) {
+record Grid(List<Series> series, List<Double> rates, int repetitions, double mostP99, List<String> flags) {
     boolean isSearch() {
         return !Double.isNaN(mostP99);
     }
 
-    /** Whether there is one rate for all, so that setups differ in figures and not in curves. */
     boolean hasOneRate() {
         return rates.size() == 1 && !isSearch();
     }
 
-    /**
-     * The tests in the order in which they run, of a search the first ones: all setups in turn, and a repetition is a
-     * whole round, so that a bad minute strikes all.
-     */
-    public List<Point> points() {
-        return IntStream.rangeClosed(1, repetitions).mapToObj(this::round).flatMap(List::stream).toList();
+    /** Returns whether series are compared at the same rates. */
+    boolean compares() {
+        return series.size() > 1 && !isSearch();
     }
 
-    /**
-     * The tests of one round.
-     *
-     * @param repetition from 1 on; also beyond the last
-     */
-    List<Point> round(int repetition) {
-        int before = (repetition - 1) * rates.size() * setups.size();
-        List<Point> points = new ArrayList<>();
-        for (double rate : rates) {
-            for (Setup setup : setups) {
-                points.add(new Point(before + points.size(), setup, setup.label(setups), rate, repetition));
-            }
+    /** Returns the planned tests, round by round. */
+    List<Point> points() {
+        return IntStream.range(0, repetitions).boxed().flatMap(round -> rates.stream()
+                .flatMap(rate -> series.stream().map(one -> point(one, rate, round)))).toList();
+    }
+
+    /** @param round from 0 on; may lie beyond the planned rounds */
+    Point point(Series one, double rate, int round) {
+        int place = (round * rates.size() + rates.indexOf(rate)) * series.size() + series.indexOf(one);
+        return new Point(place, one, one.label(series), rate, round + 1);
+    }
+
+    /** Returns the tests of a series at a rate, up to the first round that has not finished. */
+    List<TestFigures> rounds(Series one, double rate, Map<Point, TestFigures> finished) {
+        return Stream.iterate(0, round -> round + 1).map(round -> finished.get(point(one, rate, round)))
+                .takeWhile(Objects::nonNull).toList();
+    }
+
+    /** Builds the revisions, and returns the grid with their programs. */
+    Grid built(Consumer<String> console) throws IOException, InterruptedException, Revision.BuildException {
+        Builds builds = new Builds(series.stream().map(Series::variant).toList(), console);
+        List<Series> built = new ArrayList<>();
+        for (Series one : series) {
+            built.add(builds.program(one.bin(), one.variant()).map(one::with).orElse(one));
         }
-        return points;
+        return new Grid(built, rates, repetitions, mostP99, flags);
     }
 
-    /** For programs; two grids with the same are the same. */
+    /** Returns the directory's name for a sweep without {@code --name}. It must be the same in every release. */
+    String defaultName() {
+        return String.format(Locale.ROOT, "%08x", ("Grid[setups=" + series + ", rates=" + rates + ", repetitions="
+                + repetitions + ", mostP99=" + mostP99 + ", flags=" + flags + "]").hashCode());
+    }
+
+    /** Returns the content of {@code grid.json}, which identifies the sweep. */
     Map<String, Object> results() {
         Map<String, Object> results = new LinkedHashMap<>();
-        results.put("series", setups.stream().collect(Collectors.toMap(setup -> setup.label(setups),
+        results.put("series", series.stream().collect(Collectors.toMap(one -> one.label(series),
                 Function.identity(), (one, other) -> one, LinkedHashMap::new)));
         results.put("rates", rates);
         results.put("repetitions", repetitions);

@@ -6,33 +6,31 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * How far a cluster can be loaded: its knee is the highest rate at which 99 % of the operations that were due
- * began, 99 % of those that succeeded took no longer than ten times the best such figure of the series, and the
- * test was valid.
+ * Finds the knee of a series: the highest rate that it carries. At that rate, the tests are valid, 99 % of the
+ * scheduled operations begin, and the 99th percentile latency is within ten times the best of the series.
  *
- * <p>A rule of thumb rather than a fit of a curve: it means the same for curves of three points and of thirty, and
- * whoever reads the table can check it. Stateless.
+ * <p>Unlike a fitted curve, this rule means the same for three rates and for thirty, and a reader of the table can
+ * check it. Stateless.
  */
 final class Knee {
     static final double MISSING = 0.01;
     static final double SLOWER = 10;
-    /** There is none: no rate was kept up with. */
+    /** The index of the knee if the series carries no rate. */
     static final int NONE = -1;
 
     private Knee() {
     }
 
-    /** Whether a rate was kept up with, with answers in time. */
     static boolean carried(Step step, double mostP99) {
         return step.keptUp() && step.valid() == Validity.VALID && step.p99() <= mostP99;
     }
 
-    /** The same with a bound that is given: the last rate before the first one that was not carried. */
+    /** Returns the index of the knee in a search: that of the last rate before the first that is not carried. */
     static int of(List<Step> steps, double mostP99) {
         return (int) IntStream.range(0, steps.size()).takeWhile(i -> carried(steps.get(i), mostP99)).count() - 1;
     }
 
-    /** What was found by a search, in a sentence without its subject. */
+    /** Returns the result of a search, as a sentence without its subject. */
     static String sentence(List<Step> steps, int knee, double mostP99) {
         String bound = " operations/s at p99 ≤ " + Numbers.format(mostP99) + " ms";
         if (knee == NONE) {
@@ -47,7 +45,7 @@ final class Knee {
                 + Numbers.format(Math.ceil((high - low) / 2 / digit) * digit) + bound;
     }
 
-    /** @return the place of the knee among the steps, which are in rising order of their rates; or NONE */
+    /** Returns the index of the knee among steps in rising order of their rates, or {@link #NONE}. */
     static int of(List<Step> steps) {
         double best = steps.stream().filter(step -> step.keptUp() && step.hasLatencies()).mapToDouble(Step::p99).min()
                 .orElse(Double.NaN);

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Looks for the rate up to which a cluster carries its load: doubles the rate until it does not, or halves it until it
- * does, then halves the gap between the two until it is small, and tries both ends again, so that no single test
- * decides. What it asks next depends on what came of its tests alone. Immutable.
+ * Searches for the highest rate that a cluster carries. It doubles or halves the rate until the knee lies between two
+ * rates, and bisects that gap. Then it repeats the tests at both ends, so that no single test decides. The next rate
+ * depends only on the results so far. Immutable.
  *
  * @param start       the first rate to try
  * @param most        the highest
@@ -16,18 +16,18 @@ import java.util.SortedMap;
  * @param repetitions how often both ends of the gap are tried in the end
  */
 record KneeSearch(double start, double most, double mostP99, int repetitions) {
-    /** Both ends of the gap are so near each other when it is small. */
+    /** The bisection ends when the ends of the gap differ by this factor. */
     private static final double NEAR = 1.06;
     private static final double LEAST_RATE = 1;
     private static final MathContext DIGITS = new MathContext(3);
 
     /**
-     * The rate to try next; NaN when there is nothing more to be found.
+     * Returns the rate to try next, or NaN when the search is over.
      *
-     * @param tried what came of the tests up to now, by their rates
+     * @param tried the finished tests, by rate
      */
-    double next(SortedMap<Double, List<Outcome>> tried) {
-        List<Step> steps = tried.entrySet().stream().map(one -> Step.of(one.getKey(), one.getValue())).toList();
+    double next(SortedMap<Double, List<TestFigures>> tried) {
+        List<Step> steps = tried.entrySet().stream().map(one -> new Step(one.getKey(), one.getValue())).toList();
         int knee = Knee.of(steps, mostP99);
         if (steps.isEmpty()) {
             return start;
@@ -48,7 +48,7 @@ record KneeSearch(double start, double most, double mostP99, int repetitions) {
         return Double.isNaN(rate) ? again(tried, high) : rate;
     }
 
-    private double again(SortedMap<Double, List<Outcome>> tried, double rate) {
+    private double again(SortedMap<Double, List<TestFigures>> tried, double rate) {
         return tried.get(rate).size() < repetitions ? rate : Double.NaN;
     }
 

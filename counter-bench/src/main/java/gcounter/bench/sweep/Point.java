@@ -1,5 +1,6 @@
 package gcounter.bench.sweep;
 
+import gcounter.maelstrom.plot.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,11 +10,15 @@ import java.util.Locale;
  * One test of a sweep.
  *
  * @param place      its place among the tests, from 0 on
- * @param label      the setup's, for people
- * @param rate       operations a second that are asked for
- * @param repetition which time this is, from 1 on
+ * @param label      the label of its series
+ * @param rate       the requested operations per second
+ * @param repetition its round, from 1 on
  */
-public record Point(int place, Setup setup, String label, double rate, int repetition) {
+record Point(int place, Series series, String label, double rate, int repetition) {
+    String title() {
+        return label + " at " + Numbers.format(rate) + "/s";
+    }
+
     /** The name of its directory. */
     String id() {
         String slug = (label + "-" + figure(rate)).replaceAll("[^A-Za-z0-9.]+", "-");
@@ -23,16 +28,16 @@ public record Point(int place, Setup setup, String label, double rate, int repet
     /**
      * The arguments of the command line that runs it.
      *
-     * @param more flags that all tests of the sweep have
+     * @param more the flags that all tests share
      */
-    public List<String> arguments(List<String> more) {
-        List<String> arguments = new ArrayList<>(List.of("test", "--bin", setup.bin().toString(), "--node-count",
-                Integer.toString(setup.nodes()), "--latency", Long.toString(setup.latency()), "--concurrency",
-                setup.concurrency(), "--rate", figure(rate)));
-        arguments.addAll(setup.variant().flags());
+    List<String> arguments(List<String> more) {
+        List<String> arguments = new ArrayList<>(List.of("test", "--bin", series.bin().toString(), "--node-count",
+                Integer.toString(series.nodes()), "--latency", Long.toString(series.latency()), "--concurrency",
+                series.concurrency(), "--rate", figure(rate)));
+        arguments.addAll(series.variant().flags());
         arguments.addAll(more);
         arguments.add("--");
-        arguments.addAll(setup.arguments());
+        arguments.addAll(series.arguments());
         return arguments;
     }
 

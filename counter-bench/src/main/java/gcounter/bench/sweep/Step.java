@@ -1,58 +1,83 @@
 package gcounter.bench.sweep;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.google.common.math.Quantiles;
 import gcounter.maelstrom.check.Validity;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
-/**
- * What came of one rate of a series: the medians of its repetitions. Latencies are NaN where nothing that was due
- * after the warm-up was answered.
- *
- * @param p99Least the least p99 of a repetition
- * @param p99Most  the greatest
- * @param nodeCpu  microseconds of the nodes' processor time for each operation; NaN when it is not known
- * @param messages between servers, for each operation
- * @param keptUp   whether the operations that were due began, in most repetitions
- * @param limit    who was the limit, in the first repetition that did not keep up; or empty
- * @param valid    the worst verdict of a repetition
- */
-@JsonNaming(PropertyNamingStrategies.KebabCaseStrategy.class)
-record Step(double rate, double achieved, double p50, double p99, double p99Least, double p99Most,
-            @JsonProperty("node-cpu-us-per-op") double nodeCpu,
-            @JsonProperty("messages-per-operation") double messages, boolean keptUp, String limit, Validity valid) {
-    static Step of(double rate, List<Outcome> outcomes) {
-        double[] p99 = sorted(outcomes, Outcome::p99);
-        boolean any = p99.length > 0;
-        return new Step(rate, median(sorted(outcomes, Outcome::achieved)), median(sorted(outcomes, Outcome::p50)),
-                median(p99), any ? p99[0] : Double.NaN, any ? p99[p99.length - 1] : Double.NaN,
-                median(sorted(outcomes, Outcome::nodeCpu)), median(sorted(outcomes, Outcome::messages)),
-                median(sorted(outcomes, Outcome::missing)) <= Knee.MISSING,
-                outcomes.stream().filter(outcome -> !outcome.keptUp()).map(Outcome::limit).findFirst().orElse(""),
-                outcomes.stream().map(Outcome::valid).reduce(Validity.VALID, Validity::and));
+/** The tests of one series at one rate, summarised by medians. A figure that no test measured is NaN. Immutable. */
+record Step(double rate, List<TestFigures> tests) {
+    double median(SweepFigure figure) {
+        return median(test -> test.get(figure));
     }
 
-    private static double[] sorted(List<Outcome> outcomes, ToDoubleFunction<Outcome> figure) {
-        return outcomes.stream().mapToDouble(figure).filter(value -> !Double.isNaN(value)).sorted().toArray();
+    private double median(ToDoubleFunction<TestFigures> figure) {
+        double[] values = measured(figure).toArray();
+        return values.length == 0 ? Double.NaN : Quantiles.median().compute(values);
     }
 
-    private static double median(double[] sorted) {
-        if (sorted.length == 0) {
-            return Double.NaN;
-        }
-        int half = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
+    private DoubleStream measured(ToDoubleFunction<TestFigures> figure) {
+        return tests.stream().mapToDouble(figure).filter(Double::isFinite);
     }
 
-    /** Whether anything was answered that was due after the warm-up, in any repetition. */
+    double achieved() {
+        return median(SweepFigure.THROUGHPUT);
+    }
+
+    double p50() {
+        return median(SweepFigure.P50);
+    }
+
+    double p99() {
+        return median(SweepFigure.P99);
+    }
+
+    double p99Least() {
+        return measured(test -> test.get(SweepFigure.P99)).min().orElse(Double.NaN);
+    }
+
+    double p99Most() {
+        return measured(test -> test.get(SweepFigure.P99)).max().orElse(Double.NaN);
+    }
+
     boolean hasLatencies() {
-        return !Double.isNaN(p99);
+        return !Double.isNaN(p99());
     }
 
-    /** For people. */
+    /** Returns whether most tests kept up with the rate. */
+    boolean keptUp() {
+        return median(TestFigures::missing) <= Knee.MISSING;
+    }
+
+    /** Returns the bottleneck of the first test that did not keep up, or an empty string. */
+    String limit() {
+        return tests.stream().filter(test -> !test.keptUp()).map(TestFigures::limit).findFirst().orElse("");
+    }
+
+    /** Returns the worst verdict. */
+    Validity valid() {
+        return tests.stream().map(TestFigures::valid).reduce(Validity.VALID, Validity::and);
+    }
+
     String verdict() {
-        return valid.remark() + (hasLatencies() ? "" : ", " + Outcome.NO_LATENCIES);
+        return valid().remark() + (hasLatencies() ? "" : ", " + TestFigures.NO_LATENCIES);
+    }
+
+    @JsonValue
+    Map<String, Object> json() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("rate", rate);
+        Stream.of(SweepFigure.values()).forEach(figure -> json.put(figure.key(), median(figure)));
+        json.put("p99-least", p99Least());
+        json.put("p99-most", p99Most());
+        json.put("kept-up", keptUp());
+        json.put("limit", limit());
+        json.put("valid", valid());
+        return json;
     }
 }

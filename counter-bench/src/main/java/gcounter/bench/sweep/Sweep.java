@@ -1,11 +1,15 @@
 package gcounter.bench.sweep;
 
-import gcounter.bench.experiment.Ratio;
-import gcounter.bench.experiment.RoundOrder;
+import com.google.common.base.Stopwatch;
+import gcounter.bench.experiment.Answer;
+import gcounter.bench.experiment.ExperimentException;
+import gcounter.bench.experiment.Explanation;
+import gcounter.bench.experiment.Group;
+import gcounter.bench.experiment.Rounds;
 import gcounter.bench.experiment.StoppingRule;
 import gcounter.maelstrom.check.Validity;
 import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.run.TestProcess;
+import gcounter.maelstrom.profile.Profile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,183 +20,182 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** Runs the tests of a grid that have not been run yet, and says how it goes. Main thread. */
-public final class Sweep {
-    private static final int LAST_VERDICT = 2;
-    private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
+/**
+ * Runs the tests that a sweep still lacks, and prints its progress. {@link Rounds} picks the tests of a grid and
+ * decides when to stop. In a search for the knee, {@link KneeSearch} does. Main thread.
+ */
+final class Sweep {
     private static final int MINUTE = 60;
     private static final double MOST_RATE = 1e9;
     private static final double PERCENT = 100;
     /** How often a search tries a rate while other programs keep the machine busy. */
     private static final int ATTEMPTS = 3;
-    private static final RoundOrder ORDER = new RoundOrder(1);
 
     private final Grid grid;
-    private final SweepDirectory store;
-    private final TestProcess tests;
-    private final StoppingRule rule;
+    private final SweepTests tests;
+    private final Duration budget;
     private final Consumer<String> console;
     private final EarlierTests earlier;
-    private final Map<Point, Outcome> outcomes = new LinkedHashMap<>();
+    private final Map<Point, TestFigures> finished = new LinkedHashMap<>();
+    private final List<Explanation> explanations = new ArrayList<>();
+    private final Stopwatch measuring = Stopwatch.createUnstarted();
+    private int measured;
 
     /**
-     * @param rule    adds rounds to those of the grid until it has seen enough; null for none
+     * @param budget  the time in which rounds are added to those of the grid; null for none
      * @param console takes a line for each test
      */
-    public Sweep(Grid grid, SweepDirectory store, TestProcess tests, StoppingRule rule, Consumer<String> console) {
-        this.grid = grid;
-        this.store = store;
+    Sweep(SweepTests tests, Duration budget, Consumer<String> console) {
+        this.grid = tests.grid();
         this.tests = tests;
-        this.rule = rule;
+        this.budget = budget;
         this.console = console;
-        this.earlier = new EarlierTests(store);
+        this.earlier = new EarlierTests(tests.store());
     }
 
-    /** A test came to no verdict, or what is left of earlier ones can't be read. Says why in a sentence. */
-    public static final class Stopped extends Exception {
-        private static final long serialVersionUID = 1;
-
-        Stopped(String sentence) {
-            super(sentence, null, false, false);
-        }
-    }
-
-    /** Runs what is left to run. */
-    public void run() throws IOException, InterruptedException, Stopped {
+    void run() throws IOException, InterruptedException {
         if (grid.isSearch()) {
             search();
-        } else {
-            runAll();
+            return;
+        }
+        finished.putAll(earlier.findAll(grid, grid.compares() && (budget != null || grid.repetitions() > 1)));
+        if (!finished.isEmpty()) {
+            console.accept(finished.size() + " of " + Math.max(finished.size(), grid.points().size())
+                    + " tests have been run before.");
+        }
+        if (!earlier.remark().isEmpty()) {
+            console.accept(earlier.remark());
+        }
+        if (grid.compares() && finished.size() < grid.points().size()) {
+            for (Point point : grid.points().subList(0, grid.series().size())) {
+                tests.warmUp(point);
+            }
+        }
+        Rounds rounds = budget == null ? Rounds.exactly(grid.repetitions(), null)
+                : Rounds.atLeast(grid.repetitions(), StoppingRule.within(budget));
+        rounds.run(grid.rates().stream().map(AtRate::new).toList(), measuring.start()::elapsed,
+                line -> console.accept("sweep: " + line));
+    }
+
+    /** Profiles every series at every rate, to explain the differences. */
+    void explain(Profile profile) throws IOException, InterruptedException {
+        for (double rate : grid.rates()) {
+            explanations.addAll(Explanation.of(new AtRate(rate), profile));
         }
     }
 
-    /** What came of the tests that have ended, also where something ended the sweep early; null when none has. */
-    public SweepReport report() {
-        return outcomes.isEmpty() ? null : new SweepReport(grid, outcomes, rule);
+    /** Returns the report on the tests that have finished so far, or null if none has. */
+    SweepReport report() {
+        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations);
     }
 
-    /** A test of each setup in turn, so that a noisy hour strikes all, until every search has ended. */
-    private void search() throws IOException, InterruptedException, Stopped {
+    /** All series at one rate. */
+    private final class AtRate implements Group<Series> {
+        private final double rate;
+
+        AtRate(double rate) {
+            this.rate = rate;
+        }
+
+        @Override
+        public List<Series> variants() {
+            return grid.series();
+        }
+
+        @Override
+        public Series reference(Series series) {
+            return series.reference(grid.series());
+        }
+
+        @Override
+        public int rounds(Series series) {
+            return grid.rounds(series, rate, finished).size();
+        }
+
+        @Override
+        public void measure(List<Series> variants, int round) throws IOException, InterruptedException {
+            for (Series series : variants) {
+                Point point = grid.point(series, rate, round);
+                finished.put(point, tests.measure(point));
+                measured++;
+                console.accept(progress(point));
+            }
+        }
+
+        @Override
+        public Answer answer(Series series) {
+            return SeriesComparison.of(grid, finished, series, rate).answer();
+        }
+
+        @Override
+        public Map<Series, Path> profile(Profile profile) throws IOException, InterruptedException {
+            Map<Series, Path> graphs = new HashMap<>();
+            for (Series series : grid.series()) {
+                Point point = grid.point(series, rate, 0);
+                console.accept("Profiling " + point.title());
+                tests.profile(point, profile).ifPresentOrElse(graph -> graphs.put(series, graph), () -> console.accept(
+                        "There is no flame graph of " + point.label() + ": only a node on a JVM writes one."));
+            }
+            return graphs;
+        }
+    }
+
+    /** Tests the series in turn until every search has ended, so that a noisy hour affects all alike. */
+    private void search() throws IOException, InterruptedException {
         KneeSearch search = new KneeSearch(grid.rates().get(0), MOST_RATE, grid.mostP99(), grid.repetitions());
-        Map<Setup, SortedMap<Double, List<Outcome>>> tried = new HashMap<>();
-        for (int before = -1; before < outcomes.size(); ) {
-            before = outcomes.size();
-            for (Setup setup : grid.setups()) {
-                SortedMap<Double, List<Outcome>> its = tried.computeIfAbsent(setup, key -> new TreeMap<>());
+        Map<Series, SortedMap<Double, List<TestFigures>>> tried = new HashMap<>();
+        for (int before = -1; before < finished.size(); ) {
+            before = finished.size();
+            for (Series series : grid.series()) {
+                SortedMap<Double, List<TestFigures>> its = tried.computeIfAbsent(series, key -> new TreeMap<>());
                 double rate = search.next(its);
                 if (!Double.isNaN(rate)) {
-                    List<Outcome> same = its.computeIfAbsent(rate, key -> new ArrayList<>());
-                    Point point = new Point(outcomes.size(), setup, setup.label(grid.setups()), rate, same.size() + 1);
+                    List<TestFigures> same = its.computeIfAbsent(rate, key -> new ArrayList<>());
+                    Point point = new Point(finished.size(), series, series.label(grid.series()), rate,
+                            same.size() + 1);
                     same.add(undisturbed(point));
-                    outcomes.put(point, same.get(same.size() - 1));
-                    console.accept("[" + outcomes.size() + "] " + describe(point));
+                    finished.put(point, same.get(same.size() - 1));
+                    console.accept("[" + finished.size() + "] " + describe(point));
                 }
             }
         }
     }
 
     /** Runs a test again when it was not carried because other programs kept the machine busy. */
-    private Outcome undisturbed(Point point) throws IOException, InterruptedException, Stopped {
-        Outcome outcome = earlier.outcome(point);
+    private TestFigures undisturbed(Point point) throws IOException, InterruptedException {
+        TestFigures figures = earlier.find(point);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            outcome = outcome == null || attempt > 0 ? run(point) : outcome;
-            if (!outcome.isDisturbed() || Knee.carried(Step.of(point.rate(), List.of(outcome)), grid.mostP99())) {
-                return outcome;
+            figures = figures == null || attempt > 0 ? tests.measure(point) : figures;
+            if (!figures.isDisturbed() || Knee.carried(new Step(point.rate(), List.of(figures)), grid.mostP99())) {
+                return figures;
             }
             console.accept(point.label() + " did not carry " + Numbers.format(point.rate()) + "/s while other programs "
-                    + "used " + Math.round(PERCENT * outcome.others()) + " % of the processors.");
+                    + "used " + Math.round(PERCENT * figures.others()) + " % of the processors.");
         }
-        throw new Stopped("The machine is too busy to find a knee. The same command goes on where it stopped: start it "
-                + "when the machine is quiet.");
+        throw new ExperimentException("The machine is too busy to find a knee. The same command goes on where it "
+                + "stopped: start it when the machine is quiet.");
     }
 
-    private void runAll() throws IOException, InterruptedException, Stopped {
-        List<Point> points = grid.points();
-        for (Point point : points) {
-            Outcome outcome = earlier.outcome(point);
-            if (outcome != null) {
-                outcomes.put(point, outcome);
-            }
+    private String progress(Point point) {
+        double elapsed = measuring.elapsed().toSeconds();
+        if (budget != null) {
+            return "[" + finished.size() + "] " + describe(point) + timeLeft(budget.toSeconds() - elapsed);
         }
-        if (!outcomes.isEmpty()) {
-            console.accept(outcomes.size() + " of " + points.size() + " tests have been run before.");
-        }
-        if (!earlier.remark().isEmpty()) {
-            console.accept(earlier.remark());
-        }
-        long start = System.nanoTime();
-        if (grid.setups().size() > 1 && outcomes.size() < points.size()) {
-            warmUp();
-        }
-        int known = outcomes.size();
-        int round = 0;
-        do {
-            round++;
-            for (Point point : order(round)) {
-                if (!outcomes.containsKey(point)) {
-                    outcomes.put(point, run(point));
-                    double elapsed = (System.nanoTime() - start) / NANOS;
-                    console.accept("[" + outcomes.size() + (rule == null ? "/" + points.size() : "") + "] "
-                            + describe(point) + timeLeft(rule == null
-                                    ? elapsed / (outcomes.size() - known) * (points.size() - outcomes.size())
-                                    : rule.budget().toSeconds() - elapsed));
-                }
-            }
-        } while (round < grid.repetitions() || rule != null && !rule.isOver(undecided(), round,
-                Duration.ofNanos(System.nanoTime() - start)));
-    }
-
-    /**
-     * Runs each setup for a second, and forgets what came of it. The first start of a program on a JDK makes its
-     * class-data archive, and would cost that setup its first round.
-     */
-    private void warmUp() throws IOException, InterruptedException {
-        List<String> flags = Stream.concat(grid.flags().stream(),
-                Stream.of("--time-limit", "1", "--warm-up", "0", "--recovery-time", "0")).toList();
-        for (Point point : grid.round(1).subList(0, grid.setups().size())) {
-            Path directory = store.beginWarmUp();
-            tests.run(point.arguments(flags), directory, directory.resolve("output.txt"));
-        }
-        store.endWarmUp();
-    }
-
-    /** The tests of a round. The order of the setups changes, so that a machine that becomes slower favours none. */
-    private List<Point> order(int round) {
-        List<Point> points = grid.round(round);
-        int setups = grid.setups().size();
-        return IntStream.range(0, grid.rates().size()).mapToObj(rate -> points.subList(rate * setups,
-                (rate + 1) * setups)).flatMap(same -> ORDER.of(same, round - 1).stream()).toList();
-    }
-
-    private List<Ratio> undecided() {
-        return Difference.of(grid, outcomes).stream().map(one -> one.ratios().get(one.decisive())).toList();
-    }
-
-    private Outcome run(Point point) throws IOException, InterruptedException, Stopped {
-        Path directory = store.begin(point);
-        Path output = directory.resolve("output.txt");
-        int exit = tests.run(point.arguments(grid.flags()), directory, output);
-        if (exit > LAST_VERDICT || !store.hasResults(point)) {
-            tests.awaitClose();
-            throw new Stopped("The test of " + point.label() + " at " + Numbers.format(point.rate())
-                    + "/s ended with exit status " + exit + ": " + TestProcess.lastLine(output));
-        }
-        return store.end(point);
+        int planned = grid.points().size();
+        return "[" + finished.size() + "/" + planned + "] " + describe(point)
+                + timeLeft(elapsed / measured * (planned - finished.size()));
     }
 
     private String describe(Point point) {
-        Outcome outcome = outcomes.get(point);
-        String valid = outcome.valid() == Validity.VALID ? "" : ", " + outcome.valid().remark();
-        String limit = outcome.limit().isEmpty() ? "" : ", limit: " + outcome.limit();
-        String latency = outcome.hasLatencies() ? "p50 " + Numbers.format(outcome.p50()) + " ms, p99 "
-                + Numbers.format(outcome.p99()) + " ms" : Outcome.NO_LATENCIES;
-        return point.label() + " at " + Numbers.format(point.rate()) + "/s: "
-                + Numbers.format(outcome.achieved()) + "/s, " + latency + limit + valid;
+        TestFigures test = finished.get(point);
+        String valid = test.valid() == Validity.VALID ? "" : ", " + test.valid().remark();
+        String limit = test.limit().isEmpty() ? "" : ", limit: " + test.limit();
+        String latency = test.hasLatencies() ? "p50 " + Numbers.format(test.get(SweepFigure.P50)) + " ms, p99 "
+                + Numbers.format(test.get(SweepFigure.P99)) + " ms" : TestFigures.NO_LATENCIES;
+        return point.title() + ": " + Numbers.format(test.get(SweepFigure.THROUGHPUT)) + "/s, " + latency + limit
+                + valid;
     }
 
     static String timeLeft(double seconds) {

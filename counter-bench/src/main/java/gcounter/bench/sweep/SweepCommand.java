@@ -1,6 +1,9 @@
 package gcounter.bench.sweep;
 
-import gcounter.bench.experiment.StoppingRule;
+import gcounter.bench.experiment.Answer;
+import gcounter.bench.experiment.Answers;
+import gcounter.bench.experiment.ExperimentException;
+import gcounter.bench.experiment.Interruption;
 import gcounter.maelstrom.cli.CommandText;
 import gcounter.maelstrom.cli.ExitStatus;
 import gcounter.maelstrom.cli.Main;
@@ -9,6 +12,7 @@ import gcounter.maelstrom.cli.SweepProvider;
 import gcounter.maelstrom.cli.TimeSpan;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.profile.Profile;
+import gcounter.maelstrom.program.Revision;
 import gcounter.maelstrom.run.TestProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,10 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code maelstrom sweep}: its flags, and what they come to. Main thread. */
+/** The command {@code maelstrom sweep}: checks its flags, runs the sweep and prints the answer. Main thread. */
 @Command(name = "sweep", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
         customSynopsis = "maelstrom sweep --bin [NAME=]PATH --rate RATE,RATE,... [OPTIONS] [-- ARGUMENTS]",
         description = {"Compares clusters, or finds out how much load they carry. It runs a short test for every "
@@ -41,7 +42,8 @@ import picocli.CommandLine.Spec;
             "has changed since.", "",
             "To find out whether a change matters, compare with the revision before it. The",
             "series take turns, and the answer is a ratio with its confidence interval:",
-            "  maelstrom sweep --bin maelstrom/counter --rate 20000 --budget 5m --rev HEAD~1", "",
+            "  maelstrom sweep --bin maelstrom/counter --rev HEAD~1 --budget 5m",
+            "      " + SweepReport.WARM_FLAGS, "",
             "The knee is the highest rate at which every test is valid, 99 %% of the",
             "operations start, and the 99th percentile of the latency is within ten times",
             "the best of the series. --find-knee searches for it and gives its interval:",
@@ -55,14 +57,14 @@ public final class SweepCommand implements Callable<Integer>, SweepProvider.Chec
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
     private static final double MOST = 1000;
     private static final int FEWEST_AT_KNEE = 3;
+    private static final int WARM_UP = 4;
     private static final double MOST_RATE = 1e9;
-    private static final int REPORT_SECONDS = 10;
 
     @Spec
     private CommandSpec spec;
 
     @Mixin
-    private final SetupFlags clusters = new SetupFlags();
+    private final SeriesFlags clusters = new SeriesFlags();
 
     @Option(names = "--rate", paramLabel = "RATES", split = ",", required = true, hideParamSyntax = true,
             description = "Operations per second, separated by commas. Required.")
@@ -94,15 +96,21 @@ public final class SweepCommand implements Callable<Integer>, SweepProvider.Chec
     private boolean again;
 
     @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
-            description = "Draw a flame graph for each node of each test: cpu, alloc or lock. Default: none")
+            description = "Draw flame graphs: cpu, alloc or lock. Series that are compared are profiled after the "
+                + "rounds, and cpu lists the functions that changed most. Otherwise each node of each test gets a "
+                + "graph. Default: none")
     private Profile profile;
+
+    @Option(names = "--bisect", description = Answers.BISECT_HELP)
+    private boolean bisect;
 
     @Option(names = "--time-limit", paramLabel = "SECONDS", defaultValue = "10",
             description = "Duration of each test, warm-up included. Default: ${DEFAULT-VALUE}")
     private long timeLimit;
 
-    @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "4",
-            description = "Leave the first seconds of each test out of the latencies. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--warm-up", paramLabel = "SECONDS",
+            description = "Leave the first seconds of each test out of the latencies. Default: 4, or half of "
+                + "a test that is shorter than that")
     private String warmUp;
 
     @Option(names = "--recovery-time", paramLabel = "SECONDS", defaultValue = "2",
@@ -123,8 +131,6 @@ public final class SweepCommand implements Callable<Integer>, SweepProvider.Chec
     private List<String> arguments = List.of();
 
     private final Path directory;
-    /** The main thread has it while tests run and their report is written. */
-    private final Semaphore running = new Semaphore(1);
 
     /** @param directory where the store goes */
     SweepCommand(Path directory) {
@@ -141,111 +147,116 @@ public final class SweepCommand implements Callable<Integer>, SweepProvider.Chec
 
     @Override
     public void check() {
-        grid();
+        grid(true);
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        Grid grid = grid();
-        Path sweep = directory.resolve("store").resolve("sweep")
-                .resolve(name == null ? String.format(Locale.ROOT, "%08x", grid.toString().hashCode()) : name);
         Console console = new Console(spec.commandLine().getErr());
-        SweepDirectory store = new SweepDirectory(sweep);
-        TestProcess tests = new TestProcess(Main.class.getName());
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> interrupted(tests, console), "end test"));
+        Grid grid = grid(true);
         try {
-            return run(grid, store, tests, console);
-        } catch (Sweep.Stopped e) {
+            // Compared series are profiled after the rounds, unless a stored sweep has profiled them in each test.
+            boolean explains = profile != null && grid.compares() && (again || !store(grid).holds(grid));
+            grid = grid(!explains);
+            return run(grid, explains, console);
+        } catch (Revision.BuildException e) {
+            console.line(e.getMessage());
+            return bisect ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
+        } catch (ExperimentException e) {
             console.line(e.getMessage());
             return ExitStatus.COULD_NOT_RUN;
         } catch (IOException e) {
-            console.line("The sweep can't be stored in '" + sweep + "': " + e + ".");
+            console.line("The sweep can't be stored in '" + store(grid).directory() + "': " + e + ".");
             return ExitStatus.COULD_NOT_RUN;
-        } finally {
-            tests.close();
         }
     }
 
-    /** For a signal: leaves the main thread the time to report on the tests that have ended. */
-    private void interrupted(TestProcess tests, Console console) {
-        if (tests.close()) {
-            try {
-                running.tryAcquire(REPORT_SECONDS, TimeUnit.SECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            console.line("Interrupted; the same command goes on where it stopped.");
-        }
+    private SweepDirectory store(Grid grid) {
+        return new SweepDirectory(directory.resolve("store/sweep").resolve(name == null ? grid.defaultName() : name));
     }
 
-    private int run(Grid grid, SweepDirectory store, TestProcess tests, Console console)
-            throws IOException, InterruptedException, Sweep.Stopped {
+    private int run(Grid grid, boolean explains, Console console)
+            throws IOException, InterruptedException, Revision.BuildException {
+        SweepDirectory store = store(grid);
         if (again) {
             store.clear();
         }
         OptionRules.require(store.open(grid), "'" + store.directory()
                 + "' holds a sweep with other flags: choose another --name, or replace it with --again");
-        StoppingRule rule = budget == null ? null : StoppingRule.within(budget);
-        Grid built = new Revisions(console::line).build(grid);
-        Sweep sweep = new Sweep(built, store, tests, rule, console::line);
-        running.acquire();
-        try {
-            runAndReport(sweep, store.directory());
-        } finally {
-            running.release();
-        }
-        return ExitStatus.of(sweep.report().valid());
-    }
-
-    /** Reports on the tests that have ended, also when something ends the sweep early. */
-    private void runAndReport(Sweep sweep, Path results) throws IOException, InterruptedException, Sweep.Stopped {
-        try {
-            sweep.run();
-        } finally {
-            if (sweep.report() != null) {
-                show(sweep.report(), results);
+        TestProcess process = new TestProcess(Main.class.getName());
+        Sweep sweep = new Sweep(new SweepTests(grid.built(console::line), store, process), budget, console::line);
+        Interruption interruption = new Interruption(process::close,
+                () -> console.line("Interrupted; the same command goes on where it stopped."));
+        try (interruption) {
+            try {
+                sweep.run();
+                if (explains) {
+                    sweep.explain(profile);
+                }
+            } finally {
+                process.close();
+                show(sweep.report(), store.directory(), console);
             }
         }
+        return status(sweep.report());
     }
 
-    private void show(SweepReport report, Path sweep) throws IOException {
-        report.write(sweep, CommandText.of(spec.commandLine().getParseResult().originalArgs()));
+    /** The speed of a node that counts wrongly means nothing, so a bisect skips it. */
+    private int status(SweepReport report) {
+        int status = ExitStatus.of(report.valid());
+        return !bisect ? status : status == 0 ? report.answers().bisectStatus() : Answer.CANT_TELL;
+    }
+
+    private void show(SweepReport report, Path sweep, Console console) throws IOException {
+        if (report == null) {
+            return;
+        }
+        List<String> typed = spec.commandLine().getParseResult().originalArgs();
+        report.write(sweep, CommandText.of(typed));
         PrintWriter out = spec.commandLine().getOut();
-        out.println(report.table() + report.answer());
+        out.println(report.table() + report.ratios());
         out.println("Report: " + sweep.resolve("report.html"));
+        out.print(report.answer());
         out.flush();
+        if (profile == null) {
+            report.answers().profileHint("maelstrom/maelstrom", typed).ifPresent(console::line);
+        }
     }
 
     /**
-     * What the flags ask for, once it is known that every test of it makes sense.
+     * Returns the grid that the flags ask for.
      *
-     * @throws OptionRules.InvalidOptionException when one does not
+     * @param profilesEachTest whether {@code --profile} is passed on to the tests
+     * @throws OptionRules.InvalidOptionException if a flag is invalid for any test
      */
-    Grid grid() {
-        Grid grid = new Grid(clusters.setups(arguments), rates.stream().distinct().sorted().toList(),
+    Grid grid(boolean profilesEachTest) {
+        Grid grid = new Grid(clusters.series(arguments), rates.stream().distinct().sorted().toList(),
                 findKnee ? Math.max(FEWEST_AT_KNEE, repetitions) : repetitions, findKnee ? mostP99 : Double.NaN,
-                flags());
+                flags(profilesEachTest));
         OptionRules.requireRange("--repeat", repetitions, 1, MOST);
         OptionRules.requireRange("--most-p99", mostP99, 0.001, MOST_RATE);
         OptionRules.require(!findKnee || rates.size() == 1, "--rate has " + rates.size()
                 + " values, but --find-knee takes the one to begin with");
         OptionRules.require(name == null || NAME.matcher(name).matches(), "--name is '" + name
                 + "', but has to be of letters, digits, '_', '.' and '-'");
+        OptionRules.require(!bisect || grid.compares() && (budget != null || repetitions > 1),
+                "--bisect needs two series to compare, as with --rev, and --budget or --repeat");
         for (Point point : grid.points()) {
             OptionRules.require(point.rate() > 0 && point.rate() <= MOST_RATE, "--rate is "
                     + OptionRules.plain(point.rate()) + ", but has to be more than 0 and at most "
                     + OptionRules.plain(MOST_RATE));
-            // A test that will not run is better refused before the first than after an hour.
+            // Reject an invalid test now, and not after an hour.
             String complaint = Main.complaint(directory, point.arguments(grid.flags()));
-            OptionRules.require(complaint.isEmpty(), complaint);
+            OptionRules.require(complaint.isEmpty(), complaint.replaceFirst("\\.$", ""));
         }
         return grid;
     }
 
-    private List<String> flags() {
-        List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit), "--warm-up", warmUp,
+    private List<String> flags(boolean profilesEachTest) {
+        String seconds = warmUp != null ? warmUp : OptionRules.plain(timeLimit < WARM_UP ? timeLimit / 2.0 : WARM_UP);
+        List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit), "--warm-up", seconds,
                 "--recovery-time", recoveryTime, "--no-report"));
-        if (profile != null) {
+        if (profile != null && profilesEachTest) {
             flags.add("--profile=" + profile);
         }
         if (!more.isBlank()) {

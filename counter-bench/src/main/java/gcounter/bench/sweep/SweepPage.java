@@ -11,13 +11,13 @@ import gcounter.maelstrom.report.Machine;
 import gcounter.node.ProgramVersion;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Draws a sweep. At one rate there are bars that compare the setups; at several rates there are curves of latency over
+ * Draws a sweep. At one rate there are bars that compare the series; at several rates there are curves of latency over
  * throughput, with the knees marked.
  *
  * @param curves those of the report
@@ -29,15 +29,12 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             + "99th percentile was within ten times the best of its series, or within the bound of a search, and every "
             + "test was valid. A red cross marks a rate at which a test was not valid or came to no verdict. Latency "
             + "counts from when an operation was due, so it includes the wait for a free client.";
-    /** The report's columns, with the tests behind the first one. */
-    private static final List<String> HEAD = Stream.of(List.of("series", "tests"),
-            SweepReport.HEAD.subList(1, SweepReport.HEAD.size())).flatMap(List::stream).toList();
     private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
 
     /**
      * Writes {@code report.html}.
      *
-     * @param command what was typed to get it
+     * @param command the sweep's command line
      */
     void write(String command) throws IOException {
         Page page = new Page(grid.hasOneRate() ? "At " + Numbers.format(grid.rates().get(0)) + " operations per second"
@@ -52,11 +49,13 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                             + "are the same.");
         }
         int repetitions = report.repetitions();
+        List<String> head = new ArrayList<>(report.head());
+        head.add(1, "tests");
         page.section("Figures")
                 .paragraph(grid.isSearch() ? "One test for each line, and medians of " + repetitions
                         + " next to the knee." : repetitions == 1 ? "One test for each line."
-                        : "Medians of " + repetitions + " tests for each line.")
-                .table(HEAD, figures())
+                        : "Medians of up to " + repetitions + " tests for each line.")
+                .table(head, figures())
                 .paragraph("Numbers below \"tests\" lead to the tests, and names to the flame graphs of the last one.")
                 .section("How it was made")
                 .listing(command)
@@ -66,14 +65,17 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
     }
 
     private void differences(Page page) {
-        if (!report.sentences().isEmpty()) {
-            report.sentences().forEach(page::paragraph);
+        if (!report.comparisons().isEmpty()) {
+            report.answers().sentences().forEach(page::paragraph);
+            report.coldWarning().ifPresent(page::paragraph);
             if (grid.hasOneRate()) {
-                page.figure(RatioBars.of(curves, report.differences()), "");
+                report.comparisons().stream().collect(
+                        Collectors.groupingBy(SeriesComparison::first, LinkedHashMap::new, Collectors.toList()))
+                        .values().forEach(same -> page.figure(RatioBars.of(same), ""));
             }
-            page.table(report.differenceHead(), report.differenceRows())
-                    .paragraph("Each figure is a ratio to the first series, compared within each round, with its 95 % "
-                            + "confidence interval.");
+            report.ratioTables().forEach(page::table);
+            page.paragraph("Each figure is a ratio, compared within each round, with its 95 % confidence interval.");
+            report.answers().explainOn(page);
         }
     }
 
@@ -95,7 +97,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 List<Object> row = new ArrayList<>(report.rows().get(rows.size()));
                 row.add(1, links.of(curve.label(), step.rate()));
                 if (step.valid() != Validity.VALID) {
-                    row.set(HEAD.indexOf("verdict"),
+                    row.set(report.head().indexOf("verdict") + 1,
                             Html.of("<strong class=\"mark invalid\">%s</strong>", step.verdict()));
                 }
                 rows.add(row);
@@ -134,8 +136,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 .map(curve -> curve.label() + " at " + curve.steps().stream().filter(step -> !step.hasLatencies())
                         .map(step -> Numbers.format(step.rate())).collect(Collectors.joining(", ")) + "/s")
                 .collect(Collectors.joining("; "));
-        return all.isEmpty() ? "" : " Here there are " + Outcome.NO_LATENCIES + ": " + all + ". Nothing that was due "
-                + "after the warm-up was answered.";
+        return all.isEmpty() ? "" : " Here there are " + TestFigures.NO_LATENCIES + ": " + all + ". Nothing that was "
+                + "due after the warm-up was answered.";
     }
 
     private Chart throughput() {

@@ -1,148 +1,183 @@
 package gcounter.bench.sweep;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import gcounter.bench.experiment.StoppingRule;
+import gcounter.bench.experiment.Answers;
+import gcounter.bench.experiment.Explanation;
 import gcounter.maelstrom.check.Validity;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.plot.TextTable;
+import gcounter.maelstrom.run.CpuPhases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What a sweep has found, for people and programs. Main thread. */
-public final class SweepReport {
-    static final List<String> HEAD = List.of("series", "#asked/s", "#achieved/s", "#p50 ms", "#p99 ms",
-            "#p99 range", "#node CPU µs/op", "#messages/op", "limit", "verdict", "");
+/** Writes the results of a sweep as text, CSV, JSON and a page. Main thread. */
+final class SweepReport {
+    /** Flags with which a node gets warm within a test. */
+    static final String WARM_FLAGS = "--node-count 1 --rate 400000 --concurrency 2000";
 
     private final Grid grid;
-    private final Map<Point, Outcome> outcomes;
+    private final Map<Point, TestFigures> tests;
     private final List<Curve> curves;
-    private final List<Difference> differences;
-    private final StoppingRule rule;
+    private final List<SeriesComparison> comparisons;
+    private final Answers answers;
+    /** The figures that some test measured. */
+    private final List<SweepFigure> columns;
     private final int repetitions;
 
-    /** @param rule by which the rounds ended; null when their number was given */
-    SweepReport(Grid grid, Map<Point, Outcome> outcomes, StoppingRule rule) {
+    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations) {
         this.grid = grid;
-        this.outcomes = outcomes;
-        this.curves = Curve.of(grid, outcomes);
-        this.differences = Difference.of(grid, outcomes);
-        this.rule = rule == null ? StoppingRule.within(Duration.ZERO) : rule;
-        this.repetitions = outcomes.keySet().stream().mapToInt(Point::repetition).max().orElse(1);
+        this.tests = tests;
+        this.curves = Curve.of(grid, tests);
+        this.comparisons = SeriesComparison.all(grid, tests);
+        this.answers = new Answers(comparisons.stream().map(SeriesComparison::answer).toList(), explanations);
+        this.columns = Stream.of(SweepFigure.values())
+                .filter(figure -> tests.values().stream().anyMatch(test -> !Double.isNaN(test.get(figure)))).toList();
+        this.repetitions = tests.keySet().stream().mapToInt(Point::repetition).max().orElse(1);
     }
 
     /** The worst verdict of a test. */
-    public Validity valid() {
-        return outcomes.values().stream().map(Outcome::valid).reduce(Validity.VALID, Validity::and);
+    Validity valid() {
+        return tests.values().stream().map(TestFigures::valid).reduce(Validity.VALID, Validity::and);
     }
 
     /**
-     * Writes everything: {@code table.txt}, {@code sweep.csv}, {@code sweep.json}, the picture, {@code report.html}.
+     * Writes {@code table.txt}, {@code sweep.csv}, {@code sweep.json} and {@code report.html}.
      *
-     * @param command what was typed to get it
+     * @param command the sweep's command line
      */
-    public void write(Path directory, String command) throws IOException {
-        Files.writeString(directory.resolve("table.txt"), table() + answer());
+    void write(Path directory, String command) throws IOException {
+        Files.writeString(directory.resolve("table.txt"), table() + ratios() + answer());
         Files.writeString(directory.resolve("sweep.csv"), csv());
         Map<String, Object> results = new LinkedHashMap<>();
         results.put("command", command);
         results.put("cores", Runtime.getRuntime().availableProcessors());
         results.put("grid", grid.results());
         results.put("curves", curves);
-        if (!differences.isEmpty()) {
-            results.put("differences", differences);
-            results.put("answers", sentences());
+        if (!comparisons.isEmpty()) {
+            results.put("differences", comparisons);
+            results.put("answers", answers.sentences());
         }
         Files.writeString(directory.resolve("sweep.json"),
-                Json.MAPPER.valueToTree(results).toPrettyString() + "\n");
-        new SweepPage(this, grid, curves, new TestLinks(directory, outcomes.keySet())).write(command);
+                SweepJson.MAPPER.valueToTree(results).toPrettyString() + "\n");
+        new SweepPage(this, grid, curves, new TestLinks(directory, tests.keySet())).write(command);
     }
 
-    /** How often each rate was tried, or those next to a knee. */
+    /** Returns the largest number of tests of one series at one rate. */
     int repetitions() {
         return repetitions;
     }
 
-    /** A row for each step, curve by curve, with the columns of {@link #HEAD}. */
+    /** Returns the figures behind the latencies, which are costs per operation. */
+    private Stream<SweepFigure> costs() {
+        return columns.stream().filter(figure -> figure.compareTo(SweepFigure.P99) > 0);
+    }
+
+    List<String> head() {
+        List<String> head =
+                new ArrayList<>(List.of("series", "#asked/s", "#achieved/s", "#p50 ms", "#p99 ms", "#p99 range"));
+        costs().map(SweepFigure::figure).map(figure -> "#" + figure.withUnit(figure.heading()))
+                .forEach(heading -> head.add(heading.replace("/op µs", " µs/op")));
+        head.addAll(List.of("limit", "verdict", ""));
+        return head;
+    }
+
+    /** Returns a row for each step, curve by curve. */
     List<List<String>> rows() {
         List<List<String>> rows = new ArrayList<>();
         for (Curve curve : curves) {
             for (int i = 0; i < curve.steps().size(); i++) {
                 Step step = curve.steps().get(i);
-                rows.add(List.of(curve.label(), Numbers.format(step.rate()), Numbers.format(step.achieved()),
-                        Numbers.format(step.p50()), Numbers.format(step.p99()), range(step),
-                        Numbers.format(step.nodeCpu()), Numbers.format(step.messages()), step.limit(),
-                        step.verdict(), i != curve.knee() || grid.hasOneRate() ? ""
-                                : i == curve.steps().size() - 1 ? "knee or more" : "knee"));
+                List<String> row = new ArrayList<>(List.of(curve.label(), Numbers.format(step.rate()),
+                        Numbers.format(step.achieved()), Numbers.format(step.p50()), Numbers.format(step.p99()),
+                        range(step)));
+                costs().forEach(figure -> row.add(Numbers.format(step.median(figure))));
+                String knee = i == curve.steps().size() - 1 ? "knee or more" : "knee";
+                row.addAll(List.of(step.limit(), step.verdict(), i == curve.knee() && !grid.hasOneRate() ? knee : ""));
+                rows.add(row);
             }
         }
         return rows;
     }
 
-    /** How far the repetitions lie apart. */
     private String range(Step step) {
         return repetitions == 1 || !step.hasLatencies() ? ""
                 : Numbers.format(step.p99Least()) + " – " + Numbers.format(step.p99Most());
     }
 
-    /** For people, to be printed in columns, and below it what a search has found. */
-    public String table() {
-        return TextTable.of(HEAD, rows()) + curves.stream().filter(curve -> curve.says() != null)
+    /** Returns the table of figures, followed by the knees that a search found. */
+    String table() {
+        return TextTable.of(head(), rows()) + curves.stream().filter(curve -> curve.says() != null)
                 .map(curve -> "\n" + curve.label() + " " + curve.says() + ".").collect(Collectors.joining());
     }
 
-    /** How the setups differ from the first one: ratios, and a sentence for each; empty where there is just one. */
-    public String answer() {
-        return differences.isEmpty() ? "" : "\n" + TextTable.of(differenceHead(), differenceRows()) + "\n"
-                + String.join("\n", sentences()) + "\n";
+    /** Returns a table of ratios for each reference: its rows, by its head. */
+    Map<List<String>, List<List<String>>> ratioTables() {
+        return comparisons.stream().collect(Collectors.groupingBy(one -> one.head(columns), LinkedHashMap::new,
+                Collectors.mapping(one -> one.row(columns), Collectors.toList())));
     }
 
-    List<Difference> differences() {
-        return differences;
+    String ratios() {
+        return ratioTables().entrySet().stream().map(table -> "\n" + TextTable.of(table.getKey(), table.getValue()))
+                .collect(Collectors.joining());
     }
 
-    List<String> differenceHead() {
-        return Difference.head(grid.setups().get(0).label(grid.setups()));
+    /** Returns the sentences and explanations, or an empty string if nothing was compared. */
+    String answer() {
+        return comparisons.isEmpty() ? "" : "\n" + coldWarning().map(line -> line + "\n").orElse("") + answers.text();
     }
 
-    List<List<String>> differenceRows() {
-        return differences.stream().map(Difference::row).toList();
+    /** Returns a warning if the tests were too short to show the cost of warm nodes. */
+    Optional<String> coldWarning() {
+        return !columns.contains(SweepFigure.COLD_CPU) || columns.contains(SweepFigure.WARM_CPU) ? Optional.empty()
+                : Optional.of("No node got warm, which takes " + Numbers.format(CpuPhases.WARM_OPERATIONS)
+                        + " operations. To compare warm nodes, raise --time-limit, or use " + WARM_FLAGS + ".");
     }
 
-    List<String> sentences() {
-        return differences.stream().map(one -> (grid.rates().size() == 1 ? "" : "At " + Numbers.format(one.rate())
-                + "/s: ") + one.sentence(rule)).toList();
+    Answers answers() {
+        return answers;
     }
 
-    /** A line for each test, as the tests ran. */
+    List<SeriesComparison> comparisons() {
+        return comparisons;
+    }
+
+    /** Returns a line for each test, in the order in which they ran. */
     String csv() {
         List<Map<String, Object>> rows = new ArrayList<>();
-        outcomes.forEach((point, outcome) -> {
+        tests.forEach((point, figures) -> {
             Map<String, Object> row = new LinkedHashMap<>();
             row.put("series", point.label());
-            row.putAll(columns(point.setup()));
+            row.putAll(columns(point.series()));
             row.put("repetition", point.repetition());
             row.put("asked", Point.figure(point.rate()));
-            row.putAll(columns(outcome));
+            row.putAll(columns(figures.fixedColumns()));
             rows.add(row);
         });
-        // A setup has a column for what only another one changes.
+        // Only some series have the columns of a variant.
         Set<String> head = new LinkedHashSet<>();
         rows.forEach(row -> head.addAll(row.keySet()));
+        for (SweepFigure figure : columns) {
+            head.add(figure.key());
+            Iterator<Map<String, Object>> row = rows.iterator();
+            tests.values().forEach(test -> row.next().putAll(columns(Map.of(figure.key(), test.get(figure)))));
+        }
         return String.join(",", head) + "\n" + rows.stream().map(row -> head.stream().map(row::get)
                 .map(SweepReport::quoted).collect(Collectors.joining(",")) + "\n").collect(Collectors.joining());
     }
 
     private static Map<String, Object> columns(Object value) {
-        return Json.MAPPER.convertValue(value, new TypeReference<Map<String, Object>>() { });
+        return SweepJson.MAPPER.convertValue(value, new TypeReference<Map<String, Object>>() { });
     }
 
     private static String quoted(Object value) {

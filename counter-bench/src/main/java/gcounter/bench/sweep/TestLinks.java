@@ -1,6 +1,8 @@
 package gcounter.bench.sweep;
 
+import gcounter.bench.experiment.Explanation;
 import gcounter.maelstrom.plot.Html;
+import gcounter.maelstrom.profile.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Links from a sweep's page to its tests and to their flame graphs. Immutable.
  *
- * @param directory the sweep's
+ * @param directory the sweep's directory
  * @param points    the tests that have ended
  */
 record TestLinks(Path directory, Collection<Point> points) {
@@ -26,6 +28,12 @@ record TestLinks(Path directory, Collection<Point> points) {
                 String report = Files.exists(directory.resolve(last + "report.html")) ? "report.html" : "";
                 links.add(link(last + report, Integer.toString(point.repetition())));
             }
+        }
+        for (Profile profile : Profile.values()) {
+            points.stream().filter(point -> point.label().equals(label) && point.rate() == rate)
+                    .map(point -> Explanation.DIRECTORY + "/" + profile.file(point.id()))
+                    .filter(graph -> Files.exists(directory.resolve(graph)))
+                    .forEach(graph -> links.add(link(graph, profile.name())));
         }
         Path profiles = directory.resolve(last + "profile");
         if (Files.isDirectory(profiles)) {

@@ -21,23 +21,27 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.IterationParams;
 
 /**
- * What a node costs over its first requests, which come singly and at a steady rate, a third of them adds, the store
- * answering at once: as under Maelstrom, where a node is cold from its first request to its last. The counters:
- * {@code cpu}, the microseconds of CPU time for a request; {@code started}, the same with the start spread over the
- * requests; {@code start}, the milliseconds of CPU time until the node has answered init; {@code p50}, the median of
- * the microseconds until an answer. The benchmark's own score says nothing. Each iteration is a part of the node's
- * life, so several nodes can take turns. Their mean counts, because there are fewer than ten.
+ * Measures the cost of a node's first requests. As under Maelstrom, they come one at a time at a steady rate, a third
+ * of them are adds, and the store answers at once. Each iteration is a part of the node's life, so several nodes can
+ * take turns. JMH's own score means nothing here. The counters are:
+ *
+ * <ul>
+ * <li>{@code cpu}: microseconds of CPU time per request;
+ * <li>{@code started}: the same, with the start spread over the requests;
+ * <li>{@code start}: milliseconds of CPU time until the node has answered init;
+ * <li>{@code p50}: the median latency in microseconds.
+ * </ul>
  *
  * <p>Run with {@code counter-bench/bench run ColdBenchmark}.
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 0)
-@Measurement(iterations = 9, time = 1) // what a part takes; JMH itself does not ask
+@Measurement(iterations = 9, time = 1) // JMH ignores the time in this mode
 public class ColdBenchmark extends DrivenBenchmark {
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1) / 900;
     private static final long SETTLE_MILLIS = 300;
-    /** How often each node starts before the one that gets the requests: one start differs from the next by a tenth. */
+    /** The number of extra starts of each node, because one start differs from the next by a tenth. */
     private static final int REHEARSALS = 4;
     private static final double MICRO = TimeUnit.MICROSECONDS.toNanos(1);
 
@@ -48,13 +52,13 @@ public class ColdBenchmark extends DrivenBenchmark {
     @Param("9000")
     public int requests;
 
-    /** By the object, because a node may be compared with itself. */
+    /** By identity, because a node may be compared with itself. */
     private final IdentityHashMap<NodeSettings, Long> rehearsalNanos = new IdentityHashMap<>();
     private final Map<Driver, Long> startNanos = new HashMap<>();
     /** The CPU time of each node at the end of its last turn. Its compiler may go on while others have theirs. */
     private final Map<Driver, Long> cpuNanos = new HashMap<>();
 
-    /** Where the CPU time went. */
+    /** The counters of one iteration. */
     @AuxCounters(AuxCounters.Type.EVENTS)
     @State(Scope.Thread)
     public static class Cost {
@@ -83,7 +87,7 @@ public class ColdBenchmark extends DrivenBenchmark {
     }
 
     @Benchmark
-    public void requests(Cost cost, IterationParams parts) throws IOException, InterruptedException {
+    public void requests(Cost cost, IterationParams parts) throws InterruptedException {
         if (!cpuNanos.containsKey(driver)) {
             Thread.sleep(SETTLE_MILLIS);
             cpuNanos.put(driver, driver.cpuNanos());

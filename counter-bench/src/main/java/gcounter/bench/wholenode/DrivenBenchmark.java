@@ -22,12 +22,12 @@ public abstract class DrivenBenchmark extends AbstractBenchmark {
     private final List<Driver> drivers = new ArrayList<>();
     private int turns;
 
-    /** That of the node whose turn it is. */
+    /** The driver of the node whose turn it is. */
     Driver driver;
 
     abstract Driver start(NodeSettings settings) throws IOException;
 
-    /** Does what comes before the nodes of this fork start. */
+    /** Measures short-lived processes of the nodes, before the ones for the iterations start. */
     void rehearse(List<NodeSettings> nodes) throws IOException, InterruptedException {}
 
     @Setup
@@ -37,7 +37,7 @@ public abstract class DrivenBenchmark extends AbstractBenchmark {
         for (NodeSettings settings : nodes) {
             drivers.add(start(settings));
         }
-        if (drivers.size() > 1) { // one alone may be busy with several threads
+        if (drivers.size() > 1) { // a node that runs alone may need several processors
             Processors.separate(drivers.stream().map(Driver::pid).toList());
         }
         for (Driver each : drivers) {
@@ -45,13 +45,18 @@ public abstract class DrivenBenchmark extends AbstractBenchmark {
         }
     }
 
-    /** Does what JMH's warm-up is too short for. */
+    /** Warms up code for which JMH's warm-up is too short. */
     void warmUp(Driver ready) {}
 
     /** Sends a request; does nothing in benchmarks that have one under way at a time. */
     void ask() {}
 
-    /** Has as many requests under way from the start as there will be. */
+    /** Returns the index of the node whose turn it is. */
+    int currentNode() {
+        return drivers.indexOf(driver);
+    }
+
+    /** Fills the window, so that the iteration starts in a steady state. */
     @Setup(Level.Iteration)
     public void beginTurn() {
         driver = drivers.get(turns++ % drivers.size());

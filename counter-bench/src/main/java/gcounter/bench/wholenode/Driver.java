@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Plays a node's clients and its store: keeps so many requests under way and no more, and counts the answers. One
- * thread asks. In the end it asks for the sum, which has to be that of all adds.
+ * Acts as a node's clients and its store: keeps a fixed number of requests in flight, and counts the replies. One
+ * thread sends the requests. At the end it checks that the node has counted every add.
  */
 public final class Driver {
     private static final String NODE = "n0";
@@ -48,7 +48,7 @@ public final class Driver {
     private final int window;
     private final int storeMicros;
     private final StubStore store = new StubStore();
-    /** Sends the store's answers: who reads the output must not wait until the node reads its input. */
+    /** Sends the store's replies, because the reader of the node's output must never block on its input. */
     private final ScheduledExecutorService answers = Executors.newSingleThreadScheduledExecutor(Driver::daemon);
     private final Doorbell doorbell = new Doorbell();
     private final ByteBuilder requests = new ByteBuilder(2 * LARGEST_WRITE);
@@ -87,12 +87,12 @@ public final class Driver {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** What stands between the client's number and the message's. */
+    /** Returns the part of a request between the client's number and the message's id. */
     private static byte[] body(String type) {
         return ascii("\",\"dest\":\"" + NODE + "\",\"body\":{\"type\":" + type + ",\"msg_id\":");
     }
 
-    /** Sends reads until the node says something else than that it is not ready. */
+    /** Sends reads until the node stops rejecting them. */
     public Driver ready() {
         do {
             LockSupport.parkNanos(READY_PAUSE);
@@ -104,7 +104,7 @@ public final class Driver {
     }
 
     /**
-     * Has the node take so many turns that it compiles their code: see {@code maelstrom/node.sh}. Each add takes two
+     * Sends adds until the node has compiled the flusher's turn: see {@code maelstrom/node.sh}. Each add takes two
      * turns, one for the request and one for the store's answer.
      */
     void compileTurns() {
@@ -114,7 +114,7 @@ public final class Driver {
         }
     }
 
-    /** Has requests sent until the window is full. */
+    /** Sends requests until the window is full. */
     void fill(Runnable ask) {
         for (int i = 0; i < window; i++) {
             ask.run();
@@ -127,7 +127,7 @@ public final class Driver {
         ask(ADD);
     }
 
-    /** Two reads for each add, as Maelstrom's clients have it. */
+    /** Sends the next request of Maelstrom's mix: two reads for each add. */
     public void mixed() {
         if (sent % (READS_FOR_AN_ADD + 1) == 0) {
             add();
@@ -140,17 +140,17 @@ public final class Driver {
         return node.pid();
     }
 
-    /** The processor time that the node has had until now, in nanoseconds. */
+    /** Returns the node's CPU time so far, in nanoseconds. */
     public long cpuNanos() {
         return cpuClock.read().total();
     }
 
-    /** How many requests have had their answers. */
+    /** Returns the number of replies so far. */
     public long answered() {
         return answered;
     }
 
-    /** Waits until everything has its answer. */
+    /** Waits until every request has its reply. */
     public void awaitAll() {
         send();
         await(sent);
@@ -224,7 +224,7 @@ public final class Driver {
                     answer(new String(buffer, start, end - start, StandardCharsets.UTF_8));
                 } else {
                     count++;
-                    if (!holds(buffer, end - ADD_OK.length, end, ADD_OK)) { // of these there are millions a second
+                    if (!holds(buffer, end - ADD_OK.length, end, ADD_OK)) { // too frequent to parse
                         note(parser.parse(buffer, start, end).reply());
                     }
                 }
@@ -234,9 +234,9 @@ public final class Driver {
                 }
             }
         } catch (MalformedMessageException e) {
-            throw new IllegalStateException("the node has written something else than a message", e);
+            throw new IllegalStateException("the node has written a line that is not a message", e);
         } catch (IOException e) {
-            // the same as the end: the node's output is closed while this reads from it
+            // The node's output was closed during the read, which also means that it has ended.
         } finally {
             ended = true;
             doorbell.ring();

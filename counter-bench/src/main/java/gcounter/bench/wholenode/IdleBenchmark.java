@@ -16,9 +16,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * The node's ways to wait: how long an add takes that finds the node idle, from the request to its answer, with threads
- * to be woken on the way; and what an idle node costs. Of the latter the counter {@code cpu} is the node's CPU time by
- * elapsed time, so 1 is a whole core; the benchmark itself only sleeps, and its score says nothing.
+ * Compares the node's idle strategies. {@code add} measures the latency of an add that finds the node idle.
+ * {@code nap} measures the cost of an idle node: its counter {@code cpu} is the node's CPU time divided by the elapsed
+ * time, so 1 is a whole core. JMH's own score of {@code nap} means nothing.
  *
  * <p>Run with {@code counter-bench/bench run IdleBenchmark}.
  */
@@ -41,7 +41,7 @@ public class IdleBenchmark extends DrivenBenchmark {
         return new Driver(NodeKind.counter.start(settings, "--idle", idle.name()), 1, 0);
     }
 
-    /** Long enough for everything to fall asleep that sleeps at all; and much longer than JMH takes to call this. */
+    /** Waits until the node's threads are asleep. That takes much longer than JMH's call of this method. */
     @Setup(Level.Invocation)
     public void rest() {
         LockSupport.parkNanos(GAP);
@@ -57,7 +57,7 @@ public class IdleBenchmark extends DrivenBenchmark {
     /** An idle node wakes up some four times a second. In a shorter iteration it often does not. */
     @Benchmark
     @Measurement(iterations = 2, time = 1)
-    public void nap(Cost cost) throws IOException, InterruptedException {
+    public void nap(Cost cost) throws InterruptedException {
         long before = driver.cpuNanos();
         Thread.sleep(NAP_MILLIS);
         cost.cpu += TimeUnit.NANOSECONDS.toMicros(driver.cpuNanos() - before);

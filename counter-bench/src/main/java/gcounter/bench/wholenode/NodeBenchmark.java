@@ -1,6 +1,9 @@
 package gcounter.bench.wholenode;
 
+import gcounter.maelstrom.run.CpuPhases;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -15,9 +18,15 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Requests a second through a whole node with so many under way, the store answering at once. The driver works on the
- * same cores, so the ratio between two nodes is smaller here than it is between the nodes alone. The counter
- * {@code nodeCpu} leaves the driver out: the microseconds of CPU time that the node takes for a request.
+ * Measures the throughput of a whole node, with a fixed number of requests in flight and a store that answers at once.
+ * The driver shares the processors, so two nodes differ less here than they do alone. Two counters leave the driver
+ * out. Both are the node's microseconds of CPU time per request:
+ *
+ * <ul>
+ * <li>{@code nodeCpu} once the node is warm;
+ * <li>{@code coldCpu} from the start of another process through its first 10,000 requests, which come one at a time as
+ *     under Maelstrom.
+ * </ul>
  *
  * <p>Run with {@code counter-bench/bench run NodeBenchmark}.
  */
@@ -28,11 +37,13 @@ public class NodeBenchmark extends DrivenBenchmark {
     private static final double MICRO = TimeUnit.MICROSECONDS.toNanos(1);
     /** From here on, the node takes so few turns that it does not matter whether their code is compiled. */
     private static final int LARGE_WINDOW = 1000;
+    /** The number of requests that a cold node gets before the next one has its turn. */
+    private static final int COLD_TURN = 500;
 
     @Param
     public NodeKind node;
 
-    /** Adds alone, or two reads for each add, as Maelstrom's clients have it. */
+    /** Adds alone, or two reads for each add, as under Maelstrom. */
     @Param({"adds", "mixed"})
     public String mix;
 
@@ -45,25 +56,46 @@ public class NodeBenchmark extends DrivenBenchmark {
     public String options;
 
     private boolean mixed;
+    /** In the order of the nodes. */
+    private final List<Double> coldCpu = new ArrayList<>();
 
-    /** Where the node's CPU time went, by iterations. */
+    /** The node's CPU time per request, for each iteration. */
     @AuxCounters(AuxCounters.Type.EVENTS)
     @State(Scope.Thread)
     public static class Cost {
         public double nodeCpu;
+        public double coldCpu;
         private long cpuNanos;
         private long answered;
 
         @Setup(Level.Iteration)
-        public void begin(NodeBenchmark benchmark) throws IOException {
+        public void begin(NodeBenchmark benchmark) {
             cpuNanos = benchmark.driver.cpuNanos();
             answered = benchmark.driver.answered();
         }
 
         @TearDown(Level.Iteration)
-        public void end(NodeBenchmark benchmark) throws IOException {
+        public void end(NodeBenchmark benchmark) {
+            coldCpu = benchmark.coldCpu.get(benchmark.currentNode());
             nodeCpu = (benchmark.driver.cpuNanos() - cpuNanos) / MICRO
                     / Math.max(1, benchmark.driver.answered() - answered);
+        }
+    }
+
+    @Override
+    void rehearse(List<NodeSettings> nodes) throws IOException, InterruptedException {
+        List<Driver> cold = new ArrayList<>();
+        for (NodeSettings settings : nodes) {
+            cold.add(start(settings).ready());
+        }
+        for (int i = 0; i < CpuPhases.COLD_OPERATIONS * cold.size(); i++) {
+            Driver current = cold.get(i / COLD_TURN % cold.size());
+            current.mixed();
+            current.awaitAll();
+        }
+        for (Driver each : cold) {
+            coldCpu.add(each.cpuNanos() / MICRO / CpuPhases.COLD_OPERATIONS);
+            each.finish();
         }
     }
 

@@ -20,7 +20,7 @@ public record NodeSettings(Map<String, String> params, Path counter, NodeJvm jvm
     private static final String PROPERTY = "bench.nodes";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Those of this fork; one without settings when {@code bench} did not start it. */
+    /** Returns the nodes of this fork, or one default node if {@code bench} did not start the fork. */
     static List<NodeSettings> ofThisJvm() {
         try {
             String nodes = System.getProperty(PROPERTY);

@@ -9,8 +9,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * One add at a time through a whole node: the percentiles of the time from the request to its answer, the store
- * answering at once.
+ * Measures the latency of a whole node, with one add at a time and a store that answers at once.
  *
  * <p>Run with {@code counter-bench/bench run OneAddBenchmark}.
  */

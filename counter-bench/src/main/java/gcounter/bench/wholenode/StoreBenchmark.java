@@ -9,8 +9,8 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What a slow store costs: adds a second with 128 under way. By Little's law 128 divided by the rate is the mean time
- * of an add. With more under way a lock across each CAS would keep clients of a slow store beyond their patience.
+ * Measures the cost of a slow store, as adds per second with 128 in flight. By Little's law, 128 divided by that rate
+ * is the mean latency. With more in flight, the clients of {@code cas_per_add} would time out.
  *
  * <p>Run with {@code counter-bench/bench run StoreBenchmark}.
  */

@@ -1,9 +1,9 @@
 package gcounter.bench.wholenode;
 
 /**
- * Stands in for seq-kv, for one node, which needs one key: reads and CASes are of that key, and writes are barriers,
- * which go elsewhere. It takes calls apart as the nodes' outbox writes them: a parser would be cold for long, and slow
- * the node down as it is measured. One thread.
+ * A minimal seq-kv for one node. Reads and CASes use a single key, and writes are ignored, because they are only
+ * barriers. It finds fields by their text, because a JSON parser would warm up slowly and disturb the measurement.
+ * One thread.
  */
 final class StubStore {
     private String held;

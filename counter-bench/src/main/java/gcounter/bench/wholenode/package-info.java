@@ -1,6 +1,5 @@
 /**
- * What is all of it worth together: whole nodes as processes, hot, cold and idle, with a store that is near or far.
- * JMH's thread plays the clients; further threads are the driver's.
- * Knows the nodes by their launchers, and nothing of what is inside them.
+ * Benchmarks of whole nodes as processes: warm, cold and idle, with a fast or a slow store. JMH's thread acts as the
+ * clients. The package knows the nodes only by their launchers.
  */
 package gcounter.bench.wholenode;

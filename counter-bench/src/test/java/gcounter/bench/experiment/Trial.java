@@ -10,34 +10,32 @@ import java.util.Random;
  * measurement in forty loses a fifth to other programs.
  *
  * @param noise  the standard deviation of the logarithm of one measurement
- * @param slower the second contender's handicap: 0.05 is 5 %
+ * @param slower the second variant's handicap: 0.05 is 5 %
  */
 record Trial(double noise, double slower) {
     private static final StoppingRule RULE = StoppingRule.within(Duration.ofSeconds(600));
-    private static final Duration ROUND = Duration.ofSeconds(10);
+    private static final int MOST_ROUNDS = 60;
     private static final List<Integer> BOTH = List.of(0, 1);
     private static final int PERIOD = 40;
     private static final double DISTURBED = 1.0 / 40;
 
     /** Runs it, on a machine whose speed goes up and down by half, with a period of twenty rounds. */
-    Verdict run(long seed) {
+    Conclusion run(long seed) {
         Random random = new Random(seed);
         RoundOrder order = new RoundOrder(seed);
         double phase = random.nextDouble();
         List<List<Double>> results = List.of(new ArrayList<>(), new ArrayList<>());
         int measurements = 0;
-        Ratio ratio;
         int round = 0;
         do {
-            for (int contender : order.of(BOTH, round)) {
+            for (int variant : order.of(BOTH, round)) {
                 double drift = 1.5 + Math.sin(2 * Math.PI * (phase + measurements++ / (double) PERIOD)) / 2;
                 double disturbance = random.nextDouble() < DISTURBED ? 0.8 : 1;
-                results.get(contender).add(100_000 * drift * disturbance * (contender == 1 ? 1 - slower : 1)
+                results.get(variant).add(100_000 * drift * disturbance * (variant == 1 ? 1 - slower : 1)
                         * Math.exp(noise * random.nextGaussian()));
             }
             round++;
-            ratio = Ratio.of(results.get(0), results.get(1));
-        } while (!RULE.isOver(List.of(ratio), round, ROUND.multipliedBy(round)));
-        return Verdict.of(ratio);
+        } while (round < MOST_ROUNDS && !RULE.isDecided(results.get(0), results.get(1)));
+        return Conclusion.of(Ratio.of(results.get(0), results.get(1)));
     }
 }

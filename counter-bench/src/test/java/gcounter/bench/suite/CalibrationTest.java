@@ -6,6 +6,8 @@ import gcounter.bench.experiment.Ratio;
 import gcounter.bench.report.Score;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CalibrationTest {
@@ -17,7 +19,7 @@ class CalibrationTest {
 
     private void add(int percent, int count, Ratio ratio) {
         for (int i = 0; i < count; i++) {
-            scores.add(Calibration.score(percent, scores.size(), ratio));
+            scores.add(Calibration.score(percent, scores.size(), ratio, OptionalInt.empty()));
         }
     }
 
@@ -41,6 +43,16 @@ class CalibrationTest {
         scores.clear();
         add(5, 8, MORE);
         add(5, 2, EQUAL);
+        assertThat(Calibration.isPassed(scores)).isFalse();
+    }
+
+    @Test
+    void needsTheGuiltyFunctionInTheFirstThreeRows() {
+        IntStream.of(1, 1, 1, 1, 1, 1, 1, 2, 3, 4)
+                .forEach(row -> scores.add(Calibration.score(10, scores.size(), MORE, OptionalInt.of(row))));
+        assertThat(Calibration.isPassed(scores)).isTrue();
+        assertThat(Calibration.rows(scores).get(1)).contains("10, 9 with the guilty function");
+        scores.set(0, Calibration.score(10, 0, MORE, OptionalInt.of(0)));
         assertThat(Calibration.isPassed(scores)).isFalse();
     }
 

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,8 +129,10 @@ class ReadmeCommandTest {
     @Test
     void drawsTheCalibration() throws Exception {
         Path file = write("README.md", place("calibration"));
-        scores.add(Calibration.score(0, 1, new Ratio(1.01, 0.99, 1.03, 9)));
-        scores.add(Calibration.score(5, 1, new Ratio(1.05, 1.03, 1.07, 8)));
+        scores.add(Calibration.score(0, 1, new Ratio(1.01, 0.99, 1.03, 9),
+                OptionalInt.empty()));
+        scores.add(Calibration.score(5, 1, new Ratio(1.05, 1.03, 1.07, 8),
+                OptionalInt.empty()));
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content().contains("| itself | 1 | 1 | 0 | 0 | 0 | 1.010 | 9 |\n")
                 .contains("| one that takes 5 % more CPU time | 1 | 0 | 1 | 0 | 0 | 1.050 | 8 |\n");

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +51,7 @@ class RunIT {
         assertThat(run()).as(err::toString).isZero();
         assertThat(Results.read(file).scores()).hasSize(2);
         assertThat(file).content().contains("\"jvm\":\"java\"");
-        // As if it had been interrupted after the first contender.
+        // As if it had been interrupted after the first case.
         List<String> lines = Files.readAllLines(file);
         Files.write(file, List.of("[", lines.get(1).replaceFirst(",$", ""), "]"));
         assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
@@ -75,7 +76,8 @@ class RunIT {
                 .contains("# Measurement: 4 iterations, 50 ms each");
         assertThat(Results.read(directory).scores()).extracting(score -> score.param("node"))
                 .containsExactly("counter", "mutex");
-        assertThat(Results.read(directory).scores()).allMatch(score -> score.estimate("nodeCpu").mean() > 0);
+        assertThat(Results.read(directory).scores()).allMatch(score -> score.estimate("nodeCpu").mean() > 0)
+                .allMatch(score -> score.estimate("coldCpu").mean() > 0);
     }
 
     @Test
@@ -88,6 +90,36 @@ class RunIT {
         assertThat(csv).content().contains(",64,lock", ",64,node");
         assertThat(bench("run", "-l", "NodeBenchmark")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("NodeBenchmark.request").doesNotContain("AddPath");
+    }
+
+    private int variant(String options, String... more) {
+        return bench(Stream.concat(Stream.of("run", "AddPathBenchmark.handlers1$", "-p", "burst=64", "-f", "1", "-wi",
+                "0", "-i", "1", "-r", "10ms", "--out", directory.toString(), "--java-opts", options), Stream.of(more))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void comparesCollectorsAndPrintsTheAnswerWithItsReason() {
+        assertThat(variant("g1=-XX:+UseG1GC", "--bisect", "--profile", "cpu")).as(err::toString).isEqualTo(125);
+        assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("Report: ",
+                "Can't tell: the speed of g1", "g1 against now", "everything else", "Differential flame graph: ");
+        assertThat(directory.resolve("report.html")).content().contains("differential flame graph");
+    }
+
+    @Test
+    void namesTheOptionThatAJvmRejects() {
+        assertThat(variant("bad=-XX:+NoSuchOption")).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("Unrecognized VM option 'NoSuchOption'");
+    }
+
+    @Test
+    void saysWhereAProfilersOutputIsOrWhyThereIsNone() {
+        assertThat(run("-prof", "stack")).as(err::toString).isZero();
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("-prof is in " + directory.resolve("profiles"));
+        assertThat(directory.resolve("profiles")).isDirectoryRecursivelyContaining("glob:**/output.txt");
+        assertThat(run("-prof", "nonsense")).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("no such profiler", "--profile cpu");
+        assertThat(directory.resolve("report.html")).as("the report of the run before").doesNotExist();
     }
 
     @Test

@@ -35,17 +35,17 @@ class TurnsTest {
     }
 
     @Test
-    void eachContenderGetsItsIterationsAndItsParameters() {
+    void eachCaseGetsItsIterationsAndItsParameters() {
         RunResult fork = new RunResult(params, List.of(new BenchmarkResult(params,
                 Arrays.stream(new long[] {10, 1, 20, 2, 30, 3}).mapToObj(this::iteration).toList())));
         Collection<RunResult> results =
-                Turns.divide(fork, List.of(contender("counter"), contender("mutex"))).values();
+                Turns.divide(fork, List.of(one("counter"), one("mutex"))).values();
         assertThat(results).extracting(result -> result.getPrimaryResult().getScore()).containsExactly(20.0, 2.0);
         assertThat(results).extracting(result -> result.getParams().getParam("node"))
                 .containsExactly("counter", "mutex");
     }
 
-    private static Contender contender(String node) {
-        return new Contender("a.B.c", Mode.Throughput, Map.of("node", node), BuiltVariant.NONE);
+    private static BenchmarkCase one(String node) {
+        return new BenchmarkCase("a.B.c", Mode.Throughput, Map.of("node", node), BuiltVariant.NONE);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import gcounter.maelstrom.check.Validity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,22 +17,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KneeSearchTest {
-    private final SortedMap<Double, List<Outcome>> tried = new TreeMap<>();
+    private final SortedMap<Double, List<TestFigures>> tried = new TreeMap<>();
     private int tests;
-
-    private static Outcome outcome(double rate, double p99) {
-        return new Outcome(rate, 0, "", 1, 1, p99, p99, p99, 1, 0, 0, 0, 0, Validity.VALID, 0);
-    }
 
     /** Searches from 1000/s on, in a cluster that carries some rates; answers what is found. */
     private String search(DoublePredicate carried) {
         KneeSearch search = new KneeSearch(1000, 1e6, 10, 3);
         for (double rate = search.next(tried); !Double.isNaN(rate); rate = search.next(tried)) {
-            Outcome outcome = outcome(rate, carried.test(rate) ? 5 : 50);
-            tried.computeIfAbsent(rate, key -> new ArrayList<>()).add(outcome);
+            TestFigures figures = FakeFigures.of(Validity.VALID, 0, carried.test(rate) ? 5 : 50, Map.of());
+            tried.computeIfAbsent(rate, key -> new ArrayList<>()).add(figures);
             assertThat(++tests).isLessThan(100);
         }
-        List<Step> steps = tried.entrySet().stream().map(one -> Step.of(one.getKey(), one.getValue())).toList();
+        List<Step> steps = tried.entrySet().stream().map(one -> new Step(one.getKey(), one.getValue())).toList();
         return Knee.sentence(steps, Knee.of(steps, 10), 10);
     }
 
@@ -49,7 +46,7 @@ class KneeSearchTest {
         double half = Double.parseDouble(said[3]);
         assertThat(Double.parseDouble(said[1])).isCloseTo(knee, within(1.1 * half));
         assertThat(half).isLessThanOrEqualTo(Math.max(1, 0.04 * knee));
-        assertThat(tried.values().stream().filter(outcomes -> outcomes.size() == 3)).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(tried.values().stream().filter(tests -> tests.size() == 3)).hasSizeGreaterThanOrEqualTo(2);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.check.Validity;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,8 +13,8 @@ class KneeTest {
     /** @param p99 followed by a ! when it was not kept up with, or by a ? when there was no verdict */
     private static Step step(String p99) {
         double millis = Double.parseDouble(p99.replaceAll("[!?]", ""));
-        return new Step(1000, 1000, millis / 2, millis, millis, millis, Double.NaN, Double.NaN, !p99.endsWith("!"), "",
-                p99.endsWith("?") ? Validity.UNKNOWN : Validity.VALID);
+        return new Step(1000, List.of(FakeFigures.of(p99.endsWith("?") ? Validity.UNKNOWN : Validity.VALID,
+                p99.endsWith("!") ? 0.5 : 0, millis, Map.of())));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.bench.experiment.ExperimentException;
+import gcounter.bench.experiment.Variant;
 import gcounter.maelstrom.check.Validity;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SweepDirectoryTest {
-    private static final Setup ONE = new Setup(Path.of("/bin/one"), "one", List.of("--ack", "local"), "", 1, 0, "4n",
+    private static final Series ONE = new Series(Path.of("/bin/one"), "one", List.of("--ack", "local"), "", 1, 0, "4n",
             Variant.NONE);
-    private static final Setup TWO = new Setup(Path.of("/bin/two"), "two", List.of(), "quick", 3, 10, "4n",
+    private static final Series TWO = new Series(Path.of("/bin/two"), "two", List.of(), "quick", 3, 10, "4n",
             Variant.NONE);
 
     @TempDir
@@ -37,11 +39,11 @@ class SweepDirectoryTest {
     }
 
     /** What a test leaves in its directory. */
-    private Outcome finish(Point point, String valid, double achieved, double p99) throws Exception {
+    private TestFigures finish(Point point, String valid, double achieved, double p99) throws Exception {
         return finish(point, valid, achieved, p99, 9);
     }
 
-    private Outcome finish(Point point, String valid, double achieved, double p99, int answers) throws Exception {
+    private TestFigures finish(Point point, String valid, double achieved, double p99, int answers) throws Exception {
         Path test = Files.createDirectories(store.begin(point).resolve("store/latest"));
         Files.writeString(test.resolve("history.jsonl"), "much");
         Files.writeString(test.resolve("results.json"), """
@@ -53,6 +55,29 @@ class SweepDirectoryTest {
                 achieved < point.rate() ? "\"node\"" : "null", answers, p99,
                 answers == 0 ? "" : ", \"node-cpu\": {\"us-per-op\": " + 100 * point.repetition() + "}"));
         return store.end(point);
+    }
+
+    private Map<Point, TestFigures> finished(Grid grid) throws Exception {
+        return new EarlierTests(store).findAll(grid, false);
+    }
+
+    @Test
+    void findsRoundsThatABudgetAdded() throws Exception {
+        Point added = grid(1000).point(ONE, 1000, 2);
+        finish(added, "true", 1000, 4);
+        assertThat(finished(grid(1000))).containsOnlyKeys(added);
+    }
+
+    @Test
+    void repeatsAllComparedTestsIfOneProgramHasChanged() throws Exception {
+        Grid grid = grid(1000);
+        finish(grid.points().get(0), "true", 1000, 4);
+        finish(grid.points().get(1), "true", 1000, 4);
+        Path results = store.directory().resolve(grid.points().get(1).id()).resolve("results.json");
+        Files.writeString(results, "{\"conditions\": {\"program\": \"old\"}," + Files.readString(results).substring(1));
+        EarlierTests earlier = new EarlierTests(store);
+        assertThat(earlier.findAll(grid, true)).isEmpty();
+        assertThat(earlier.remark()).startsWith("2 tests run again");
     }
 
     @Test
@@ -79,12 +104,12 @@ class SweepDirectoryTest {
     void whatHasEndedIsRememberedAndWhatWasBegunIsNot() throws Exception {
         Grid grid = grid(1000, 2000);
         store.open(grid);
-        Outcome outcome = finish(grid.points().get(0), "true", 1000, 4);
+        TestFigures figures = finish(grid.points().get(0), "true", 1000, 4);
         store.begin(grid.points().get(1));
-        assertThat(store.outcomes(grid)).containsExactly(Map.entry(grid.points().get(0), outcome));
-        assertThat(outcome.valid()).isEqualTo(Validity.VALID);
-        assertThat(outcome.limit()).isEmpty();
-        assertThat(outcome.p99()).isEqualTo(4);
+        assertThat(finished(grid)).containsExactly(Map.entry(grid.points().get(0), figures));
+        assertThat(figures.valid()).isEqualTo(Validity.VALID);
+        assertThat(figures.limit()).isEmpty();
+        assertThat(figures.get(SweepFigure.P99)).isEqualTo(4);
         assertThat(directory.resolve("s/001-one-1-node-0-ms-latency-1000-1/store/latest/history.jsonl"))
                 .doesNotExist();
     }
@@ -96,8 +121,8 @@ class SweepDirectoryTest {
         finish(grid.points().get(0), "true", 1000, 4);
         Path results = directory.resolve("s/001-one-1-node-0-ms-latency-1000-1/results.json");
         Files.writeString(results, "{\n\"rate\": {");
-        assertThatThrownBy(() -> store.outcomes(grid)).isInstanceOf(Sweep.Stopped.class)
-                .hasMessage("'" + results + "' ends early or is no JSON, as its line 2 shows: remove it to go on.");
+        assertThatThrownBy(() -> finished(grid)).isInstanceOf(ExperimentException.class)
+                .hasMessage("'" + results + "' ends early or is not JSON, as its line 2 shows: remove it to go on.");
     }
 
     @Test
@@ -106,10 +131,10 @@ class SweepDirectoryTest {
         store.open(grid);
         double[] latencies = {2, 3, 40, 300, 4, 5, 20, 500};
         for (Point point : grid.points()) {
-            boolean tooMuch = point.setup().equals(TWO) && point.rate() == 2000;
+            boolean tooMuch = point.series().equals(TWO) && point.rate() == 2000;
             finish(point, "true", tooMuch ? 1500 : point.rate(), latencies[point.place()]);
         }
-        SweepReport report = new SweepReport(grid, store.outcomes(grid), null);
+        SweepReport report = new SweepReport(grid, finished(grid), List.of());
         assertThat(report.valid()).isEqualTo(Validity.VALID);
         assertThat(report.table().replaceAll(" {2,}", " | ")).isEqualTo("""
             series | asked/s | achieved/s | p50 ms | p99 ms | p99 range | node CPU µs/op | messages/op | limit | verdict
@@ -132,7 +157,7 @@ class SweepDirectoryTest {
         store.open(grid);
         finish(grid.points().get(0), "true", 1000, 4);
         finish(grid.points().get(1), "\"unknown\"", 2000, 0, 0);
-        SweepReport report = new SweepReport(grid, store.outcomes(grid), null);
+        SweepReport report = new SweepReport(grid, finished(grid), List.of());
         assertThat(report.table().lines().toList().get(2)).startsWith("one ").contains("–")
                 .endsWith("no verdict, no latencies");
         assertThat(report.csv().lines().toList().get(0)).endsWith(",valid,remark");
@@ -151,14 +176,14 @@ class SweepDirectoryTest {
         store.open(grid);
         finish(grid.points().get(0), "true", 1000, 1);
         finish(grid.points().get(1), "\"unknown\"", 1000, 1);
-        SweepReport report = new SweepReport(grid, store.outcomes(grid), null);
+        SweepReport report = new SweepReport(grid, finished(grid), List.of());
         assertThat(report.valid()).isEqualTo(Validity.UNKNOWN);
         report.write(directory.resolve("s"), "maelstrom sweep");
         assertThat(directory.resolve("s/table.txt")).content().contains("no verdict");
         assertThat(directory.resolve("s/report.html")).content().contains("no verdict");
         assertThat(directory.resolve("s/sweep.json")).content().contains("\"valid\" : \"unknown\"");
         finish(grid.points().get(2), "false", 1000, 1);
-        report = new SweepReport(grid, store.outcomes(grid), null);
+        report = new SweepReport(grid, finished(grid), List.of());
         assertThat(report.valid()).isEqualTo(Validity.INVALID);
         assertThat(report.table()).contains("not valid");
     }

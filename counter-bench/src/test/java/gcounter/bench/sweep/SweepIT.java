@@ -77,12 +77,13 @@ class SweepIT {
 
     @Test
     void comparesAProgramWithItselfUnderOtherJvmOptions() throws Exception {
-        assertThat(sweep("--name", "variants", "--rate", "100", "--java-opts", "small=-Xmx32m", "--", "correct"))
-                .isZero();
+        assertThat(sweep("--name", "variants", "--rate", "100", "--java-opts", "small=-Xmx32m", "--profile", "cpu",
+                "--", "correct")).isZero();
         Path sweep = directory.resolve("store/sweep/variants");
-        assertThat(out.toString()).contains("times now")
+        assertThat(out.toString()).contains("times now", "small against now", "Differential flame graph: ")
                 .containsPattern("Can't tell: the .* of small was measured in 1 round");
         assertThat(sweep.resolve("002-small-100-1/results.json")).content().contains("-Xmx32m");
+        assertThat(sweep.resolve("002-small-100-1/store/latest/profile")).doesNotExist();
         assertThat(sweep.resolve("report.html")).content().contains("In comparison with now",
                 "href=\"002-small-100-1/store/latest/\"");
     }
@@ -118,6 +119,7 @@ class SweepIT {
         "--rate 0 | --rate is 0, but has to be more than 0 and at most 1000000000.",
         "--rate 1 --repeat 0 | --repeat is 0,",
         "--rate 1,2 --find-knee | --rate has 2 values, but --find-knee takes the one to begin with",
+        "--rate 1 --bisect | --bisect needs two series to compare",
         "--rate 1 --name a/b | --name is 'a/b'",
         "--rate 1 --bin /no/such | --bin is '/no/such', and there is no such file",
         "--rate 1 --concurrency 5x | --concurrency is '5x'",

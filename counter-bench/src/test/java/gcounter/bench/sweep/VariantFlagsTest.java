@@ -21,7 +21,7 @@ class VariantFlagsTest {
         List<String> args = new ArrayList<>(List.of("sweep", "--bin", JDK + "/bin/java", "--rate", "1"));
         args.addAll(List.of(flags));
         CommandLine.ParseResult parsed = Main.commandLine(Path.of("")).parseArgs(args.toArray(String[]::new));
-        return ((SweepCommand) parsed.subcommand().commandSpec().userObject()).grid().points();
+        return ((SweepCommand) parsed.subcommand().commandSpec().userObject()).grid(true).points();
     }
 
     @Test
@@ -29,10 +29,17 @@ class VariantFlagsTest {
         List<Point> points = points("--java-opts", "c1=-XX:TieredStopAtLevel=1 -Xmx1g", "--jdk", "other=" + JDK,
                 "--rev", "before=HEAD~1");
         assertThat(points).extracting(Point::label).containsExactly("before", "now", "other", "c1");
-        assertThat(points.get(0).setup().variant().revision()).isEqualTo("HEAD~1");
+        assertThat(points.get(0).series().variant().revision()).isEqualTo("HEAD~1");
         assertThat(points.get(1).arguments(List.of())).noneMatch(flag -> flag.startsWith("--j"));
         assertThat(points.get(2).arguments(List.of())).contains("--jdk=" + JDK);
         assertThat(points.get(3).arguments(List.of())).contains("--java-opts=-XX:TieredStopAtLevel=1 -Xmx1g");
+    }
+
+    @Test
+    void aRevisionNamedNowReplacesTheWorkingTree() {
+        assertThat(points("--rev", "now=BISECT_HEAD", "--rev", "good=v1", "--java-opts", "int=-Xint"))
+                .extracting(point -> point.label() + " " + point.series().variant().revision())
+                .containsExactly("good v1", "now BISECT_HEAD", "int BISECT_HEAD");
     }
 
     @Test
@@ -46,7 +53,7 @@ class VariantFlagsTest {
     @CsvSource(delimiter = '|', value = {
         "--jdk=none=/no/such/jdk | --jdk is '/no/such/jdk', and there is no JDK",
         "--java-opts=empty= | --java-opts is empty",
-        "--rev=now=HEAD~1 | Two series have the same name",
+        "--java-opts=now=-Xint | Two series have the same name",
     })
     void rejectsWhatIsNoVariant(String flag, String sentence) {
         assertThatThrownBy(() -> points(flag)).isInstanceOf(OptionRules.InvalidOptionException.class)

@@ -12,6 +12,7 @@ import java.io.ObjectOutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,16 +21,30 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
-class ContenderTest {
+class BenchmarkCaseTest {
+    private static final String ADD_PATH = "gcounter.bench.addpath.AddPathBenchmark.handlers1";
+
+    private static Options fork(Options run, BenchmarkCase... turns) {
+        return ForkOptions.of(run, List.of(turns), List.of(), 1).build();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-Da=b, -XX:+UseG1GC", "-XX:+UseG1GC, ''", "-XX:+UseParallelGC, -XX:+UseG1GC"})
+    void theLastChoiceOfACollectorReplacesTheOthers(String appended, String variant) {
+        Options fork = fork(new OptionsBuilder().jvmArgsAppend(appended).build(), new BenchmarkCase(ADD_PATH,
+                Mode.Throughput, Map.of(), new BuiltVariant("g1", null, new NodeJvm(null, variant))));
+        assertThat(Stream.concat(fork.getJvmArgs().get().stream(), fork.getJvmArgsAppend().get().stream()))
+                .contains("-Xmx256m").filteredOn(option -> option.endsWith("GC")).containsExactly("-XX:+UseG1GC");
+    }
+
     @Test
     void itsOptionsReachTheForkAndNameItAlone() throws Exception {
-        Contender contender = new Contender("a.B.c", Mode.Throughput, Map.of("path", "lock"), BuiltVariant.NONE);
-        Options options = contender.fork(new CommandLineOptions("a.B", "-p", "path=lock,node", "-f", "7"), true,
-                List.of(contender));
+        BenchmarkCase one = new BenchmarkCase(ADD_PATH, Mode.Throughput, Map.of("path", "lock"), BuiltVariant.NONE);
+        Options options = fork(new CommandLineOptions("AddPath", "-p", "path=lock,node", "-f", "7"), one);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new ObjectOutputStream(bytes).writeObject(options);
         Options received = (Options) new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
-        assertThat(received.getIncludes()).hasSize(1).allMatch("a.B.c"::matches).noneMatch("a.B.cd"::matches);
+        assertThat(received.getIncludes()).hasSize(1).allMatch(ADD_PATH::matches).noneMatch((ADD_PATH + "6")::matches);
         assertThat(received.getParameter("path").get()).containsExactly("lock");
         assertThat(received.getForkCount().get()).isEqualTo(1);
     }
@@ -47,30 +62,30 @@ class ContenderTest {
     }
 
     private static Options fork(String benchmark) {
-        Contender contender = new Contender(benchmark, Mode.Throughput, Map.of(), new BuiltVariant("old",
+        BenchmarkCase one = new BenchmarkCase(benchmark, Mode.Throughput, Map.of(), new BuiltVariant("old",
                 Path.of("/old/maelstrom/counter"), new NodeJvm(Path.of("/jdk"), "-Xint -Xmx9m")));
-        return contender.fork(new OptionsBuilder().jvmArgsAppend("-Da=b").build(), true, List.of(contender));
+        return fork(new OptionsBuilder().jvmArgsAppend("-Da=b").build(), one);
     }
 
     @Test
     void wholeNodesTakeTurnsUnlessOneMayBeBusyWithoutRequests() {
         assertThat(node(Map.of("node", "counter")).canTakeTurns()).isTrue();
         assertThat(node(Map.of("node", "counter", "options", "--idle spin")).canTakeTurns()).isFalse();
-        assertThat(new Contender("a.B.c", Mode.Throughput, Map.of("node", "x"), BuiltVariant.NONE).canTakeTurns())
+        assertThat(new BenchmarkCase("a.B.c", Mode.Throughput, Map.of("node", "x"), BuiltVariant.NONE).canTakeTurns())
                 .isFalse();
     }
 
     @Test
-    void aForkHasIterationsForEachOfItsContenders() throws Exception {
-        List<Contender> both = List.of(node(Map.of("node", "counter")), node(Map.of("node", "mutex")));
-        Options options = both.get(0).fork(new CommandLineOptions("-wi", "3"), true, both);
+    void aForkHasIterationsForEachOfItsCases() throws Exception {
+        List<BenchmarkCase> both = List.of(node(Map.of("node", "counter")), node(Map.of("node", "mutex")));
+        Options options = fork(new CommandLineOptions("-wi", "3"), both.get(0), both.get(1));
         assertThat(options.getWarmupIterations().get()).isEqualTo(6);
         assertThat(options.getMeasurementIterations().get()).isEqualTo(40);
         assertThat(options.getJvmArgsAppend().get()).singleElement().asString().contains("counter", "mutex");
     }
 
-    private static Contender node(Map<String, String> params) {
-        return new Contender("gcounter.bench.wholenode.NodeBenchmark.request", Mode.Throughput, params,
+    private static BenchmarkCase node(Map<String, String> params) {
+        return new BenchmarkCase("gcounter.bench.wholenode.NodeBenchmark.request", Mode.Throughput, params,
                 BuiltVariant.NONE);
     }
 
@@ -78,9 +93,9 @@ class ContenderTest {
     @ParameterizedTest
     @CsvSource({"handlers4, true", "handlers2, false"})
     void knowsTheHeadlineOfTheAddPathBeforeItIsMeasured(String method, boolean isHeadline) {
-        Score unmeasured = new Contender("gcounter.bench.addpath.AddPathBenchmark." + method, Mode.Throughput,
-                Map.of("path", "node", "burst", "64"), BuiltVariant.NONE).unmeasured();
-        assertThat(Contest.of(List.of(unmeasured)).get(0).isHeadline()).isEqualTo(isHeadline);
+        Score resultKey = new BenchmarkCase("gcounter.bench.addpath.AddPathBenchmark." + method, Mode.Throughput,
+                Map.of("path", "node", "burst", "64"), BuiltVariant.NONE).resultKey();
+        assertThat(Contest.of(List.of(resultKey)).get(0).isHeadline()).isEqualTo(isHeadline);
     }
 
     @Test

@@ -7,22 +7,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The targets of the calibration, on a machine whose speed drifts by half. */
-class CalibrationTest {
+class ReliabilityTest {
     private static final int TRIALS = 400;
 
     @ParameterizedTest
     @ValueSource(doubles = {0.005, 0.02, 0.03})
     void callsEqualsEqualInNineteenOfTwentyExperiments(double noise) {
-        assertThat(count(new Trial(noise, 0), Verdict.Outcome.EQUAL)).isGreaterThanOrEqualTo(TRIALS * 19L / 20);
+        assertThat(count(new Trial(noise, 0), Conclusion.Kind.EQUAL)).isGreaterThanOrEqualTo(TRIALS * 19L / 20);
     }
 
     @ParameterizedTest
     @ValueSource(doubles = {0.005, 0.02, 0.03})
     void findsFivePercentInNineOfTenExperiments(double noise) {
-        assertThat(count(new Trial(noise, 0.05), Verdict.Outcome.LESS)).isGreaterThanOrEqualTo(TRIALS * 9L / 10);
+        assertThat(count(new Trial(noise, 0.05), Conclusion.Kind.LESS)).isGreaterThanOrEqualTo(TRIALS * 9L / 10);
     }
 
-    private static long count(Trial trial, Verdict.Outcome outcome) {
-        return LongStream.range(0, TRIALS).filter(seed -> trial.run(seed).outcome() == outcome).count();
+    private static long count(Trial trial, Conclusion.Kind outcome) {
+        return LongStream.range(0, TRIALS).filter(seed -> trial.run(seed).kind() == outcome).count();
     }
 }

@@ -1,20 +1,18 @@
 package gcounter.bench.sweep;
 
+import gcounter.bench.experiment.Named;
+import gcounter.bench.experiment.Variant;
+import gcounter.bench.experiment.VariantFlags;
 import gcounter.maelstrom.cli.OptionRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Which clusters a sweep tries: every combination of these flags' values. Main thread. */
-final class SetupFlags {
-    static final Pattern NAMED = Pattern.compile("([A-Za-z0-9_.+-]+)=(.*)", Pattern.DOTALL);
-
+/** The flags that define a sweep's series: there is one for every combination of their values. Main thread. */
+final class SeriesFlags {
     @Option(names = "--bin", paramLabel = "[NAME=]PATH", required = true,
             description = "A node's program, and its name in the charts. Repeatable. Required.")
     private List<String> bins = List.of();
@@ -40,51 +38,41 @@ final class SetupFlags {
     @Mixin
     private final VariantFlags variants = new VariantFlags();
 
-    /**
-     * Every combination.
-     *
-     * @param arguments what every node gets as well
-     */
-    List<Setup> setups(List<String> arguments) {
-        List<Setup> setups = new ArrayList<>();
+    /** @param arguments the arguments that every node gets */
+    List<Series> series(List<String> arguments) {
+        List<Series> series = new ArrayList<>();
         for (String bin : bins) {
-            Matcher named = NAMED.matcher(bin);
-            boolean hasName = !Files.exists(Path.of(bin)) && named.matches();
-            Path program = OptionRules.program(Path.of(hasName ? named.group(2) : bin));
-            String label = hasName ? named.group(1) : program.getFileName().toString();
+            Named named = Files.exists(Path.of(bin)) ? new Named("", bin) : Named.parse(bin);
+            Path program = OptionRules.program(Path.of(named.value()));
+            String label = named.nameOr(program.getFileName().toString());
             for (String set : argumentSets.isEmpty() ? List.of("") : argumentSets) {
-                setups.addAll(setups(program, label, set, arguments));
+                series.addAll(series(program, label, set, arguments));
             }
         }
-        OptionRules.require(setups.stream().map(Setup::toString).distinct().count() == setups.size(),
+        OptionRules.require(series.stream().map(Series::toString).distinct().count() == series.size(),
                 "Two series of the sweep are the same");
-        OptionRules.require(new HashSet<>(labels(setups)).size() == setups.size(),
+        OptionRules.require(series.stream().map(one -> one.label(series)).distinct().count() == series.size(),
                 "Two series have the same name: put a name and '=' before their values to set them apart");
-        return setups;
+        return series;
     }
 
-    private static List<String> labels(List<Setup> setups) {
-        return new Grid(setups, List.of(1.0), 1, Double.NaN, List.of()).points().stream().map(Point::label).toList();
-    }
-
-    private List<Setup> setups(Path program, String label, String set, List<String> arguments) {
-        Matcher named = NAMED.matcher(set);
-        boolean hasName = !set.startsWith("-") && named.matches();
-        String words = (hasName ? named.group(2) : set).strip();
+    private List<Series> series(Path program, String label, String set, List<String> arguments) {
+        Named named = Named.parse(set);
+        String words = named.value();
         List<String> all = new ArrayList<>(words.isEmpty() ? List.of() : List.of(words.split("\\s+")));
         all.addAll(arguments);
-        String setName = hasName ? named.group(1) : argumentSets.size() > 1 ? words : "";
-        List<Setup> setups = new ArrayList<>();
+        String setName = named.nameOr(argumentSets.size() > 1 ? words : "");
+        List<Series> series = new ArrayList<>();
         for (int nodes : nodeCounts) {
             for (long latency : latencies) {
                 for (String concurrency : concurrencies) {
                     for (Variant variant : variants.variants()) {
-                        setups.add(new Setup(program, label, List.copyOf(all), setName, nodes, latency, concurrency,
+                        series.add(new Series(program, label, List.copyOf(all), setName, nodes, latency, concurrency,
                                 variant));
                     }
                 }
             }
         }
-        return setups;
+        return series;
     }
 }

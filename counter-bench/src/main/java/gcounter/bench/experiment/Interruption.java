@@ -1,30 +1,35 @@
-package gcounter.bench.suite;
+package gcounter.bench.experiment;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Lets a run end in order when the user interrupts it: ends the fork that is measuring, and keeps the JVM alive until
- * the run has written what there is. The hook runs on a thread of its own, everything else on the main thread.
+ * Handles Ctrl-C: stops the process that is measuring, and keeps the JVM alive until the main thread has written the
+ * report. The shutdown hook runs on a thread of its own.
  */
-final class Interruption implements AutoCloseable {
+public final class Interruption implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 60;
 
     private final CountDownLatch written = new CountDownLatch(1);
     private final Thread hook = new Thread(this::end, "interruption");
+    private final Runnable stop;
     private final Runnable farewell;
     private volatile boolean requested;
 
-    /** @param farewell what to do last. The hook does it, because Ctrl-C may end a fork before this JVM hears of it. */
-    Interruption(Runnable farewell) {
+    /**
+     * @param stop     stops the process that is measuring
+     * @param farewell tells the user how to go on. The hook runs it, because Ctrl-C may reach that process first
+     */
+    public Interruption(Runnable stop, Runnable farewell) {
+        this.stop = stop;
         this.farewell = farewell;
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
     private void end() {
         requested = true;
-        ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
+        stop.run();
         try {
             boolean unused = written.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
             farewell.run();
@@ -33,11 +38,11 @@ final class Interruption implements AutoCloseable {
         }
     }
 
-    boolean isRequested() {
+    public boolean isRequested() {
         return requested;
     }
 
-    /** Everything is written. After an interruption this never returns, since nothing else may begin. */
+    /** Signals that the report is written. After an interruption, this blocks until the JVM exits. */
     @Override
     public void close() {
         written.countDown();
@@ -47,7 +52,7 @@ final class Interruption implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // the JVM ends at this very moment, and the hook has nothing to wait for
+            // The JVM is exiting, and the hook has nothing to wait for.
         }
     }
 }

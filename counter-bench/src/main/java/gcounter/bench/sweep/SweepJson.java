@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 
-/** What a sweep has found, for programs: a figure that there is none of is null. Stateless; for any thread. */
-final class Json {
+/** The JSON mapper for a sweep's files. It writes a missing figure as null. Stateless; for any thread. */
+final class SweepJson {
     private static final JsonSerializer<Double> FIGURES = new JsonSerializer<>() {
         @Override
         public void serialize(Double value, JsonGenerator out, SerializerProvider provider) throws IOException {
@@ -22,6 +22,6 @@ final class Json {
     static final ObjectMapper MAPPER = new ObjectMapper().registerModule(new SimpleModule()
             .addSerializer(double.class, FIGURES).addSerializer(Double.class, FIGURES));
 
-    private Json() {
+    private SweepJson() {
     }
 }

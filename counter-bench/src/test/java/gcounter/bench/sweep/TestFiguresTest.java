@@ -7,16 +7,17 @@ import gcounter.maelstrom.report.StoredResults;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class OutcomeTest {
+class TestFiguresTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "{\"machine\": 2, \"others\": 1.5} | true",
         "{\"machine\": 2, \"others\": 0.9} | false",
+        "{\"machine\": 1, \"quota\": 0.3, \"others\": 0.2} | true",
         "{} | false",
     })
     void isDisturbedWhenOtherProgramsUseMoreThanHalfOfTheProcessors(String cores, boolean disturbed) throws Exception {
         String results = "{\"rate\": {\"cores\": " + cores + "}}";
-        Outcome outcome = Outcome.of(new StoredResults(new ObjectMapper().readTree(results)));
-        assertThat(outcome.isDisturbed()).isEqualTo(disturbed);
+        TestFigures figures = new TestFigures(new StoredResults(new ObjectMapper().readTree(results)));
+        assertThat(figures.isDisturbed()).isEqualTo(disturbed);
     }
 }

@@ -4,21 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class ExperimentTest {
+class ConclusionTest {
     private static final StoppingRule RULE = StoppingRule.within(Duration.ofMinutes(10));
     private static final double NONE = Double.NaN;
 
     @Test
     void runsEverySecondRoundBackwards() {
         RoundOrder order = new RoundOrder(7);
-        List<String> contenders = List.of("a", "b", "c");
+        List<String> variants = List.of("a", "b", "c");
         for (int round = 0; round < 20; round += 2) {
-            List<String> there = order.of(contenders, round);
-            assertThat(there).containsExactlyInAnyOrderElementsOf(contenders);
-            assertThat(order.of(contenders, round + 1)).containsExactly(there.get(2), there.get(1), there.get(0));
+            List<String> there = order.of(variants, round);
+            assertThat(there).containsExactlyInAnyOrderElementsOf(variants);
+            assertThat(order.of(variants, round + 1)).containsExactly(there.get(2), there.get(1), there.get(0));
         }
     }
 
@@ -34,13 +37,12 @@ class ExperimentTest {
 
     @Test
     void leavesOutTheFifthOfTheRoundsAtEitherEnd() {
-        List<Double> first = List.of(1.0, 1.0, 1.0, 1.0, 1.0);
-        Ratio ratio = Ratio.of(first, List.of(1.01, 1.0, 9.0, 0.99, 0.1));
+        Ratio ratio = Ratio.of(Collections.nCopies(7, 1.0),
+                Stream.of(-2.0, -0.1, -0.1, 0.0, 0.1, 0.1, 3.0).map(Math::exp).toList());
 
-        // The logarithms are 0 and about ± 0.01, each of the latter twice. So their deviation is 0.01. With two degrees
-        // of freedom, t is 4.303.
+        // The winsorized squares add up to 0.06, five rounds are kept, and t is 2.776 with four degrees of freedom.
         assertThat(ratio.value()).isCloseTo(1, within(1e-4));
-        assertThat(ratio.error()).isCloseTo(4.303 * 0.01 * Math.sqrt(5) / 3, within(1e-4));
+        assertThat(ratio.error()).isCloseTo(2.776 * Math.sqrt(0.06 / (5 * 4)), within(1e-4));
     }
 
     @Test
@@ -51,30 +53,39 @@ class ExperimentTest {
         assertThat(ratio.value()).isCloseTo(2, within(1e-9));
     }
 
-    @Test
-    void stopsWhenAllIntervalsAreNarrowOrTheNextRoundExceedsTheBudget() {
-        Ratio narrow = new Ratio(1.01, 1.0, 1.02, 6);
-        Ratio wide = new Ratio(1.01, 0.95, 1.07, 6);
-
-        assertThat(RULE.isOver(List.of(narrow), 6, Duration.ofMinutes(1))).isTrue();
-        assertThat(RULE.isOver(List.of(narrow), 5, Duration.ofMinutes(1))).isFalse();
-        assertThat(RULE.isOver(List.of(narrow, wide), 6, Duration.ofMinutes(1))).isFalse();
-        assertThat(RULE.isOver(List.of(narrow, wide), 6, Duration.ofMinutes(9))).isTrue();
+    /** The ratios of the rounds lie above and below the value in turn. */
+    private static boolean isDecided(StoppingRule rule, double value, double scatter, int rounds) {
+        return rule.isDecided(Collections.nCopies(rounds, 1.0), IntStream.range(0, rounds)
+                .mapToObj(round -> value * Math.exp(round % 2 == 0 ? scatter : -scatter)).toList());
     }
 
     @Test
-    void doesNotStopBecauseAnIntervalExcludesOne() {
-        assertThat(RULE.isNarrow(new Ratio(0.9, 0.85, 0.95, 6))).isFalse();
-        assertThat(RULE.isNarrow(new Ratio(0.5, 0.47, 0.53, 6))).isTrue();
+    void stopsWhenTheIntervalIsNarrowAndNotWhenItExcludesOne() {
+        assertThat(isDecided(RULE, 1.01, 0.01, 6)).isTrue();
+        assertThat(isDecided(RULE, 1.01, 0.01, 5)).isFalse();
+        assertThat(isDecided(RULE, 0.9, 0.05, 6)).isFalse();
+        assertThat(isDecided(RULE, 0.5, 0.05, 6)).isTrue();
+        assertThat(isDecided(RULE, 0, 0, 6)).as("always zero").isTrue();
     }
 
     @Test
-    void ofManyComparisonsClearOnesEndEarly() {
+    void ofManyComparisonsLargeDifferencesEndEarly() {
         StoppingRule many = StoppingRule.forMany(Duration.ofMinutes(10));
-        assertThat(many.isNarrow(new Ratio(2, 1.8, 2.2, 3))).isTrue();
-        assertThat(many.isNarrow(new Ratio(2, 1.8, 2.2, 2))).isFalse();
-        assertThat(many.isNarrow(new Ratio(1.2, 1.1, 1.3, 3))).as("not clear").isFalse();
-        assertThat(many.isNarrow(new Ratio(9, 7, 11, 3))).as("clear, but hardly known").isFalse();
+        assertThat(isDecided(many, 2, 0.02, 3)).isTrue();
+        assertThat(isDecided(many, 2, 0.001, 2)).isFalse();
+        assertThat(isDecided(many, 1.2, 0.001, 3)).as("not large").isFalse();
+        assertThat(isDecided(many, 9, 0.1, 3)).as("large, but hardly known").isFalse();
+    }
+
+    @Test
+    void advisesNoAbsurdNumberOfRounds() {
+        assertThat(sentence(1, 0.2, 5, 2)).endsWith("2 rounds are too few: run at least 6.");
+        assertThat(sentence(1, 0.5, 2, 9)).endsWith("it takes a quieter machine.");
+    }
+
+    @Test
+    void printsTheDigitsOfSmallRatios() {
+        assertThat(sentence(0.00027, 0.00024, 0.0003, 6)).contains("0.00027 times", "(0.00024 to 0.00030)");
     }
 
     @Test
@@ -87,12 +98,12 @@ class ExperimentTest {
         assertThat(sentence(1.01, 0.99, 1.03, 8))
                 .isEqualTo("No difference: new and old have the same speed within 3.0 %.");
         assertThat(sentence(1, 1 / 1.08, 1.08, 6)).isEqualTo("Can't tell: the speed of new is between 0.93 and 1.08 "
-                + "times that of old. A quieter machine or about 83 more rounds would decide it.");
+                + "times that of old. A quieter machine or about 9 more rounds would decide it.");
         assertThat(sentence(2, NONE, NONE, 1)).isEqualTo("Can't tell: the speed of new was measured in 1 round. "
                 + "Two are the least, and 6 are better.");
     }
 
     private static String sentence(double value, double low, double high, int rounds) {
-        return Verdict.of(new Ratio(value, low, high, rounds)).sentence("new", "old", Quantity.SPEED, RULE);
+        return Conclusion.of(new Ratio(value, low, high, rounds)).sentence("new", "old", Quantity.SPEED);
     }
 }

@@ -1,0 +1,100 @@
+package gcounter.bench.experiment;
+
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/**
+ * The conclusion from a ratio: the variant has more, less or the same as its reference, or the rounds can't tell.
+ *
+ * <p>With the default rule, a variant that equals its reference is called so in more than 19 of 20 experiments, and a
+ * difference of 5 % is found in more than 9 of 10, as long as the ratios of single rounds scatter by 4 % or less and
+ * the budget lasts for 50 rounds. Immutable.
+ */
+public record Conclusion(Kind kind, Ratio ratio) {
+    /** Variants count as equal if the whole interval lies within this distance of 1. */
+    public static final double MARGIN = 0.05;
+
+    private static final double PERCENT = 100;
+    private static final double TWICE = 2;
+    private static final double ROUGH = 10;
+    private static final int MOST_ADVISED_ROUNDS = 50;
+
+    /** The possible conclusions. */
+    public enum Kind { MORE, LESS, EQUAL, UNDECIDED }
+
+    /**
+     * Judges a ratio. Variants are different when 1 lies outside the interval, and equal when all of it lies within
+     * the margin. When both hold, the smaller half of the margin counts as equal.
+     */
+    public static Conclusion of(Ratio ratio) {
+        boolean isEqual = ratio.low() >= 1 / (1 + MARGIN) && ratio.high() <= 1 + MARGIN;
+        boolean isDifferent = ratio.low() > 1 || ratio.high() < 1;
+        if (isDifferent && !(isEqual && Math.abs(Math.log(ratio.value())) <= Math.log(1 + MARGIN) / 2)) {
+            return new Conclusion(ratio.value() > 1 ? Kind.MORE : Kind.LESS, ratio);
+        }
+        return new Conclusion(isEqual ? Kind.EQUAL : Kind.UNDECIDED, ratio);
+    }
+
+    /** States the conclusion in a sentence. */
+    public String sentence(String variant, String reference, Quantity quantity) {
+        return sentence(variant, reference, quantity, Phase.UNNAMED);
+    }
+
+    String sentence(String variant, String reference, Quantity quantity, Phase phase) {
+        return switch (kind) {
+            case EQUAL -> "No difference" + phase.suffix() + ": " + variant + " and " + reference + " have the same "
+                    + quantity.name() + " within " + percent(Math.max(ratio.high(), 1 / ratio.low()) - 1) + ".";
+            case UNDECIDED -> "Can't tell" + phase.suffix() + ": the " + quantity.name() + " of " + variant
+                    + doubt(reference);
+            case MORE, LESS -> phase.prefix() + variant + difference(reference, quantity);
+        };
+    }
+
+    private String difference(String reference, Quantity quantity) {
+        double value = ratio.value();
+        if (value >= TWICE || value <= 1 / TWICE) {
+            return " has " + times(value) + " times the " + quantity.name() + " of " + reference + " ("
+                    + times(ratio.low()) + " to " + times(ratio.high()) + ").";
+        }
+        return " " + quantity.verb() + " " + percent(Math.abs(value - 1)) + " "
+                + (value > 1 ? quantity.more() : quantity.less()) + " than " + reference + " (" + interval() + ").";
+    }
+
+    private String doubt(String reference) {
+        if (ratio.rounds() < 2) {
+            return " was measured in " + ratio.rounds() + (ratio.rounds() == 1 ? " round." : " rounds.")
+                    + " Two are the least, and " + StoppingRule.RELIABLE_ROUNDS + " are better.";
+        }
+        return " is between " + times(ratio.low()) + " and " + times(ratio.high()) + " times that of " + reference
+                + ". " + advice();
+    }
+
+    private String advice() {
+        if (ratio.rounds() < StoppingRule.RELIABLE_ROUNDS) {
+            return ratio.rounds() + " rounds are too few: run at least " + StoppingRule.RELIABLE_ROUNDS + ".";
+        }
+        return IntStream.rangeClosed(2, MOST_ADVISED_ROUNDS)
+                .filter(more -> of(ratio.after(more)).kind != Kind.UNDECIDED)
+                .mapToObj(more -> "A quieter machine or about " + more + " more rounds would decide it.")
+                .findFirst().orElse("The rounds scatter too much: it takes a quieter machine.");
+    }
+
+    private String interval() {
+        double one = Math.abs(ratio.low() - 1);
+        double other = Math.abs(ratio.high() - 1);
+        return number(PERCENT * Math.min(one, other)) + " to " + percent(Math.max(one, other));
+    }
+
+    private static String percent(double part) {
+        return number(PERCENT * part) + " %";
+    }
+
+    private static String number(double percent) {
+        return String.format(Locale.ROOT, percent < ROUGH ? "%.1f" : "%.0f", percent);
+    }
+
+    /** Formats a ratio. */
+    public static String times(double ratio) {
+        return String.format(Locale.ROOT, ratio < 1 / ROUGH ? "%.2g" : ratio < ROUGH ? "%.2f" : "%.0f", ratio);
+    }
+}

@@ -1,0 +1,53 @@
+package gcounter.bench.experiment;
+
+import gcounter.maelstrom.profile.Profile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Variants that run in the same rounds and are compared with each other: the series of a sweep at one rate, or the
+ * variants of one benchmark. A group stores each round at once, so an interrupted experiment can go on. Main thread.
+ *
+ * @param <V> a variant
+ */
+public interface Group<V> {
+    /** Returns all variants. Each but the first has a reference. */
+    List<V> variants();
+
+    /** Returns the variant that this one is compared with, which differs from it in one thing only. */
+    V reference(V variant);
+
+    /** Returns the number of stored rounds, including those from before an interruption. */
+    int rounds(V variant);
+
+    /** Measures variants once, in this order, and stores their figures. Rounds count from 0. */
+    void measure(List<V> variants, int round) throws IOException, InterruptedException;
+
+    /** Compares a variant with its reference. Both must have a stored round. */
+    Answer answer(V variant);
+
+    /** Runs all variants under the profiler, apart from the rounds, and returns the flame graphs that they left. */
+    Map<V, Path> profile(Profile profile) throws IOException, InterruptedException;
+
+    /** Returns whether the comparison of a variant with its reference needs no more rounds. */
+    default boolean isDecided(V variant, StoppingRule rule) {
+        Difference decisive = answer(variant).decisive();
+        return rule.isDecided(decisive.reference(), decisive.variant());
+    }
+
+    /** Returns whether the report begins with this group, which then gets its rounds before others. */
+    default boolean isHeadline() {
+        return true;
+    }
+
+    /** Returns the variants that have an answer. */
+    default List<V> compared() {
+        return variants().stream().skip(1).filter(each -> rounds(each) > 0 && rounds(reference(each)) > 0).toList();
+    }
+
+    default List<Answer> answers() {
+        return compared().stream().map(this::answer).toList();
+    }
+}

@@ -1,0 +1,157 @@
+package gcounter.bench.suite;
+
+import gcounter.bench.experiment.Answer;
+import gcounter.bench.experiment.Difference;
+import gcounter.bench.experiment.Group;
+import gcounter.bench.experiment.Phase;
+import gcounter.bench.experiment.Quantity;
+import gcounter.bench.experiment.Rounds;
+import gcounter.bench.experiment.StoppingRule;
+import gcounter.bench.report.Contest;
+import gcounter.bench.report.Estimate;
+import gcounter.bench.report.Questions;
+import gcounter.bench.report.Score;
+import gcounter.maelstrom.profile.Profile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+
+/** The cases of one benchmark that are compared with each other. Main thread. */
+final class BenchmarkGroup implements Group<BenchmarkCase> {
+    /** A baseline that trails the best by more than this factor after the first rounds will not end up the best. */
+    private static final double HOPELESS = 1.25;
+
+    private final Contest contest;
+    private final List<BenchmarkCase> cases;
+    private final Instrument instrument;
+
+    /** Measures cases, and keeps their scores. */
+    interface Instrument {
+        List<Score> scores();
+
+        void measure(List<BenchmarkCase> cases, int round) throws IOException, InterruptedException;
+
+        Map<BenchmarkCase, Path> profile(List<BenchmarkCase> cases, Profile profile)
+                throws IOException, InterruptedException;
+    }
+
+    private BenchmarkGroup(Contest contest, List<BenchmarkCase> all, Instrument instrument) {
+        this.contest = contest;
+        this.cases = contest.contenders().stream()
+                .flatMap(key -> all.stream().filter(one -> one.isOf(key)).limit(1)).toList();
+        this.instrument = instrument;
+    }
+
+    /** Sorts the cases of a run into groups. */
+    static List<BenchmarkGroup> of(List<BenchmarkCase> cases, Instrument instrument) {
+        return Contest.of(cases.stream().map(BenchmarkCase::resultKey).toList()).stream()
+                .map(contest -> new BenchmarkGroup(contest, cases, instrument)).toList();
+    }
+
+    @Override
+    public List<BenchmarkCase> variants() {
+        return cases;
+    }
+
+    @Override
+    public BenchmarkCase reference(BenchmarkCase one) {
+        return cases.get(contest.contenders().indexOf(contest.reference(one.resultKey())));
+    }
+
+    @Override
+    public int rounds(BenchmarkCase one) {
+        return score(one).map(Score::rounds).orElse(0);
+    }
+
+    @Override
+    public void measure(List<BenchmarkCase> variants, int round) throws IOException, InterruptedException {
+        instrument.measure(variants, round);
+    }
+
+    @Override
+    public Map<BenchmarkCase, Path> profile(Profile profile) throws IOException, InterruptedException {
+        return instrument.profile(cases, profile);
+    }
+
+    @Override
+    public boolean isHeadline() {
+        return contest.isHeadline();
+    }
+
+    boolean hasVariants() {
+        return contest.hasVariants();
+    }
+
+    @Override
+    public Answer answer(BenchmarkCase one) {
+        Score score = score(one).orElseThrow();
+        String figure = contest.decisive(score);
+        Quantity cpuTime = score.quantity(Score.NODE_CPU);
+        Difference warm = difference(one, Score.NODE_CPU, cpuTime, Phase.WARM);
+        return new Answer(score.keyWithout(contest.param()) + ": ", name(one), name(reference(one)),
+                figure.equals(Score.NODE_CPU) ? warm : difference(one, figure, score.quantity(figure), Phase.UNNAMED),
+                difference(one, Score.COLD_CPU, cpuTime, Phase.COLD),
+                // The profile of a cold node includes its start.
+                warm.isMeasured() ? warm : difference(one, "started", cpuTime, Phase.COLD));
+    }
+
+    private String name(BenchmarkCase one) {
+        String name = one.resultKey().param(contest.param());
+        return name.isEmpty() ? "(none)" : name;
+    }
+
+    private Difference difference(BenchmarkCase one, String figure, Quantity quantity, Phase phase) {
+        return new Difference(quantity, phase, values(reference(one), figure), values(one, figure));
+    }
+
+    /** A comparison is decided when all figures of its headlines are. */
+    @Override
+    public boolean isDecided(BenchmarkCase one, StoppingRule rule) {
+        if (rule.isForMany() && !favourites().contains(one)) {
+            return true;
+        }
+        int shared = Math.min(rounds(one), rounds(reference(one)));
+        return contest.figures(score(one).orElseThrow()).stream().allMatch(figure -> {
+            List<Double> reference = values(reference(one), figure).subList(0, shared);
+            List<Double> own = values(one, figure).subList(0, shared);
+            return rule.isDecided(reference, own) && !isVague(reference, rule) && !isVague(own, rule);
+        });
+    }
+
+    /** Returns whether a mean is too uncertain to be quoted without its ratio. */
+    private static boolean isVague(List<Double> values, StoppingRule rule) {
+        Estimate estimate = new Estimate(values.stream().mapToDouble(Double::doubleValue).toArray());
+        return estimate.error() > rule.widest() * estimate.mean();
+    }
+
+    /** Returns the cases that a headline may name: the baselines that can still turn out to be the best. */
+    private List<BenchmarkCase> favourites() {
+        List<String> names = Questions.fieldOf(contest.first()).rivals();
+        List<BenchmarkCase> baselines = cases.stream().filter(one -> names.contains(name(one))).toList();
+        double best = baselines.stream().mapToDouble(this::earlySpeed).max().orElse(0);
+        // Each of several headlines may have another best baseline.
+        return baselines.isEmpty() ? cases : baselines.stream()
+                .filter(one -> contest.headlines() > 1 || earlySpeed(one) * HOPELESS >= best).toList();
+    }
+
+    /** Later rounds don't count, because a case that has missed them must not come back. */
+    private double earlySpeed(BenchmarkCase one) {
+        return score(one).map(score -> values(one, contest.decisive(score)).stream().limit(Rounds.FIRST_ROUNDS)
+                .filter(Double::isFinite).mapToDouble(value -> score.isRate() ? value : 1 / value).average().orElse(0))
+                .orElse(0.0);
+    }
+
+    private Optional<Score> score(BenchmarkCase one) {
+        return instrument.scores().stream().filter(one::isOf).findFirst();
+    }
+
+    /** Returns one value for each round: NaN if that round's fork lacks the figure. */
+    private List<Double> values(BenchmarkCase one, String figure) {
+        DoubleStream known = score(one).map(score -> score.estimate(figure)).stream()
+                .flatMapToDouble(Estimate::observations);
+        return DoubleStream.concat(known, DoubleStream.generate(() -> Double.NaN)).limit(rounds(one)).boxed().toList();
+    }
+}

@@ -1,0 +1,100 @@
+package gcounter.bench.sweep;
+
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import gcounter.bench.experiment.Answer;
+import gcounter.bench.experiment.Conclusion;
+import gcounter.bench.experiment.Difference;
+import gcounter.bench.experiment.Phase;
+import gcounter.bench.experiment.Ratio;
+import gcounter.maelstrom.plot.Numbers;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Compares a series with its reference at one rate, round by round. Immutable.
+ *
+ * @param context   the words before each sentence; names the rate if the sweep has several
+ * @param first     the reference's label
+ * @param step      the tests of the series, in the rounds that both sides ran
+ * @param reference the tests of the reference, in the same rounds
+ */
+@JsonIncludeProperties({"series", "first", "rate", "ratios", "kept-up"})
+record SeriesComparison(String context, @JsonProperty("series") String label, String first, Step step,
+        Step reference) {
+    private static final double TEN = 10;
+
+    /** Returns all comparisons of a sweep that have at least one round. */
+    static List<SeriesComparison> all(Grid grid, Map<Point, TestFigures> tests) {
+        return !grid.compares() ? List.of() : grid.rates().stream()
+                .flatMap(rate -> grid.series().stream().skip(1).map(series -> of(grid, tests, series, rate)))
+                .filter(comparison -> !comparison.step.tests().isEmpty()).toList();
+    }
+
+    static SeriesComparison of(Grid grid, Map<Point, TestFigures> tests, Series series, double rate) {
+        Series reference = series.reference(grid.series());
+        List<TestFigures> own = grid.rounds(series, rate, tests);
+        List<TestFigures> theirs = grid.rounds(reference, rate, tests);
+        int rounds = Math.min(own.size(), theirs.size());
+        return new SeriesComparison(grid.hasOneRate() ? "" : "At " + Numbers.format(rate) + "/s: ",
+                series.label(grid.series()), reference.label(grid.series()), new Step(rate, own.subList(0, rounds)),
+                new Step(rate, theirs.subList(0, rounds)));
+    }
+
+    @JsonProperty
+    double rate() {
+        return step.rate();
+    }
+
+    @JsonProperty("kept-up")
+    boolean keptUp() {
+        return step.keptUp() && reference.keptUp();
+    }
+
+    @JsonProperty
+    Map<SweepFigure, Ratio> ratios() {
+        Map<SweepFigure, Ratio> ratios = new EnumMap<>(SweepFigure.class);
+        Stream.of(SweepFigure.values()).forEach(figure -> ratios.put(figure, in(figure, Phase.UNNAMED).ratio()));
+        return ratios;
+    }
+
+    Difference in(SweepFigure figure, Phase phase) {
+        return new Difference(figure.quantity(), phase,
+                reference.tests().stream().map(test -> test.get(figure)).toList(),
+                step.tests().stream().map(test -> test.get(figure)).toList());
+    }
+
+    /** At a rate that both sides carry, they differ in its cost. Beyond that, they differ in how much they carry. */
+    Answer answer() {
+        Difference cold = in(SweepFigure.COLD_CPU, Phase.COLD);
+        Difference warm = in(SweepFigure.WARM_CPU, Phase.WARM);
+        Phase whole = cold.isMeasured() ? Phase.WHOLE : Phase.UNNAMED;
+        Difference cpu = warm.isMeasured() ? warm : in(SweepFigure.CPU, whole);
+        Difference cost = cpu.isMeasured() ? cpu : in(SweepFigure.P50, whole);
+        return new Answer(context, label, first, keptUp() ? cost : in(SweepFigure.THROUGHPUT, whole), cold, cpu);
+    }
+
+    /** Returns its row in the table of ratios. */
+    List<String> row(List<SweepFigure> columns) {
+        return Stream.concat(Stream.of(label, Numbers.format(rate()), Integer.toString(step.tests().size())),
+                columns.stream().map(ratios()::get).map(SeriesComparison::text)).toList();
+    }
+
+    /** Returns the head of that table, which all comparisons with the same reference share. */
+    List<String> head(List<SweepFigure> columns) {
+        return Stream.concat(Stream.of("times " + first, "#at /s", "#rounds"),
+                columns.stream().map(column -> "#" + column.figure().heading())).toList();
+    }
+
+    private static String text(Ratio ratio) {
+        if (ratio.rounds() == 0) {
+            return "–";
+        }
+        // An interval that spans a factor of ten is not worth printing.
+        boolean known = ratio.low() * TEN > ratio.high();
+        return Conclusion.times(ratio.value()) + (known
+                ? " (" + Conclusion.times(ratio.low()) + " – " + Conclusion.times(ratio.high()) + ")" : " (?)");
+    }
+}
