@@ -19,7 +19,7 @@ final class Responder {
     private static final String PAGE_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
             + "img-src 'self'; connect-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; "
             + "frame-ancestors 'none'";
-    /** What a test has left may be drawn, and do nothing; the script of our own pages draws their curves. */
+    /** Stored files are sandboxed. They may run only the reports' own scripts, which are identified by hash. */
     private static final String FILE_POLICY = "default-src 'none'; script-src " + Page.scriptSources()
             + "; style-src 'unsafe-inline'; img-src data:; sandbox allow-scripts; frame-ancestors 'self'";
     /** A flame graph has a script of its own, which reaches nothing outside of its page. */
