@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /** The data that answers one {@link Question}: a score for each variant and case. Immutable. */
 public final class ChartData {
     private static final Pattern NUMBERED = Pattern.compile("\\d{1,18} .*");
+    private static final double CLOSE = 1.25;
 
     private final Question question;
     /** By case, and then by variant. */
@@ -34,7 +35,8 @@ public final class ChartData {
         List<ChartData> charts = new ArrayList<>();
         Questions.all().forEach(question -> charts.add(new ChartData(question, scores)));
         for (Score score : scores) {
-            if (!Questions.fieldOf(score).param().isEmpty() && charts.stream().noneMatch(chart -> chart.has(score))) {
+            if (!Questions.baselinesOf(score).param().isEmpty()
+                    && charts.stream().noneMatch(chart -> chart.has(score))) {
                 charts.add(new ChartData(Question.about(score), scores));
             }
         }
@@ -45,9 +47,9 @@ public final class ChartData {
         if (!question.unit().isEmpty() && !question.unit().equals(score.unit())) {
             return;
         }
-        String param = question.field().param();
+        String param = question.baselines().param();
         for (String figure : question.figures()) {
-            if (score.estimate(figure) == null) {
+            if (score.values(figure) == null) {
                 continue;
             }
             Map<String, Score> peers = cells.computeIfAbsent(question.caseOf(score, figure),
@@ -74,9 +76,9 @@ public final class ChartData {
 
     /** The measured variants: ours, its usual baselines, and then the rest. */
     public List<String> variants() {
-        List<String> measured = scores.stream().map(score -> score.param(question.field().param())).toList();
-        return Stream.of(List.of(question.field().ours()), question.field().rivals(), measured).flatMap(List::stream)
-                .distinct().filter(measured::contains).toList();
+        List<String> measured = scores.stream().map(score -> score.param(question.baselines().param())).toList();
+        return Stream.of(List.of(question.baselines().ours()), question.baselines().names(), measured)
+                .flatMap(List::stream).distinct().filter(measured::contains).toList();
     }
 
     /** The variant that is compared with the others: ours, or the first one in a run without ours. */
@@ -111,9 +113,9 @@ public final class ChartData {
     }
 
     /** Null if this was not measured. */
-    public Estimate forks(String variant, String caseName) {
+    public ForkValues forks(String variant, String caseName) {
         Score score = score(variant, caseName);
-        return score == null ? null : score.estimate(figure(caseName));
+        return score == null ? null : score.values(figure(caseName));
     }
 
     private String figure(String caseName) {
@@ -130,7 +132,7 @@ public final class ChartData {
 
     /** The subject against each other variant that was measured in a case. */
     List<Pair> pairs(String caseName) {
-        Estimate own = forks(subject(), caseName);
+        ForkValues own = forks(subject(), caseName);
         return variants().stream().skip(1).filter(other -> own != null && score(other, caseName) != null)
                 .map(other -> new Pair(subject(), own, other, forks(other, caseName), quantity(caseName))).toList();
     }
@@ -140,9 +142,13 @@ public final class ChartData {
      * decide which is best. Means would mislead, because the variants have run in different numbers of rounds.
      */
     public Optional<Pair> againstBest(String caseName) {
-        return pairs(caseName).stream().min(Comparator
-                .comparing((Pair pair) -> !question.field().rivals().contains(pair.baseline()))
-                .thenComparing(pair -> pair.advantage().kind().isWin()) // a win has to hold against all
-                .thenComparingDouble(pair -> pair.advantage().value()));
+        List<Pair> usual = pairs(caseName).stream()
+                .filter(pair -> question.baselines().names().contains(pair.baseline())).toList();
+        List<Pair> ranked = (usual.isEmpty() ? pairs(caseName) : usual).stream()
+                .sorted(Comparator.comparingDouble(pair -> pair.advantage().value())).toList();
+        // A close runner-up may really be the best, so a win has to hold against it too.
+        return ranked.stream().filter(pair -> !pair.advantage().kind().isWin()
+                        && pair.advantage().value() <= CLOSE * ranked.get(0).advantage().value())
+                .findFirst().or(() -> ranked.stream().findFirst());
     }
 }

@@ -47,11 +47,11 @@ public record JmhEntry(String benchmark, String mode, String measuredMode, int t
         }
 
         /** One value for each fork. Its iterations run the same compiled code, so they are not independent. */
-        Estimate forks(boolean alwaysMean) {
-            Estimate forks = new Estimate(Arrays.stream(rawData).map(ListStatistics::new).mapToDouble(fork ->
+        ForkValues forks(boolean alwaysMean) {
+            ForkValues forks = new ForkValues(Arrays.stream(rawData).map(ListStatistics::new).mapToDouble(fork ->
                     alwaysMean || fork.getN() < MANY ? fork.getMean() : fork.getPercentile(MEDIAN)).toArray());
             // Some profilers report only a total, and so does JMH with -Djmh.json.rawData=false.
-            return forks.forks() == 0 && score != null ? new Estimate(score) : forks;
+            return forks.forks() == 0 && score != null ? new ForkValues(score) : forks;
         }
     }
 
@@ -62,7 +62,7 @@ public record JmhEntry(String benchmark, String mode, String measuredMode, int t
         }
         Map<String, String> given = new LinkedHashMap<>(Objects.requireNonNullElse(params, Map.of()));
         given.values().removeIf(value -> value == null || value.isEmpty()); // older runs lack such a parameter
-        Map<String, Estimate> figures = new TreeMap<>();
+        Map<String, ForkValues> figures = new TreeMap<>();
         Score score = new Score(benchmark, Objects.requireNonNullElse(measuredMode, mode), threads, given,
                 primaryMetric.scoreUnit, figures);
         // The iterations of a cold node are the parts of one life. A median would drop the expensive first ones.
@@ -87,17 +87,17 @@ public record JmhEntry(String benchmark, String mode, String measuredMode, int t
                 : DoubleUnaryOperator.identity();
     }
 
-    private void addPercentiles(Map<String, Estimate> figures) {
+    private void addPercentiles(Map<String, ForkValues> figures) {
         List<MultisetStatistics> forks = Stream.ofNullable(primaryMetric.rawDataHistogram).flatMap(Arrays::stream)
                 .map(JmhEntry::merged).toList();
         if (!forks.isEmpty()) {
-            figures.put(Score.MEAN, new Estimate(forks.stream().mapToDouble(MultisetStatistics::getMean).toArray()));
+            figures.put(Score.MEAN, new ForkValues(forks.stream().mapToDouble(MultisetStatistics::getMean).toArray()));
         }
         for (String figure : Score.PERCENTILES) {
             double rank = Double.parseDouble(figure.substring(1));
             figures.put(figure, forks.isEmpty()
-                    ? new Estimate(primaryMetric.scorePercentiles.getOrDefault(Double.toString(rank), Double.NaN))
-                    : new Estimate(forks.stream().mapToDouble(fork -> fork.getPercentile(rank)).toArray()));
+                    ? new ForkValues(primaryMetric.scorePercentiles.getOrDefault(Double.toString(rank), Double.NaN))
+                    : new ForkValues(forks.stream().mapToDouble(fork -> fork.getPercentile(rank)).toArray()));
         }
     }
 
@@ -118,7 +118,7 @@ public record JmhEntry(String benchmark, String mode, String measuredMode, int t
      */
     public static void correctScores(ObjectNode entry) {
         Score score = JSON.convertValue(entry, JmhEntry.class).score();
-        AuxCounter.of(score).filter(counter -> score.estimate(counter.name()) != null).forEach(counter -> {
+        AuxCounter.of(score).filter(counter -> score.values(counter.name()) != null).forEach(counter -> {
             ObjectNode metric = entry.withObject("/secondaryMetrics/" + counter.name());
             DoubleUnaryOperator conversion = conversion(score, counter.name(), metric.path("scoreUnit").asText());
             for (JsonNode fork : metric.path("rawData")) {
@@ -128,20 +128,20 @@ public record JmhEntry(String benchmark, String mode, String measuredMode, int t
             }
             metric.path("scorePercentiles").properties().forEach(rank ->
                     rank.setValue(metric.numberNode(conversion.applyAsDouble(rank.getValue().asDouble()))));
-            putScore(metric.put("scoreUnit", counter.unit()), score.estimate(counter.name()));
+            putScore(metric.put("scoreUnit", counter.unit()), score.values(counter.name()));
         });
         if (score.figure().equals(Score.CPU)) {
             entry.set("primaryMetric", entry.at("/secondaryMetrics/" + Score.CPU).deepCopy());
             if (score.mode().equals(Score.THROUGHPUT)) { // other tools would conclude that more is better
                 entry.put("mode", "avgt").put("measuredMode", score.mode());
             }
-        } else if (score.estimate(score.decisive()) != null) {
-            putScore(entry.withObject("/primaryMetric"), score.estimate(score.decisive()));
+        } else if (score.values(score.decisive()) != null) {
+            putScore(entry.withObject("/primaryMetric"), score.values(score.decisive()));
         }
     }
 
     /** Writes the mean of the forks and its interval. */
-    static void putScore(ObjectNode metric, Estimate forks) {
+    static void putScore(ObjectNode metric, ForkValues forks) {
         metric.put("score", forks.mean()).put("scoreError", forks.error());
         metric.putArray("scoreConfidence").add(forks.mean() - forks.error()).add(forks.mean() + forks.error());
     }

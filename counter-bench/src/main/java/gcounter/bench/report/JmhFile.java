@@ -70,20 +70,20 @@ final class JmhFile {
             ObjectNode entry = entries.addObject().put("benchmark", score.benchmark()).put("mode", score.mode())
                     .put("threads", score.threads());
             entry.set("params", JSON.valueToTree(score.params()));
-            metric(entry.putObject("primaryMetric"), score.unit(), score.estimate(Score.MEAN));
+            metric(entry.putObject("primaryMetric"), score.unit(), score.values(Score.MEAN));
             ObjectNode secondary = entry.putObject("secondaryMetrics");
-            score.figures().forEach((name, estimate) -> {
+            score.figures().forEach((name, forks) -> {
                 if (!name.equals(Score.MEAN)) {
-                    metric(secondary.putObject(name), "", estimate);
+                    metric(secondary.putObject(name), "", forks);
                 }
             });
         }
         JSON.writeValue(file.toFile(), entries);
     }
 
-    private static void metric(ObjectNode node, String unit, Estimate estimate) {
-        JmhEntry.putScore(node.put("scoreUnit", unit), estimate);
-        ArrayNode forks = node.putArray("rawData");
-        estimate.observations().forEach(fork -> forks.addArray().add(fork));
+    private static void metric(ObjectNode node, String unit, ForkValues forks) {
+        JmhEntry.putScore(node.put("scoreUnit", unit), forks);
+        ArrayNode rawData = node.putArray("rawData");
+        forks.observations().forEach(fork -> rawData.addArray().add(fork));
     }
 }

@@ -54,17 +54,17 @@ public final class Overview {
 
     private void add(ChartData chart, String caseName, Pair pair) {
         Question question = chart.question();
-        Question.Field field = question.field();
-        boolean isUsual = field.rivals().contains(pair.baseline());
-        boolean isMerged = isUsual && !field.best().isEmpty() && pair.variant().equals(field.ours())
-                && chart.variants().containsAll(field.rivals());
+        Question.Baselines baselines = question.baselines();
+        boolean isUsual = baselines.names().contains(pair.baseline());
+        boolean isMerged = isUsual && !baselines.best().isEmpty() && pair.variant().equals(baselines.ours())
+                && chart.variants().containsAll(baselines.names());
         if (isMerged && !chart.againstBest(caseName).orElseThrow().equals(pair)) {
             return;
         }
         boolean isKey = (caseName.equals(chart.headline()) && KEY_QUESTIONS.contains(question.id()))
                 || (isUsual && pair.advantage().kind().isLoss());
-        Heading heading = new Heading(pair.variant().equals(field.ours()) ? field.subject() : pair.variant(),
-                isMerged ? field.best() : Questions.nameOf(field, pair.baseline()));
+        Heading heading = new Heading(pair.variant().equals(baselines.ours()) ? baselines.subject() : pair.variant(),
+                isMerged ? baselines.best() : Questions.nameOf(baselines, pair.baseline()));
         groups.computeIfAbsent(heading, unseen -> new ArrayList<>())
                 .add(new Line(question.label(caseName), pair.advantage(), isKey));
     }

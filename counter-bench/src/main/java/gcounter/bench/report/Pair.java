@@ -5,7 +5,8 @@ import gcounter.bench.experiment.Quantity;
 import gcounter.bench.experiment.Ratio;
 
 /** A variant and its baseline in one figure. Their forks are compared round by round. Immutable. */
-public record Pair(String variant, Estimate variantForks, String baseline, Estimate baselineForks, Quantity quantity) {
+public record Pair(String variant, ForkValues variantForks, String baseline, ForkValues baselineForks,
+        Quantity quantity) {
     private Ratio ratio() {
         return Ratio.of(baselineForks.observations().boxed().toList(), variantForks.observations().boxed().toList());
     }
@@ -21,7 +22,7 @@ public record Pair(String variant, Estimate variantForks, String baseline, Estim
     }
 
     /** An idle node may take no CPU time at all, and 0 has no ratio to another figure. */
-    private static boolean isZero(Estimate forks) {
+    private static boolean isZero(ForkValues forks) {
         return forks.max() == 0;
     }
 

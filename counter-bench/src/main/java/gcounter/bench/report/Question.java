@@ -19,29 +19,29 @@ import java.util.regex.Pattern;
  * @param headlines the cases that a run decides first; the section's sentence is about the first one
  */
 public record Question(String id, String heading, String label, String benchmark, Map<String, String> only,
-        List<String> figures, Field field, String cases, String unit, List<String> headlines) {
+        List<String> figures, Baselines baselines, String cases, String unit, List<String> headlines) {
     private static final Pattern PARAM = Pattern.compile("\\{(\\w+)}");
 
     /**
-     * The variants that a benchmark compares.
+     * The baselines with which a benchmark compares the product.
      *
      * @param param   the parameter that selects a variant
      * @param ours    the variant that the product uses
      * @param subject what sentences call ours
-     * @param rivals  the baselines that ours should beat
+     * @param names   the baselines that ours should beat
      * @param best    what the overview calls the best of those; empty if it shows each of them
      */
-    public record Field(String param, String ours, String subject, List<String> rivals, String best) {}
+    public record Baselines(String param, String ours, String subject, List<String> names, String best) {}
 
     /** A question for a score that fits none of the usual ones, for example because {@code -bm} changed its mode. */
     static Question about(Score score) {
-        Field field = Questions.fieldOf(score);
+        Baselines baselines = Questions.baselinesOf(score);
         Map<String, String> only = new TreeMap<>(score.params());
-        only.remove(field.param());
+        only.remove(baselines.param());
         only.putAll(Map.of("threads", score.param("threads"), "mode", score.mode(), "name", score.name()));
-        String heading = score.keyWithout(field.param()) + " (" + score.mode() + ")";
+        String heading = score.keyWithout(baselines.param()) + " (" + score.mode() + ")";
         return new Question(heading.replaceAll("\\W+", "-") + score.threads(), heading, heading + " %s", score.name(),
-                only, score.isSampled() ? Questions.TAIL : List.of(score.figure()), field, "", "", List.of());
+                only, score.isSampled() ? Questions.TAIL : List.of(score.figure()), baselines, "", "", List.of());
     }
 
     boolean asks(Score score) {

@@ -48,7 +48,7 @@ record QuestionSection(ChartData data) {
 
     /** A usual baseline keeps its colour in every plot, whichever others were measured. */
     private String color(String variant) {
-        List<String> order = Stream.of(List.of(data.subject()), data.question().field().rivals(), data.variants())
+        List<String> order = Stream.of(List.of(data.subject()), data.question().baselines().names(), data.variants())
                 .flatMap(List::stream).distinct().toList();
         return COLORS.get(order.indexOf(variant) % COLORS.size());
     }
@@ -56,7 +56,7 @@ record QuestionSection(ChartData data) {
     DataTable table() {
         List<List<?>> rows = new ArrayList<>();
         forEachCell((variant, caseName) -> {
-            Estimate forks = data.forks(variant, caseName);
+            ForkValues forks = data.forks(variant, caseName);
             Object advantage = data.pairs(caseName).stream().filter(pair -> pair.baseline().equals(variant))
                     .<Object>map(pair -> pair.advantage().cell()).findFirst().orElse("");
             rows.add(List.of(caseName, variant, advantage, Numbers.format(forks.mean()), forks, forks.forks(),

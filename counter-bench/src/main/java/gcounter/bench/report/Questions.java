@@ -1,6 +1,6 @@
 package gcounter.bench.report;
 
-import gcounter.bench.report.Question.Field;
+import gcounter.bench.report.Question.Baselines;
 import java.util.List;
 import java.util.Map;
 
@@ -9,13 +9,13 @@ public final class Questions {
     static final List<String> TAIL = List.of("p50", "p99", "p99.9");
 
     private static final List<String> MEAN = List.of(Score.MEAN);
-    private static final Field PATH =
-            new Field("path", "node", "the lock-free add path", List.of("lock", "synchronized"), "the best mutex");
-    private static final Field NODE =
-            new Field("node", "counter", "the whole node", List.of("mutex", "locked", "cas_per_add"), "");
-    private static final Field IDLE =
-            new Field("idle", "park", "the parked node", List.of("yield", "spin"), "one that yields or spins");
-    private static final Field NONE = new Field("", "", "", List.of(), "");
+    private static final Baselines PATH =
+            new Baselines("path", "node", "the lock-free add path", List.of("lock", "synchronized"), "the best mutex");
+    private static final Baselines NODE =
+            new Baselines("node", "counter", "the whole node", List.of("mutex", "locked", "cas_per_add"), "");
+    private static final Baselines IDLE =
+            new Baselines("idle", "park", "the parked node", List.of("yield", "spin"), "one that yields or spins");
+    private static final Baselines NONE = new Baselines("", "", "", List.of(), "");
 
     private static final Map<String, String> DESCRIPTIONS = Map.of(
             "mutex-node", "group commit under one lock",
@@ -58,15 +58,15 @@ public final class Questions {
         return ALL;
     }
 
-    /** The variants of a score's benchmark. Their parameter is empty if no question is about that benchmark. */
-    public static Field fieldOf(Score score) {
+    /** The baselines of a score's benchmark. Their parameter is empty if no question is about that benchmark. */
+    public static Baselines baselinesOf(Score score) {
         return ALL.stream().filter(question -> score.isOf(question.benchmark(), Map.of())).findFirst()
-                .map(Question::field).orElse(NONE);
+                .map(Question::baselines).orElse(NONE);
     }
 
     /** The name of a variant in the overview. A whole node goes by the name of its launcher. */
-    static String nameOf(Field field, String variant) {
-        return field.equals(NODE) ? variant.replace('_', '-') + "-node" : variant;
+    static String nameOf(Baselines baselines, String variant) {
+        return baselines.equals(NODE) ? variant.replace('_', '-') + "-node" : variant;
     }
 
     /** A baseline's name, with its description if it has one. */

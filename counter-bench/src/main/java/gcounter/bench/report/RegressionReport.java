@@ -78,7 +78,7 @@ public record RegressionReport(Regressions regressions) {
 
     private List<String> remarks(List<Change> shown) {
         boolean isWide = shown.stream().anyMatch(change -> change.before().isWide() || change.now().isWide());
-        return Stream.concat(Stream.ofNullable(isWide ? Estimate.FOOTNOTE : null), regressions.remarks().stream())
+        return Stream.concat(Stream.ofNullable(isWide ? ForkValues.FOOTNOTE : null), regressions.remarks().stream())
                 .toList();
     }
 

@@ -24,7 +24,7 @@ public final class Regressions {
      *
      * @param slowdown above 1 if a time has grown or a rate has fallen
      */
-    public record Change(String key, Estimate before, Estimate now, String unit, Slowdown slowdown, Kind verdict) {
+    public record Change(String key, ForkValues before, ForkValues now, String unit, Slowdown slowdown, Kind verdict) {
         Advantage advantage() {
             return new Advantage(verdict, slowdown.value(), slowdown.low(), slowdown.high()).inverse();
         }
@@ -76,12 +76,12 @@ public final class Regressions {
     }
 
     private Change change(String key, Score old, Score score, String figure) {
-        Estimate before = Objects.requireNonNullElse(old.estimate(figure), new Estimate());
-        Estimate now = Objects.requireNonNullElse(score.estimate(figure), new Estimate());
+        ForkValues before = Objects.requireNonNullElse(old.values(figure), new ForkValues());
+        ForkValues now = Objects.requireNonNullElse(score.values(figure), new ForkValues());
         if (!old.unit(figure).equals(score.unit(figure))) {
             remarks.add(key + " can't be compared: the old run is in " + old.unit(figure) + ", the new one in "
                     + score.unit(figure) + ".");
-            before = new Estimate();
+            before = new ForkValues();
         } else if (score.contradictsItsMode()) {
             remarks.add(key + " has the mode " + score.mode() + ", but the unit " + score.unit()
                     + ". The unit decides: " + (score.isRate() ? "more" : "less") + " is better.");

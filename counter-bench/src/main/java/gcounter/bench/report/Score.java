@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *                  were sampled, and JMH's secondary metrics
  */
 public record Score(String benchmark, String mode, int threads, Map<String, String> params, String unit,
-        Map<String, Estimate> figures) {
+        Map<String, ForkValues> figures) {
     /** The figure that is JMH's score. */
     public static final String MEAN = "mean";
     /** CPU time, in benchmarks that measure it in place of JMH's score. */
@@ -42,9 +42,9 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
      */
     public static Score single(String benchmark, Map<String, String> params, String unit, double value,
             Map<String, Double> others) {
-        Map<String, Estimate> figures = new TreeMap<>();
-        others.forEach((name, other) -> figures.put(name, new Estimate(other)));
-        figures.put(MEAN, new Estimate(value));
+        Map<String, ForkValues> figures = new TreeMap<>();
+        others.forEach((name, other) -> figures.put(name, new ForkValues(other)));
+        figures.put(MEAN, new ForkValues(value));
         return new Score(benchmark, THROUGHPUT, 1, params, unit, figures);
     }
 
@@ -62,7 +62,7 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
     /** Converts the score to another of JMH's units. Returns it unchanged if that is not possible. */
     Score in(String otherUnit) {
         return Unit.conversion(unit, otherUnit).map(conversion -> {
-            Map<String, Estimate> converted = new TreeMap<>(figures);
+            Map<String, ForkValues> converted = new TreeMap<>(figures);
             converted.replaceAll((name, forks) -> name.equals(MEAN) || (isSampled() && PERCENTILES.contains(name))
                     ? forks.map(conversion) : forks);
             return new Score(benchmark, mode, threads, params, otherUnit, converted);
@@ -80,8 +80,8 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
             throw new IllegalArgumentException("is in " + more.unit + ", but an earlier one of " + key() + " is in "
                     + unit);
         }
-        Estimate none = new Estimate();
-        Map<String, Estimate> all = new TreeMap<>(figures);
+        ForkValues none = new ForkValues();
+        Map<String, ForkValues> all = new TreeMap<>(figures);
         all.putAll(more.figures);
         all.replaceAll((name, unused) -> figures.getOrDefault(name, none)
                 .and(rounds(), more.figures.getOrDefault(name, none).and(more.rounds(), none)));
@@ -188,7 +188,7 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
      *
      * @return null when there is no such figure
      */
-    public Estimate estimate(String figure) {
+    public ForkValues values(String figure) {
         return figures.get(figure);
     }
 }

@@ -12,7 +12,7 @@ import org.openjdk.jmh.util.Statistics;
  */
 public record Slowdown(double value, double low, double high, double p) {
     /** The ratio of {@code one} to {@code other}. */
-    static Slowdown of(Estimate one, Estimate other) {
+    static Slowdown of(ForkValues one, ForkValues other) {
         double plain = one.mean() / other.mean();
         boolean several = one.forks() > 1 && other.forks() > 1;
         if (several && one.max() == 0 && other.max() == 0) {
@@ -37,7 +37,7 @@ public record Slowdown(double value, double low, double high, double p) {
         // Welch and Satterthwaite's degrees of freedom.
         double freedom = (va + vb) * (va + vb) / (va * va / (a.getN() - 1) + vb * vb / (b.getN() - 1));
         TDistribution t = new TDistribution(freedom);
-        double half = t.inverseCumulativeProbability((1 + Estimate.CONFIDENCE) / 2) * error;
+        double half = t.inverseCumulativeProbability((1 + ForkValues.CONFIDENCE) / 2) * error;
         return new Slowdown(value, Math.exp(difference - half), Math.exp(difference + half),
                 2 * t.cumulativeProbability(-Math.abs(difference) / error));
     }

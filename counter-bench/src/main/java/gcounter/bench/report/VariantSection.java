@@ -21,27 +21,29 @@ final class VariantSection {
 
     /** @param scores those of a run with variants */
     VariantSection(List<Score> scores) {
-        this.param = Contest.variantsOf(scores);
-        Contest.of(scores).forEach(this::add);
+        this.param = Comparison.variantsOf(scores);
+        Comparison.of(scores).forEach(this::add);
     }
 
-    private void add(Contest contest) {
-        Score first = contest.first();
+    private void add(Comparison comparison) {
+        Score first = comparison.first();
         String heading = first.keyWithout(param);
-        String decisive = contest.decisive(first);
+        String decisive = comparison.decisive(first);
         DotPlot plot = DotPlot.ofValues(first.quantity(decisive).name() + " in " + first.unit(decisive));
         List<List<?>> rows = new ArrayList<>();
         for (String figure : Stream.concat(Stream.of(decisive), first.compared().stream()).distinct().toList()) {
-            for (Score score : contest.contenders()) {
-                Estimate forks = score.in(first.unit()).estimate(figure);
+            for (Score score : comparison.scores()) {
+                ForkValues forks = score.in(first.unit()).values(figure);
                 if (forks == null) {
                     continue;
                 }
-                Optional<Pair> pair = pair(contest, score, figure);
+                Optional<Pair> pair = pair(comparison, score, figure);
                 pair.ifPresent(one -> ratios.add(one.variant() + " against " + one.baseline() + ": " + heading,
                         one.advantage().row(one.quantity().name())));
                 if (figure.equals(decisive)) {
                     plot.add("", forks.row(name(score), pair.isPresent() ? "blue" : "slate"));
+                }
+                if (figure.equals(decisive) || figure.equals(Score.COLD_CPU)) {
                     pair.ifPresent(one -> sentences.add(heading + ": " + one.sentence()));
                 }
                 rows.add(List.of(first.quantity(figure).name(), name(score), pair.map(Pair::baseline).orElse(""),
@@ -53,11 +55,11 @@ final class VariantSection {
                 "unit", "#range", "#forks", "#bytes/op"), rows).withoutEmptyColumns()));
     }
 
-    private Optional<Pair> pair(Contest contest, Score score, String figure) {
-        return Optional.of(score).filter(one -> !one.equals(contest.first())).map(contest::reference)
-                .filter(baseline -> baseline.estimate(figure) != null)
-                .map(baseline -> new Pair(name(score), score.in(baseline.unit()).estimate(figure), name(baseline),
-                        baseline.estimate(figure), score.quantity(figure)));
+    private Optional<Pair> pair(Comparison comparison, Score score, String figure) {
+        return Optional.of(score).filter(one -> !one.equals(comparison.first())).map(comparison::reference)
+                .filter(baseline -> baseline.values(figure) != null)
+                .map(baseline -> new Pair(name(score), score.in(baseline.unit()).values(figure), name(baseline),
+                        baseline.values(figure), score.quantity(figure)));
     }
 
     private String name(Score score) {

@@ -1,5 +1,5 @@
 /**
- * Reads results in JMH's JSON, and turns them into reports: {@code Report} for one run, {@code Regressions} for two.
+ * Reads results in JMH's JSON, and reports on them: {@code BenchReport} for one run, {@code Regressions} for two.
  * One thread, after the run.
  * Knows JMH's file format and the names of the benchmarks, and runs nothing.
  */

@@ -1,8 +1,8 @@
 package gcounter.bench.suite;
 
 import gcounter.bench.Home;
+import gcounter.bench.report.BenchReport;
 import gcounter.bench.report.Environment;
-import gcounter.bench.report.Report;
 import gcounter.bench.report.Results;
 import gcounter.maelstrom.cli.OptionRules;
 import gcounter.node.ProgramVersion;
@@ -119,7 +119,7 @@ public final class Bench {
                     description = "Where the report goes; beside the results when not given.") Path directory)
             throws Exception {
         Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
-        new Report(Results.read(results)).write(target);
+        new BenchReport(Results.read(results)).write(target);
         context.out().println("Report: " + target.resolve("report.html"));
         return 0;
     }

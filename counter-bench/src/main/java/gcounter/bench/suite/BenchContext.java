@@ -1,7 +1,7 @@
 package gcounter.bench.suite;
 
 import gcounter.bench.experiment.Answers;
-import gcounter.bench.report.Report;
+import gcounter.bench.report.BenchReport;
 import gcounter.bench.report.Results;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,7 +33,7 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed) {
         Results results = run.measure();
         out.println("Report: " + directory.path().resolve("report.html"));
         if (run.answers().all().isEmpty()) {
-            new Report(results).sentences().forEach(out::println);
+            new BenchReport(results).sentences().forEach(out::println);
         }
         out.print(run.answers().text());
         out.flush();

@@ -1,6 +1,6 @@
 package gcounter.bench.suite;
 
-import gcounter.bench.report.Contest;
+import gcounter.bench.report.Comparison;
 import gcounter.bench.report.Score;
 import gcounter.bench.wholenode.DrivenBenchmark;
 import gcounter.bench.wholenode.NodeSettings;
@@ -99,7 +99,7 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
 
     private Map<String, String> resultParams() {
         Map<String, String> all = new LinkedHashMap<>(params);
-        all.put(Contest.VARIANT, variant.name());
+        all.put(Comparison.VARIANT, variant.name());
         all.values().removeIf(String::isEmpty);
         return all;
     }

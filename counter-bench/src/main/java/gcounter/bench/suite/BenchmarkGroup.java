@@ -7,8 +7,8 @@ import gcounter.bench.experiment.Phase;
 import gcounter.bench.experiment.Quantity;
 import gcounter.bench.experiment.Rounds;
 import gcounter.bench.experiment.StoppingRule;
-import gcounter.bench.report.Contest;
-import gcounter.bench.report.Estimate;
+import gcounter.bench.report.Comparison;
+import gcounter.bench.report.ForkValues;
 import gcounter.bench.report.Questions;
 import gcounter.bench.report.Score;
 import gcounter.maelstrom.profile.Profile;
@@ -24,7 +24,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
     /** A baseline that trails the best by more than this factor after the first rounds will not end up the best. */
     private static final double HOPELESS = 1.25;
 
-    private final Contest contest;
+    private final Comparison comparison;
     private final List<BenchmarkCase> cases;
     private final Instrument instrument;
 
@@ -38,17 +38,17 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
                 throws IOException, InterruptedException;
     }
 
-    private BenchmarkGroup(Contest contest, List<BenchmarkCase> all, Instrument instrument) {
-        this.contest = contest;
-        this.cases = contest.contenders().stream()
+    private BenchmarkGroup(Comparison comparison, List<BenchmarkCase> all, Instrument instrument) {
+        this.comparison = comparison;
+        this.cases = comparison.scores().stream()
                 .flatMap(key -> all.stream().filter(one -> one.isOf(key)).limit(1)).toList();
         this.instrument = instrument;
     }
 
     /** Sorts the cases of a run into groups. */
     static List<BenchmarkGroup> of(List<BenchmarkCase> cases, Instrument instrument) {
-        return Contest.of(cases.stream().map(BenchmarkCase::resultKey).toList()).stream()
-                .map(contest -> new BenchmarkGroup(contest, cases, instrument)).toList();
+        return Comparison.of(cases.stream().map(BenchmarkCase::resultKey).toList()).stream()
+                .map(comparison -> new BenchmarkGroup(comparison, cases, instrument)).toList();
     }
 
     @Override
@@ -58,7 +58,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     @Override
     public BenchmarkCase reference(BenchmarkCase one) {
-        return cases.get(contest.contenders().indexOf(contest.reference(one.resultKey())));
+        return cases.get(comparison.scores().indexOf(comparison.reference(one.resultKey())));
     }
 
     @Override
@@ -78,20 +78,20 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     @Override
     public boolean isHeadline() {
-        return contest.isHeadline();
+        return comparison.isHeadline();
     }
 
     boolean hasVariants() {
-        return contest.hasVariants();
+        return comparison.hasVariants();
     }
 
     @Override
     public Answer answer(BenchmarkCase one) {
         Score score = score(one).orElseThrow();
-        String figure = contest.decisive(score);
+        String figure = comparison.decisive(score);
         Quantity cpuTime = score.quantity(Score.NODE_CPU);
         Difference warm = difference(one, Score.NODE_CPU, cpuTime, Phase.WARM);
-        return new Answer(score.keyWithout(contest.param()) + ": ", name(one), name(reference(one)),
+        return new Answer(score.keyWithout(comparison.param()) + ": ", name(one), name(reference(one)),
                 figure.equals(Score.NODE_CPU) ? warm : difference(one, figure, score.quantity(figure), Phase.UNNAMED),
                 difference(one, Score.COLD_CPU, cpuTime, Phase.COLD),
                 // The profile of a cold node includes its start.
@@ -99,7 +99,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
     }
 
     private String name(BenchmarkCase one) {
-        String name = one.resultKey().param(contest.param());
+        String name = one.resultKey().param(comparison.param());
         return name.isEmpty() ? "(none)" : name;
     }
 
@@ -114,7 +114,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
             return true;
         }
         int shared = Math.min(rounds(one), rounds(reference(one)));
-        return contest.figures(score(one).orElseThrow()).stream().allMatch(figure -> {
+        return comparison.figures(score(one).orElseThrow()).stream().allMatch(figure -> {
             List<Double> reference = values(reference(one), figure).subList(0, shared);
             List<Double> own = values(one, figure).subList(0, shared);
             return rule.isDecided(reference, own) && !isVague(reference, rule) && !isVague(own, rule);
@@ -123,23 +123,23 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     /** Returns whether a mean is too uncertain to be quoted without its ratio. */
     private static boolean isVague(List<Double> values, StoppingRule rule) {
-        Estimate estimate = new Estimate(values.stream().mapToDouble(Double::doubleValue).toArray());
-        return estimate.error() > rule.widest() * estimate.mean();
+        ForkValues forks = new ForkValues(values.stream().mapToDouble(Double::doubleValue).toArray());
+        return forks.error() > rule.widest() * forks.mean();
     }
 
     /** Returns the cases that a headline may name: the baselines that can still turn out to be the best. */
     private List<BenchmarkCase> favourites() {
-        List<String> names = Questions.fieldOf(contest.first()).rivals();
+        List<String> names = Questions.baselinesOf(comparison.first()).names();
         List<BenchmarkCase> baselines = cases.stream().filter(one -> names.contains(name(one))).toList();
         double best = baselines.stream().mapToDouble(this::earlySpeed).max().orElse(0);
         // Each of several headlines may have another best baseline.
         return baselines.isEmpty() ? cases : baselines.stream()
-                .filter(one -> contest.headlines() > 1 || earlySpeed(one) * HOPELESS >= best).toList();
+                .filter(one -> comparison.headlines() > 1 || earlySpeed(one) * HOPELESS >= best).toList();
     }
 
     /** Later rounds don't count, because a case that has missed them must not come back. */
     private double earlySpeed(BenchmarkCase one) {
-        return score(one).map(score -> values(one, contest.decisive(score)).stream().limit(Rounds.FIRST_ROUNDS)
+        return score(one).map(score -> values(one, comparison.decisive(score)).stream().limit(Rounds.FIRST_ROUNDS)
                 .filter(Double::isFinite).mapToDouble(value -> score.isRate() ? value : 1 / value).average().orElse(0))
                 .orElse(0.0);
     }
@@ -150,8 +150,8 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     /** Returns one value for each round: NaN if that round's fork lacks the figure. */
     private List<Double> values(BenchmarkCase one, String figure) {
-        DoubleStream known = score(one).map(score -> score.estimate(figure)).stream()
-                .flatMapToDouble(Estimate::observations);
+        DoubleStream known = score(one).map(score -> score.values(figure)).stream()
+                .flatMapToDouble(ForkValues::observations);
         return DoubleStream.concat(known, DoubleStream.generate(() -> Double.NaN)).limit(rounds(one)).boxed().toList();
     }
 }

@@ -3,8 +3,8 @@ package gcounter.bench.suite;
 import gcounter.bench.experiment.Answers;
 import gcounter.bench.experiment.Explanation;
 import gcounter.bench.experiment.Interruption;
+import gcounter.bench.report.BenchReport;
 import gcounter.bench.report.Environment;
-import gcounter.bench.report.Report;
 import gcounter.bench.report.Results;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -108,7 +108,7 @@ final class BenchmarkRun {
         if (results.scores().isEmpty()) {
             return;
         }
-        new Report(Results.read(file), answers().sentences(), answers()::explainOn).write(directory.path());
+        new BenchReport(Results.read(file), answers().sentences(), answers()::explainOn).write(directory.path());
         for (Explanation why : explanations) {
             Files.writeString(directory.path().resolve("report.txt"), "\n" + why.text() + "\n",
                     StandardOpenOption.APPEND);

@@ -60,7 +60,7 @@ final class Calibration {
     }
 
     private static double figure(Score score, String name) {
-        return score.estimate(name) == null ? Double.NaN : score.estimate(name).mean();
+        return score.values(name) == null ? Double.NaN : score.values(name).mean();
     }
 
     /** Whether a node equals itself in 19 of 20 experiments, and a slower one is found in 9 of 10. */

@@ -65,8 +65,8 @@ record Experiment(List<String> arguments, List<? extends Options> selections, Li
 
     /** An experiment with variants of the node runs baselines only if the user names them. */
     private boolean isAskedFor(BenchmarkCase one) {
-        Question.Field field = Questions.fieldOf(one.resultKey());
-        return variants.size() == 1 || jmh().getParameter(field.param()).hasValue()
-                || one.resultKey().param(field.param()).equals(field.ours());
+        Question.Baselines baselines = Questions.baselinesOf(one.resultKey());
+        return variants.size() == 1 || jmh().getParameter(baselines.param()).hasValue()
+                || one.resultKey().param(baselines.param()).equals(baselines.ours());
     }
 }

@@ -2,7 +2,7 @@ package gcounter.bench.suite;
 
 import gcounter.bench.report.ChartData;
 import gcounter.bench.report.Environment;
-import gcounter.bench.report.Estimate;
+import gcounter.bench.report.ForkValues;
 import gcounter.bench.report.Overview;
 import gcounter.bench.report.Questions;
 import gcounter.bench.report.Results;
@@ -79,7 +79,7 @@ enum FigureTable {
             case DAEMON -> table(WorkbenchRuns.daemonRows(scores));
             case CALIBRATION -> table(Calibration.rows(scores));
         };
-        return table + (table.contains("†") ? "\n" + Estimate.FOOTNOTE + "\n" : "") + results.stream()
+        return table + (table.contains("†") ? "\n" + ForkValues.FOOTNOTE + "\n" : "") + results.stream()
                 .filter(this::isIn).map(run -> "\n" + origin(run.environment()) + "\n").collect(Collectors.joining());
     }
 
@@ -134,7 +134,7 @@ enum FigureTable {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("question", "ours is", "against", "ours", "theirs", "unit"));
         charts.forEach(chart -> chart.againstBest(chart.headline())
-                .filter(pair -> pair.variant().equals(chart.question().field().ours()))
+                .filter(pair -> pair.variant().equals(chart.question().baselines().ours()))
                 .ifPresent(pair -> rows.add(row(chart.question().heading()
                         + (chart.headline().isEmpty() ? "" : ": " + chart.headline()), Stream.of(pair.advantage(),
                         "`" + pair.baseline() + "`", pair.variantForks(), pair.baselineForks(), chart.unit())))));

@@ -3,7 +3,7 @@ package gcounter.bench.suite;
 import gcounter.bench.experiment.ExperimentException;
 import gcounter.bench.experiment.Explanation;
 import gcounter.bench.experiment.Interruption;
-import gcounter.bench.report.Estimate;
+import gcounter.bench.report.ForkValues;
 import gcounter.bench.report.Score;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.profile.Profile;
@@ -63,13 +63,13 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
     /** Returns a round's figures as the report has them. */
     private String progress(BenchmarkCase one, int round) {
         Score score = scores().stream().filter(one::isOf).findFirst().orElseThrow();
-        return text(score, score.decisive(), round) + (score.estimate(Score.NODE_CPU) == null ? ""
+        return text(score, score.decisive(), round) + (score.values(Score.NODE_CPU) == null ? ""
                 : ", CPU " + text(score, Score.COLD_CPU, round) + " cold, " + text(score, Score.NODE_CPU, round)
                         + " warm");
     }
 
     private static String text(Score score, String figure, int round) {
-        return Numbers.format(Stream.ofNullable(score.estimate(figure)).flatMapToDouble(Estimate::observations)
+        return Numbers.format(Stream.ofNullable(score.values(figure)).flatMapToDouble(ForkValues::observations)
                 .skip(round).findFirst().orElse(Double.NaN)) + " " + score.unit(figure);
     }
 

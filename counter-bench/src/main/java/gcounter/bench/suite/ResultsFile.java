@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import gcounter.bench.report.Contest;
+import gcounter.bench.report.Comparison;
 import gcounter.bench.report.JmhEntry;
 import gcounter.bench.report.Results;
 import gcounter.bench.report.Score;
@@ -71,7 +71,8 @@ final class ResultsFile {
         Stream.concat(earlier.stream(), order.stream().filter(lines::containsKey).map(lines::get))
                 .forEach(entry -> joined.merge(identity(entry), entry, ResultsFile::join));
         entries = joined.values().stream()
-                .sorted(Comparator.comparing(line -> variants.indexOf(line.at("/params/" + Contest.VARIANT).asText())))
+                .sorted(Comparator.comparing(line ->
+                        variants.indexOf(line.at("/params/" + Comparison.VARIANT).asText())))
                 .toList();
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.writeString(fresh, entries.stream().map(JsonNode::toString)
@@ -126,7 +127,7 @@ final class ResultsFile {
         ObjectNode entry = ((ObjectNode) entries.get(0)).put("jvm", "java")
                 .put("forks", result.getBenchmarkResults().size());
         if (!one.variant().name().isEmpty()) {
-            entry.withObject("/params").put(Contest.VARIANT, one.variant().name());
+            entry.withObject("/params").put(Comparison.VARIANT, one.variant().name());
         }
         entry.withArray("jvmArgs").removeIf(flag -> !flag.asText().startsWith("-X"));
         JmhEntry.correctScores(entry);

@@ -67,8 +67,8 @@ final class WorkbenchRuns {
     private static List<String> row(List<Score> scores, String benchmark, String flags, String last, String unit) {
         return scores.stream().filter(score -> score.isOf(benchmark, Map.of("flags", flags))
                         && score.figures().keySet().containsAll(List.of(Score.MEAN, "p50", "p99", last))).findFirst()
-                .map(score -> List.of("`" + flags + "`", score.estimate(Score.MEAN).toString(),
-                        score.estimate("p50") + " / " + score.estimate("p99") + " ms", score.estimate(last) + unit))
+                .map(score -> List.of("`" + flags + "`", score.values(Score.MEAN).toString(),
+                        score.values("p50") + " / " + score.values("p99") + " ms", score.values(last) + unit))
                 .orElse(List.of("`" + flags + "`", "", "", ""));
     }
 

@@ -1,9 +1,12 @@
 package gcounter.bench.sweep;
 
+import gcounter.bench.report.Advantage;
 import gcounter.maelstrom.check.Validity;
 import gcounter.maelstrom.plot.Chart;
 import gcounter.maelstrom.plot.Chart.Axis;
 import gcounter.maelstrom.plot.Chart.Scale;
+import gcounter.maelstrom.plot.DataTable;
+import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Html;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.plot.Page;
@@ -11,14 +14,13 @@ import gcounter.maelstrom.report.Machine;
 import gcounter.node.ProgramVersion;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Draws a sweep. At one rate there are bars that compare the series; at several rates there are curves of latency over
- * throughput, with the knees marked.
+ * Writes a sweep's page. At one rate it draws the ratios between the series. At several rates it draws latency over
+ * throughput, and marks the knees.
  *
  * @param curves those of the report
  */
@@ -45,8 +47,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         if (!grid.hasOneRate()) {
             page.table(List.of("series", "#knee, operations/s", "#p50 ms there", "#p99 ms there"), knees())
                     .chart(latency(), CAPTION + withoutLatencies())
-                    .chart(throughput(), "What began each second against what was asked for. The dashes are where both "
-                            + "are the same.");
+                    .chart(throughput(), "The achieved rate against the requested one. On the dashed line they are "
+                            + "equal.");
         }
         int repetitions = report.repetitions();
         List<String> head = new ArrayList<>(report.head());
@@ -55,9 +57,9 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 .paragraph(grid.isSearch() ? "One test for each line, and medians of " + repetitions
                         + " next to the knee." : repetitions == 1 ? "One test for each line."
                         : "Medians of up to " + repetitions + " tests for each line.")
-                .table(head, figures())
-                .paragraph("Numbers below \"tests\" lead to the tests, and names to the flame graphs of the last one.")
-                .section("How it was made")
+                .table(new DataTable(head, figures()))
+                .paragraph("Under \"tests\", a number links to a test, and a name to a flame graph.")
+                .section("How it was measured")
                 .listing(command)
                 .paragraph("Nodes and workbench shared the machine: " + Machine.describe() + ", workbench "
                         + ProgramVersion.number() + ". Each test has a JVM of its own. sweep.csv has every test.");
@@ -66,17 +68,26 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
 
     private void differences(Page page) {
         if (!report.comparisons().isEmpty()) {
-            report.answers().sentences().forEach(page::paragraph);
+            report.answers().sentences().forEach(page::lead);
             report.coldWarning().ifPresent(page::paragraph);
             if (grid.hasOneRate()) {
-                report.comparisons().stream().collect(
-                        Collectors.groupingBy(SeriesComparison::first, LinkedHashMap::new, Collectors.toList()))
-                        .values().forEach(same -> page.figure(RatioBars.of(same), ""));
+                page.drawing(ratios(), Advantage.CAPTION);
             }
-            report.ratioTables().forEach(page::table);
-            page.paragraph("Each figure is a ratio, compared within each round, with its 95 % confidence interval.");
             report.answers().explainOn(page);
+            report.ratioTables().forEach((head, rows) -> page.table(new DataTable(head, rows)));
+            page.paragraph("The table divides each figure by that of the reference, round by round.");
         }
+    }
+
+    private DotPlot ratios() {
+        DotPlot plot = DotPlot.ofRatios("The series against their references", Double.POSITIVE_INFINITY);
+        report.comparisons().forEach(comparison -> comparison.ratios().forEach((figure, ratio) -> {
+            if (ratio.rounds() > 0) {
+                plot.add(comparison.label() + " against " + comparison.first(),
+                        Advantage.of(ratio, figure.quantity().moreIsBetter()).row(figure.quantity().name()));
+            }
+        }));
+        return plot;
     }
 
     private List<List<String>> knees() {
@@ -89,7 +100,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         return rows;
     }
 
-    /** The report's rows, with the tests behind them, and with marks on what is not valid. */
+    /** The report's rows, with links to their tests, and with invalid verdicts highlighted. */
     private List<List<Object>> figures() throws IOException {
         List<List<Object>> rows = new ArrayList<>();
         for (Curve curve : curves) {

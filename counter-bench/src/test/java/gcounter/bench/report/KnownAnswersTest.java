@@ -61,7 +61,7 @@ class KnownAnswersTest {
     }
 
     private String report(ObjectNode... entries) throws IOException {
-        new Report(read(entries)).write(directory);
+        new BenchReport(read(entries)).write(directory);
         return Files.readString(directory.resolve("report.txt")).replaceAll(" +", " ");
     }
 
@@ -87,7 +87,7 @@ class KnownAnswersTest {
     @Test
     void joinedFilesAreConvertedOrRejected() throws Exception {
         ObjectNode micros = entry("A.b", "", "sample", "us/op", "[[[[2,1]]]]");
-        assertThat(read(micros, entry("A.b", "", "sample", "ms/op", "[[[[3,1]]]]")).scores().get(0).estimate("p99")
+        assertThat(read(micros, entry("A.b", "", "sample", "ms/op", "[[[[3,1]]]]")).scores().get(0).values("p99")
                 .observations()).containsExactly(2.0, 3000.0);
         assertThatThrownBy(() -> read(micros, entry("A.b", "", "sample", "ops/s", "[[[[3,1]]]]")))
                 .hasMessageContaining("result 2 is in ops/s, but an earlier one of A.b is in us/op");
@@ -145,7 +145,7 @@ class KnownAnswersTest {
         assertThat(report(path("node", "[[2],[],[200],[2000]]"), path("lock", "[[1],[10],[100],[1000]]")))
                 .contains("node 734 2 to 2,000 † 3", "lock 2.00× better (2.00 to 2.00)");
         assertThat(read(path("node", "[[1]]"), with(path("node", "[[1]]"), "x", "#", "[[5]]")).scores().get(0)
-                .estimate("x").observations()).containsExactly(Double.NaN, 5.0);
+                .values("x").observations()).containsExactly(Double.NaN, 5.0);
     }
 
     @Test
@@ -153,6 +153,14 @@ class KnownAnswersTest {
         // The machine became ten times as fast after synchronized had dropped out.
         assertThat(report(path("node", "[[4],[4],[4],[40]]"), path("lock", "[[1],[1],[1],[10]]"),
                 path("synchronized", thrice(2)))).contains("the best mutex, the lock-free add path is 2.00× better");
+    }
+
+    @Test
+    void aWinHasToHoldAgainstACloseRunnerUp() throws Exception {
+        assertThat(report(path("node", thrice(40)), path("lock", thrice(20)), path("synchronized", "[[5],[19],[70]]")))
+                .contains("add path is undecided");
+        assertThat(report(path("node", thrice(40)), path("lock", thrice(20)), path("synchronized", "[[1],[5],[25]]")))
+                .contains("add path is 2.00× better");
     }
 
     @Test

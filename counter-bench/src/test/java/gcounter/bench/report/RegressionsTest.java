@@ -114,7 +114,7 @@ class RegressionsTest {
 
     private static Results rates(String name, double... forks) {
         return new Results(List.of(new Score("gcounter.bench." + name + ".run", "thrpt", 1, Map.of(), "ops/s",
-                Map.of(Score.MEAN, new Estimate(forks)))), null);
+                Map.of(Score.MEAN, new ForkValues(forks)))), null);
     }
 
     @Test

@@ -74,8 +74,8 @@ class ReportBrowserIT {
         browser = new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(find("chromedriver"))
                 .usingAnyFreePort().build(), options);
         Results committed = Results.read(Path.of("results"));
-        new Report(committed).write(directory.resolve("full"));
-        new Report(new Sample(1, 0.05).variant("before", 100_000).variant("now", 630_000)
+        new BenchReport(committed).write(directory.resolve("full"));
+        new BenchReport(new Sample(1, 0.05).variant("before", 100_000).variant("now", 630_000)
                 .variant("--read fresh --flusher thread --idle yield", 9_000).results(directory.resolve("a.json")))
                 .write(directory.resolve("experiment"));
         Results faster = new Results(committed.scores().stream().map(score -> new Score(score.benchmark(), score.mode(),

@@ -28,7 +28,7 @@ class ResultsTest {
         assertThat(results.scores()).extracting(Score::key).contains(
                 "NodeBenchmark.request mix=adds node=counter window=64", "OneAddBenchmark.add node=floor",
                 "ColdBenchmark.requests node=counter requests=9000");
-        assertThat(results.scores()).allMatch(score -> score.estimate(score.figure()).forks() == 5);
+        assertThat(results.scores()).allMatch(score -> score.values(score.figure()).forks() == 5);
         assertThat(results.scores().stream().filter(Score::isSampled).findFirst().orElseThrow().figures())
                 .containsKeys("p50", "p99", "p99.9");
     }
@@ -40,8 +40,8 @@ class ResultsTest {
         List<Score> scores = Results.read(write(first + "\n" + second + "\n")).scores();
         assertThat(scores).extracting(Score::key).containsExactly("ColdBenchmark.requests node=counter requests=9000",
                 "ColdBenchmark.requests node=mutex requests=9000", "IdleBenchmark.nap idle=park");
-        assertThat(scores.get(0).estimate(Score.CPU).forks()).isEqualTo(10);
-        assertThat(scores.get(1).estimate(Score.CPU).forks()).isEqualTo(5);
+        assertThat(scores.get(0).values(Score.CPU).forks()).isEqualTo(10);
+        assertThat(scores.get(1).values(Score.CPU).forks()).isEqualTo(5);
     }
 
     @Test
@@ -56,7 +56,7 @@ class ResultsTest {
                 [{"benchmark": "a.B.c", "mode": "thrpt", "threads": 1, "primaryMetric": {"score": 1, "scoreUnit": "s",
                 "rawData": [[1, 1, 4], [7, 1, 1, 1, 1, 1, 1, 1, 1, 1, 900]]}}]
                 """)).scores().get(0);
-        assertThat(score.estimate(Score.MEAN).observations()).containsExactly(2.0, 1.0);
+        assertThat(score.values(Score.MEAN).observations()).containsExactly(2.0, 1.0);
     }
 
     @Test
@@ -66,7 +66,7 @@ class ResultsTest {
                 "scoreError": "NaN", "scoreUnit": "ops/s", "rawData": []}, "secondaryMetrics": {
                 "x": {"score": "+INF", "rawData": [["-INF", "NaN"]]}, "y": {"score": 3, "rawData": [[]]}}}]
                 """)).scores().get(0);
-        assertThat(score.estimate(Score.MEAN).mean()).isEqualTo(2.5);
+        assertThat(score.values(Score.MEAN).mean()).isEqualTo(2.5);
         assertThat(score.figures()).containsOnlyKeys(Score.MEAN, "y");
     }
 

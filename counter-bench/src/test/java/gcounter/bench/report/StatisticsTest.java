@@ -11,25 +11,25 @@ class StatisticsTest {
     @Test
     void anIntervalIsStudents() {
         // By hand: mean 10, standard deviation 1, t(0.975, 4) = 2.776.
-        Estimate estimate = new Estimate(10 - Math.sqrt(2), 10, 10, 10, 10 + Math.sqrt(2));
-        assertThat(estimate.mean()).isEqualTo(10);
-        assertThat(estimate.error()).isCloseTo(2.776 / Math.sqrt(5), within(1e-3));
-        assertThat(new Estimate(7).error()).isNaN();
+        ForkValues forks = new ForkValues(10 - Math.sqrt(2), 10, 10, 10, 10 + Math.sqrt(2));
+        assertThat(forks.mean()).isEqualTo(10);
+        assertThat(forks.error()).isCloseTo(2.776 / Math.sqrt(5), within(1e-3));
+        assertThat(new ForkValues(7).error()).isNaN();
     }
 
     @Test
     void aRatioLiesInItsInterval() {
-        Slowdown ratio = Slowdown.of(new Estimate(20, 21, 19), new Estimate(10, 10.5, 9.5));
+        Slowdown ratio = Slowdown.of(new ForkValues(20, 21, 19), new ForkValues(10, 10.5, 9.5));
         assertThat(ratio.value()).isCloseTo(2, within(1e-9));
         assertThat(ratio.low()).isBetween(1.7, 2.0);
         assertThat(ratio.high()).isBetween(2.0, 2.3);
         assertThat(ratio.p()).isLessThan(0.001);
-        assertThat(Slowdown.of(new Estimate(1), new Estimate(2, 3)).low()).isNaN();
-        assertThat(Slowdown.of(new Estimate(0, 1), new Estimate(2, 3)).p()).isNaN();
-        assertThat(Slowdown.of(new Estimate(2, 2), new Estimate(2, 2)).p()).isEqualTo(1);
-        assertThat(Slowdown.of(new Estimate(0, 0), new Estimate(2, 3)).high()).isLessThan(1);
-        assertThat(Slowdown.of(new Estimate(2, 3), new Estimate(0, 0)).low()).isGreaterThan(1);
-        assertThat(Slowdown.of(new Estimate(0, 0), new Estimate(0, 0)).value()).isEqualTo(1);
+        assertThat(Slowdown.of(new ForkValues(1), new ForkValues(2, 3)).low()).isNaN();
+        assertThat(Slowdown.of(new ForkValues(0, 1), new ForkValues(2, 3)).p()).isNaN();
+        assertThat(Slowdown.of(new ForkValues(2, 2), new ForkValues(2, 2)).p()).isEqualTo(1);
+        assertThat(Slowdown.of(new ForkValues(0, 0), new ForkValues(2, 3)).high()).isLessThan(1);
+        assertThat(Slowdown.of(new ForkValues(2, 3), new ForkValues(0, 0)).low()).isGreaterThan(1);
+        assertThat(Slowdown.of(new ForkValues(0, 0), new ForkValues(0, 0)).value()).isEqualTo(1);
     }
 
     @Test
@@ -44,9 +44,9 @@ class StatisticsTest {
         assertThat(held / (double) runs).isBetween(0.94, 0.97);
     }
 
-    private static Estimate noisy(Random random, double value, double noise) {
+    private static ForkValues noisy(Random random, double value, double noise) {
         double[] observations = new double[5];
         Arrays.setAll(observations, i -> value * Math.exp(noise * random.nextGaussian()));
-        return new Estimate(observations);
+        return new ForkValues(observations);
     }
 }

@@ -2,7 +2,7 @@ package gcounter.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.report.Contest;
+import gcounter.bench.report.Comparison;
 import gcounter.bench.report.Score;
 import gcounter.maelstrom.program.NodeJvm;
 import java.io.ByteArrayInputStream;
@@ -95,7 +95,7 @@ class BenchmarkCaseTest {
     void knowsTheHeadlineOfTheAddPathBeforeItIsMeasured(String method, boolean isHeadline) {
         Score resultKey = new BenchmarkCase("gcounter.bench.addpath.AddPathBenchmark." + method, Mode.Throughput,
                 Map.of("path", "node", "burst", "64"), BuiltVariant.NONE).resultKey();
-        assertThat(Contest.of(List.of(resultKey)).get(0).isHeadline()).isEqualTo(isHeadline);
+        assertThat(Comparison.of(List.of(resultKey)).get(0).isHeadline()).isEqualTo(isHeadline);
     }
 
     @Test

@@ -7,7 +7,7 @@ import gcounter.bench.experiment.Answer;
 import gcounter.bench.experiment.Ratio;
 import gcounter.bench.experiment.Rounds;
 import gcounter.bench.experiment.StoppingRule;
-import gcounter.bench.report.Estimate;
+import gcounter.bench.report.ForkValues;
 import gcounter.bench.report.Score;
 import gcounter.maelstrom.profile.Profile;
 import gcounter.maelstrom.program.NodeJvm;
@@ -42,7 +42,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         return stored != null ? stored : forks.entrySet().stream().map(entry -> {
             Score resultKey = entry.getKey().resultKey();
             return new Score(resultKey.benchmark(), resultKey.mode(), 1, resultKey.params(), "ops/s", Map.of(
-                    Score.MEAN, new Estimate(entry.getValue().stream().mapToDouble(fork -> fork).toArray())));
+                    Score.MEAN, new ForkValues(entry.getValue().stream().mapToDouble(fork -> fork).toArray())));
         }).toList();
     }
 
@@ -132,7 +132,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         run(0, StoppingRule.forMany(Duration.ofHours(1)), Map.of(counter, 0.001, noisy, 0.3));
         assertThat(forks.get(noisy)).hasSizeGreaterThan(8);
         double[] last = forks.get(noisy).stream().mapToDouble(fork -> fork).toArray();
-        assertThat(new Estimate(last).error()).isLessThan(0.15 * new Estimate(last).mean());
+        assertThat(new ForkValues(last).error()).isLessThan(0.15 * new ForkValues(last).mean());
     }
 
     @Test
@@ -170,7 +170,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     private static Score cold(BenchmarkCase one, double... latencies) {
         Score resultKey = one.resultKey();
         return new Score(resultKey.benchmark(), resultKey.mode(), 1, resultKey.params(), "s/op",
-                Map.of(Score.CPU, new Estimate(80, 81, 82, 80, 81, 82), "p50", new Estimate(latencies)));
+                Map.of(Score.CPU, new ForkValues(80, 81, 82, 80, 81, 82), "p50", new ForkValues(latencies)));
     }
 
     private static BenchmarkCase cold(String name) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.experiment.Ratio;
 import gcounter.bench.report.Environment;
-import gcounter.bench.report.Estimate;
+import gcounter.bench.report.ForkValues;
 import gcounter.bench.report.Results;
 import gcounter.bench.report.Score;
 import java.io.ByteArrayOutputStream;
@@ -98,7 +98,7 @@ class ReadmeCommandTest {
         for (String path : List.of("node", "lock")) {
             scores.add(new Score("gcounter.bench.addpath.AddPathBenchmark.handlers4", "thrpt", 4,
                     Map.of("path", path, "burst", "1"), "ops/us",
-                    Map.of(Score.MEAN, new Estimate(path.equals("node") ? 60 : 20))));
+                    Map.of(Score.MEAN, new ForkValues(path.equals("node") ? 60 : 20))));
         }
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content()

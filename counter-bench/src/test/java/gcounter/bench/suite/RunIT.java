@@ -56,7 +56,7 @@ class RunIT {
         Files.write(file, List.of("[", lines.get(1).replaceFirst(",$", ""), "]"));
         assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
         assertThat(Results.read(file).scores()).hasSize(2)
-                .allMatch(score -> score.estimate(score.figure()).forks() == 1);
+                .allMatch(score -> score.values(score.figure()).forks() == 1);
         assertThat(directory.resolve("report.txt")).content().contains("lock", "node");
     }
 
@@ -65,7 +65,7 @@ class RunIT {
         assertThat(bench("run", "AddPathBenchmark.handlers[12]$", "-p", "path=lock,node", "-p", "burst=64", "-f", "0",
                 "-wi", "0", "-i", "1", "-r", "10ms", "--out", directory.toString())).as(err::toString).isZero();
         assertThat(Results.read(directory).scores()).hasSize(4)
-                .allMatch(score -> score.estimate(score.figure()).forks() == 1);
+                .allMatch(score -> score.values(score.figure()).forks() == 1);
     }
 
     @Test
@@ -76,8 +76,8 @@ class RunIT {
                 .contains("# Measurement: 4 iterations, 50 ms each");
         assertThat(Results.read(directory).scores()).extracting(score -> score.param("node"))
                 .containsExactly("counter", "mutex");
-        assertThat(Results.read(directory).scores()).allMatch(score -> score.estimate("nodeCpu").mean() > 0)
-                .allMatch(score -> score.estimate("coldCpu").mean() > 0);
+        assertThat(Results.read(directory).scores()).allMatch(score -> score.values("nodeCpu").mean() > 0)
+                .allMatch(score -> score.values("coldCpu").mean() > 0);
     }
 
     @Test

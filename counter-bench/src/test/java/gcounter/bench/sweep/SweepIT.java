@@ -84,7 +84,7 @@ class SweepIT {
                 .containsPattern("Can't tell: the .* of small was measured in 1 round");
         assertThat(sweep.resolve("002-small-100-1/results.json")).content().contains("-Xmx32m");
         assertThat(sweep.resolve("002-small-100-1/store/latest/profile")).doesNotExist();
-        assertThat(sweep.resolve("report.html")).content().contains("In comparison with now",
+        assertThat(sweep.resolve("report.html")).content().contains(" against now",
                 "href=\"002-small-100-1/store/latest/\"");
     }
 

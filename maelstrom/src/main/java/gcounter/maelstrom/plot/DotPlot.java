@@ -64,7 +64,8 @@ public final class DotPlot implements Drawing {
 
     private Ruler ruler() {
         if (!hasRatios()) {
-            return Ruler.fromZero(rows().flatMap(row -> row.points.stream()).reduce(0.0, Math::max));
+            return Ruler.fromZero(rows().flatMap(row -> Stream.concat(Stream.of(row.value), row.points.stream()))
+                    .reduce(0.0, Math::max));
         }
         // A very wide interval runs off the edge. Otherwise it would squeeze all other rows.
         DoubleSummaryStatistics all = rows().flatMapToDouble(row -> DoubleStream.of(row.value,

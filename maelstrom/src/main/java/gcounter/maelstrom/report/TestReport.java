@@ -2,7 +2,7 @@ package gcounter.maelstrom.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.maelstrom.plot.Bars;
+import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Html;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.plot.Page;
@@ -113,19 +113,13 @@ public final class TestReport {
     }
 
     private void messages() {
-        Bars bars = new Bars("Messages per operation", "by type, with the total count in parentheses",
-                false);
-        String link = "";
+        DotPlot plot = DotPlot.ofValues("Messages per operation, by type, with the total count in parentheses");
         for (JsonNode type : results.at("/net/types")) {
-            if (!type.path("link").asText().equals(link)) {
-                link = type.path("link").asText();
-                bars.group(link);
-            }
             double each = type.path("msg-count").asDouble() / Math.max(1, history.size());
-            bars.bar(type.path("type").asText(), "blue", perOperation(each) + " (" + figure(type.path("msg-count"))
-                    + ")", each, 0);
+            plot.add(type.path("link").asText(), new DotPlot.Row(type.path("type").asText(), "blue", 0, each, each,
+                    List.of(), perOperation(each) + " (" + figure(type.path("msg-count")) + ")", ""));
         }
-        page.figure(bars.svg(), "");
+        page.drawing(plot, "");
     }
 
     private static String perOperation(double messages) {

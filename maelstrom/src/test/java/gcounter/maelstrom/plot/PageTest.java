@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.plot.Chart.Axis;
 import gcounter.maelstrom.plot.Chart.Scale;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
-import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
-import org.w3c.dom.Document;
 
 class PageTest {
     private static final String HOSTILE = "</script>\"'><script>&";
@@ -48,20 +45,5 @@ class PageTest {
                 .html().text()).contains("&quot;x&quot;:[1,2,3],&quot;y&quot;:[1.23457,null,1E+7]");
         assertThat(chart("t").line("a", "blue", new double[] {1}, new double[] {Double.NaN}).html().text())
                 .contains("t: there is nothing to show.").doesNotContain("data-chart");
-    }
-
-    @Test
-    void barsAreWellFormedAndMayLackErrors() throws Exception {
-        for (boolean logarithmic : new boolean[] {true, false}) {
-            Bars bars = new Bars(HOSTILE, HOSTILE, logarithmic);
-            bars.group(HOSTILE);
-            bars.bar(HOSTILE, "blue", HOSTILE, 3, Double.NaN);
-            bars.bar("more off than long", "slate", "1 ± 2", 1, 2);
-            Document document = DocumentBuilderFactory.newInstance().newDocumentBuilder()
-                    .parse(new ByteArrayInputStream(bars.svg().text().getBytes(StandardCharsets.UTF_8)));
-            assertThat(document.getElementsByTagName("title").item(0).getTextContent()).isEqualTo(HOSTILE);
-            assertThat(document.getElementsByTagName("rect").getLength()).isEqualTo(2);
-            assertThat(bars.svg().text()).doesNotContain("NaN", "Infinity");
-        }
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Writes the report on a run: the self-contained {@code report.html}, {@code report.txt}, and each picture in
  * {@code plots}. The answer comes first, then the details, then the method. One thread.
  */
-public final class Report {
+public final class BenchReport {
     private static final String UNKNOWN = "Nothing is known of the machine: no record of it lies beside the results.";
     private static final String FORKS = "Each pale point is a fork. The dots are their means.";
     private static final String METHOD = "Variants run in rounds, with one fork of each in a round. A ratio is the "
@@ -36,7 +36,7 @@ public final class Report {
     private final List<String> sentences;
     private final Overview overview;
 
-    public Report(Results results) {
+    public BenchReport(Results results) {
         this(results, List.of(), page -> { });
     }
 
@@ -44,9 +44,9 @@ public final class Report {
      * @param answer      replaces the report's first sentences, unless it is empty
      * @param explanation adds to the page, below the first picture
      */
-    public Report(Results results, List<String> answer, Consumer<Page> explanation) {
+    public BenchReport(Results results, List<String> answer, Consumer<Page> explanation) {
         this.results = results;
-        boolean hasVariants = !Contest.variantsOf(results.scores()).isEmpty();
+        boolean hasVariants = !Comparison.variantsOf(results.scores()).isEmpty();
         List<ChartData> charts = hasVariants ? List.of() : ChartData.of(results.scores());
         VariantSection variants = new VariantSection(hasVariants ? results.scores() : List.of());
         overview = new Overview(charts);
@@ -121,7 +121,7 @@ public final class Report {
     private void others(Stream<Score> scores) {
         List<List<?>> rows = new ArrayList<>();
         scores.forEach(score -> score.compared().forEach(figure -> {
-            Estimate forks = score.estimate(figure);
+            ForkValues forks = score.values(figure);
             rows.add(List.of(score.key(figure, results.scores()), Numbers.format(forks.mean()), score.unit(figure),
                     forks, forks.forks(), score.allocation()));
         }));
@@ -189,8 +189,8 @@ public final class Report {
         page.table(table);
         text.append('\n').append(table.text()).append('\n');
         if (needsFootnote) {
-            page.html(Html.of("<p><small>%s</small></p>", Estimate.FOOTNOTE));
-            text.append(Estimate.FOOTNOTE).append('\n');
+            page.html(Html.of("<p><small>%s</small></p>", ForkValues.FOOTNOTE));
+            text.append(ForkValues.FOOTNOTE).append('\n');
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ReportTest {
+class BenchReportTest {
     @TempDir
     private Path directory;
 
@@ -17,7 +17,7 @@ class ReportTest {
     }
 
     private String report(Sample sample) throws Exception {
-        new Report(sample.results(file())).write(directory);
+        new BenchReport(sample.results(file())).write(directory);
         return Files.readString(directory.resolve("report.txt"));
     }
 
@@ -82,7 +82,7 @@ class ReportTest {
     void showsHowFarForksLieApart() throws Exception {
         String text = report(new Sample(1, 0.4).addPath("node", 4, 40).addPath("lock", 4, 40));
         assertThat(text).containsPattern("4 handlers +node .* [0-9.]+ to [0-9.]+ †")
-                .containsOnlyOnce(Estimate.FOOTNOTE);
+                .containsOnlyOnce(ForkValues.FOOTNOTE);
         assertThat(report(new Sample(1, 0.01).addPath("node", 4, 40))).doesNotContain("†");
     }
 
@@ -101,11 +101,11 @@ class ReportTest {
         Arrays.setAll(times, i -> i + 1);
         Score score = new Sample(3, 0).oneAdd("counter", times).results(file()).scores().get(0);
         // As JMH has them, between two samples where the percentile falls between them.
-        assertThat(score.estimate("p50").mean()).isEqualTo(500.5);
-        assertThat(score.estimate("p50").error()).isZero();
-        assertThat(score.estimate("p99.9").mean()).isBetween(999.0, 1000.0);
-        assertThat(score.estimate(Score.MEAN).mean()).isEqualTo(500.5);
-        assertThat(score.estimate(Score.ALLOCATION)).isNull();
+        assertThat(score.values("p50").mean()).isEqualTo(500.5);
+        assertThat(score.values("p50").error()).isZero();
+        assertThat(score.values("p99.9").mean()).isBetween(999.0, 1000.0);
+        assertThat(score.values(Score.MEAN).mean()).isEqualTo(500.5);
+        assertThat(score.values(Score.ALLOCATION)).isNull();
     }
 
     @Test

@@ -14,34 +14,34 @@ import java.util.stream.Stream;
  * The scores that are compared with each other, because they differ in one parameter only: the variant, the node's
  * options, or the implementation. Immutable.
  *
- * @param param      the parameter in which they differ; empty when nothing is to be compared
- * @param contenders one or more
+ * @param param  the parameter in which they differ; empty when nothing is to be compared
+ * @param scores one or more
  */
-public record Contest(String param, List<Score> contenders) {
+public record Comparison(String param, List<Score> scores) {
     /** The parameter with the name of a variant of the node, such as another revision. */
     public static final String VARIANT = "variant";
 
-    /** Parameters that change the node; the second has its options. */
+    /** The parameters that select a variant of the node. */
     private static final List<String> CHANGES = List.of(VARIANT, "options");
 
-    /** Sorts a run's scores into contests, in their order. */
-    public static List<Contest> of(List<Score> scores) {
+    /** Sorts a run's scores into comparisons, in their order. */
+    public static List<Comparison> of(List<Score> scores) {
         String variants = variantsOf(scores);
-        Map<Object, List<Score>> contests = new LinkedHashMap<>();
+        Map<Object, List<Score>> comparisons = new LinkedHashMap<>();
         Map<Object, String> params = new LinkedHashMap<>();
         for (Score score : scores) {
-            String param = variants.isEmpty() ? Questions.fieldOf(score).param() : variants;
+            String param = variants.isEmpty() ? Questions.baselinesOf(score).param() : variants;
             Map<String, String> others = new TreeMap<>(score.params());
             others.remove(param);
             Object key = List.of(score.name(), score.mode(), others);
-            contests.computeIfAbsent(key, unseen -> new ArrayList<>()).add(score);
+            comparisons.computeIfAbsent(key, unseen -> new ArrayList<>()).add(score);
             params.put(key, param);
         }
-        List<Contest> all = new ArrayList<>();
-        contests.forEach((key, contenders) -> {
+        List<Comparison> all = new ArrayList<>();
+        comparisons.forEach((key, group) -> {
             // The sort is stable: the first variant stays the first.
-            contenders.sort(Comparator.comparing(score -> !isOurs(score) || !variants.isEmpty()));
-            all.add(new Contest(params.get(key), List.copyOf(contenders)));
+            group.sort(Comparator.comparing(score -> !isOurs(score) || !variants.isEmpty()));
+            all.add(new Comparison(params.get(key), List.copyOf(group)));
         });
         return all;
     }
@@ -59,54 +59,54 @@ public record Contest(String param, List<Score> contenders) {
     }
 
     private static boolean isOurs(Score score) {
-        Question.Field field = Questions.fieldOf(score);
-        return score.param(field.param()).equals(field.ours());
+        Question.Baselines baselines = Questions.baselinesOf(score);
+        return score.param(baselines.param()).equals(baselines.ours());
     }
 
     public Score first() {
-        return contenders.get(0);
+        return scores.get(0);
     }
 
     /** Returns the score that another is compared with, which differs from it in one thing only. */
     public Score reference(Score score) {
-        return contenders.get(Variant.referenceOf(contenders.indexOf(score),
-                contenders.stream().map(each -> each.param(VARIANT)).toList()));
+        return scores.get(Variant.referenceOf(scores.indexOf(score),
+                scores.stream().map(each -> each.param(VARIANT)).toList()));
     }
 
     /** Returns whether it compares variants of our node, and not our node with baselines. */
     public boolean hasVariants() {
-        return !variantsOf(contenders).isEmpty();
+        return !variantsOf(scores).isEmpty();
     }
 
     /**
-     * The figure in which contenders are compared first. For variants of a node this is its CPU time, where it is
+     * The figure in which scores are compared first. For variants of a node this is its CPU time, where it is
      * known, because the driver takes part in the throughput.
      *
-     * @param measured one of the contenders, with its results
+     * @param measured one of the scores, with its results
      */
     public String decisive(Score measured) {
-        return variantsOf(contenders).isEmpty() || measured.estimate(Score.NODE_CPU) == null ? measured.decisive()
+        return variantsOf(scores).isEmpty() || measured.values(Score.NODE_CPU) == null ? measured.decisive()
                 : Score.NODE_CPU;
     }
 
-    /** Whether one of the headlines is about these. */
+    /** Whether one of the headlines is about these scores. */
     public boolean isHeadline() {
         return hasVariants() || headlines() > 0;
     }
 
-    /** How many questions have a headline about these. */
+    /** How many questions have a headline about these scores. */
     public long headlines() {
         return headlineQuestions().count();
     }
 
     /**
-     * The figures that the comparison has to decide: those of all headlines about these, or the decisive one.
+     * The figures that the comparison has to decide: those of all its headlines, or the decisive one.
      *
-     * @param measured one of the contenders, with its results
+     * @param measured one of the scores, with its results
      */
     public List<String> figures(Score measured) {
         List<String> asked = headlineQuestions().map(question -> question.figures().get(0))
-                .filter(figure -> measured.estimate(figure) != null).distinct().toList();
+                .filter(figure -> measured.values(figure) != null).distinct().toList();
         return asked.isEmpty() || hasVariants() ? List.of(decisive(measured)) : asked;
     }
 

@@ -13,7 +13,7 @@ import org.openjdk.jmh.util.Statistics;
  * The values of one figure, one for each fork. A fork without the figure counts as NaN, so that the n-th value always
  * belongs to the n-th round. Immutable.
  */
-public final class Estimate {
+public final class ForkValues {
     static final double CONFIDENCE = 0.95;
     /** Explains the mark of {@link #isWide()}. */
     public static final String FOOTNOTE = "† The forks differ by more than 1.5×. Rely on the ratio, not on the mean.";
@@ -22,18 +22,18 @@ public final class Estimate {
 
     private final double[] observations;
 
-    public Estimate(double... observations) {
+    public ForkValues(double... observations) {
         this.observations = observations.clone();
     }
 
     /** These values, padded to a number of rounds, and then those of later rounds. */
-    Estimate and(int rounds, Estimate later) {
+    ForkValues and(int rounds, ForkValues later) {
         DoubleStream padded = DoubleStream.concat(observations(), DoubleStream.generate(() -> Double.NaN));
-        return new Estimate(DoubleStream.concat(padded.limit(rounds), later.observations()).toArray());
+        return new ForkValues(DoubleStream.concat(padded.limit(rounds), later.observations()).toArray());
     }
 
-    Estimate map(DoubleUnaryOperator conversion) {
-        return new Estimate(observations().map(conversion).toArray());
+    ForkValues map(DoubleUnaryOperator conversion) {
+        return new ForkValues(observations().map(conversion).toArray());
     }
 
     /** One value for each round; NaN where the fork has none. */
