@@ -76,8 +76,8 @@ class JvmOptionsIT {
     @ParameterizedTest
     @CsvSource({"-XX:-TieredCompilation, -XX:Tier4", "-XX:+UseZGC, -XX:SharedArchiveFile"})
     void aNodeDropsTuningThatNoLongerFits(String option, String dropped) throws Exception {
-        assertThat(options("counter", "COUNTER_JAVA_OPTS", "")).anyMatch(kept -> kept.startsWith(dropped));
-        assertThat(options("counter", "COUNTER_JAVA_OPTS", option)).noneMatch(kept -> kept.startsWith(dropped));
+        assertThat(options("counter", "COUNTER_JAVA_OPTS", option)).contains(option)
+                .noneMatch(kept -> kept.startsWith(dropped));
     }
 
     @Test

@@ -17,16 +17,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * All nodes of a test. The thread that runs the test starts and stops them, the conductor writes to them in
- * between, kills, restarts and pauses them, and the thread of a shutdown may {@link #kill()} them all at any
- * moment, the moment of their start included.
+ * Starts, kills, restarts and pauses the node processes of a test. The test's thread starts and stops the cluster. In
+ * between, the conductor calls all other methods. A shutdown hook may call {@link #kill()} at any time.
  *
- * <p>To start a process or to look for its children takes the system milliseconds, for which the conductor has
- * no time. So its orders are carried out one after the other on a thread of their own, and that a node has been
- * started again comes by the inbox.
+ * <p>Starting a process or listing its children takes milliseconds, which would stall the conductor. So these orders
+ * run in sequence on another thread, and a restart is reported through the {@link Inbox}.
  */
 public final class Cluster {
-    /** For nodes with nothing to do but to end. */
+    /** The usual time that a node may take to exit. */
     public static final Duration GRACE = Duration.ofMillis(500);
 
     private static final int LARGEST_BACKLOG = 1 << 26;
@@ -36,7 +34,7 @@ public final class Cluster {
     /** Set on the orders' thread, read on the conductor's. */
     private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
     private final ExecutorService orders = Executors.newSingleThreadExecutor(work -> thread("orders", work));
-    /** Apart from the orders, because a measurement that waits for a hundred of them covers another time. */
+    /** A separate thread, because a measurement that waited behind orders would cover the wrong period. */
     private final ExecutorService measurements = Executors.newSingleThreadExecutor(work -> thread("CPU meter", work));
     private final CpuMeter meter = new CpuMeter(nodes);
     private final Inbox inbox;
@@ -55,8 +53,8 @@ public final class Cluster {
     /**
      * Starts the next node.
      *
-     * @param environment what to add to the process's environment
-     * @param console     takes each line of its stderr; null when nobody wants to see them
+     * @param environment additional environment variables
+     * @param console     receives each line of stderr; null to write only the log
      */
     public synchronized void start(String name, List<String> command, Map<String, String> environment, Path logFile,
                                    Consumer<String> console) throws IOException {
@@ -69,10 +67,9 @@ public final class Cluster {
     }
 
     /**
-     * For the conductor: kills a node's process. What it wrote and nobody has read yet is lost, and its end
-     * is not reported as that of one who ended by itself is.
+     * Kills a node's process. Unread output is lost. The exit is not reported as a crash.
      *
-     * @return whether there was a process to kill; one that has ended by itself is left to be reported
+     * @return false if the process had already exited; that exit is still reported
      */
     public boolean kill(int node) {
         NodeProcess process = nodes.get(node);
@@ -88,8 +85,7 @@ public final class Cluster {
     }
 
     /**
-     * For the conductor: starts a node again that was killed. Comes back by the inbox as {@link
-     * NodeEvent.Started} or {@link NodeEvent.NotStarted}.
+     * Restarts a killed node. The inbox then receives a {@link NodeEvent.Started} or a {@link NodeEvent.NotStarted}.
      *
      * @param mark a line for its log
      */
@@ -119,29 +115,28 @@ public final class Cluster {
         process.listen();
     }
 
-    /** Whether an event comes from the process that the node is now, and not from one that it was. */
+    /** Returns whether an event comes from the node's current process, and not from a killed one. */
     public boolean isCurrent(NodeEvent event) {
         NodeProcess process = nodes.get(event.node());
         return event instanceof NodeEvent.NotStarted
                 || event.incarnation() == process.incarnation() && !process.isDismissed();
     }
 
-    /** For the conductor: stops a node's processes, until it is resumed. */
+    /** Pauses a node and its child processes until {@link #resume}. */
     public void pause(int node) {
         orders.execute(nodes.get(node)::pause);
     }
 
-    /** For the conductor: lets the processes go on that were paused. */
     public void resume(int node) {
         orders.execute(nodes.get(node)::resume);
     }
 
-    /** For the conductor: the bytes to which messages for a node are appended. */
+    /** The buffer to which messages for a node are appended. */
     public ByteBuilder stdin(int node) {
         return nodes.get(node).stdin().current();
     }
 
-    /** For the conductor: sends what was appended; answers a node that has left too much unread, or -1. */
+    /** Sends the buffered messages. Returns a node whose backlog is too large, or -1. */
     public int flush() {
         int overwhelmed = -1;
         for (int i = 0; i < nodes.size(); i++) {
@@ -153,27 +148,25 @@ public final class Cluster {
         return overwhelmed;
     }
 
-    /** For the conductor: whether messages wait because a node has not read those before them. */
+    /** Returns whether messages are waiting because the node has not read earlier ones. */
     public boolean hasBacklog(int node) {
         return stdin(node).length() > 0;
     }
 
-    /** What the node has printed since the last line feed; null when it has not printed anything, or never started. */
+    /** Returns the node's output since its last line feed, or null if it has printed nothing. */
     public String unfinishedLine(int node) {
         return node < nodes.size() ? nodes.get(node).unfinishedLine() : null;
     }
 
-    /** For the conductor: whether the node has used or awaited a processor since the last look. Takes milliseconds. */
+    /** Returns whether the node has used or awaited a processor since the last call. Takes milliseconds. */
     public boolean isWorking(int node) {
         return nodes.get(node).isWorking();
     }
 
-    /** For the conductor: measures the use of the processors from now on. */
     public void startCpuMeter() {
         measurements.execute(meter::start);
     }
 
-    /** For the conductor: measures the use of the processors to here. */
     public void stopCpuMeter() {
         measurements.execute(meter::stop);
     }
@@ -188,21 +181,20 @@ public final class Cluster {
         });
     }
 
-    /** The use of the processors as it was measured, once the nodes are stopped. */
+    /** The CPU use between {@link #startCpuMeter} and {@link #stopCpuMeter}. Valid after {@link #stop}. */
     public CpuUse cpuUse() {
         return meter.use();
     }
 
     /**
-     * The processor time that each node has had, in seconds, from the start of its first process to the end of its
-     * last; NaN for one of which that is not known, because the system does not tell or a process has ended by
-     * itself. Once the nodes are stopped.
+     * The CPU time of each node over all its restarts, in seconds. It is NaN if the node crashed or the system does not
+     * report it. Valid after {@link #stop}.
      */
     public List<Double> cpuSeconds() {
         return nodes.stream().map(NodeProcess::cpuSeconds).toList();
     }
 
-    /** The end of what the node has written to stderr. */
+    /** The last lines of the node's stderr. */
     public List<String> lastStderr(int node) {
         Path log = nodes.get(node).program().logFile();
         try (InputStream in = Files.newInputStream(log)) {
@@ -214,12 +206,12 @@ public final class Cluster {
         }
     }
 
-    /** For the conductor: notes what processes the node has started. */
+    /** Records the node's child processes, so that they can be killed after the node has exited. */
     public void noteDescendants(int node) {
         orders.execute(nodes.get(node)::noteDescendants);
     }
 
-    /** Closes the nodes' stdin, gives them so much time to end by themselves, and then ends them. */
+    /** Closes the nodes' stdin, and kills the nodes that have not exited after the grace period. */
     public void stop(Duration grace) throws InterruptedException {
         inbox.close();
         orders.shutdown();
@@ -237,7 +229,7 @@ public final class Cluster {
         nodes.forEach(NodeProcess::join);
     }
 
-    /** Ends all nodes at once, with all that they have started; from now on none can be started. */
+    /** Kills all nodes and their child processes, and prevents further starts. */
     public synchronized void kill() {
         killed = true;
         inbox.close();

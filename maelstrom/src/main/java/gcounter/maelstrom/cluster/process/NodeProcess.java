@@ -19,15 +19,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One life of a node: its process, its pipes and their threads. What the node says comes by the inbox; its end is
- * reported there once, when everything that it wrote has been read, or a second after its death if a child of it still
- * holds its pipes. Its stderr goes into the log file without passing here, unless somebody wants to see it.
+ * One process of a node, with its pipes and their threads. Its messages go to the inbox, followed by its exit. If a
+ * child process keeps the pipes open, the exit is reported after a second. Stderr goes straight to the log file, unless
+ * the user wants to see it.
  */
 final class NodeProcess {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration READER_TIMEOUT = Duration.ofSeconds(1);
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** Seconds for which a process may use processors while it waits for something else. */
-    private static final double LITTLE = 0.05;
+    /** The CPU seconds that an idle process may use between two calls of {@link #isWorking}. */
+    private static final double IDLE_SECONDS = 0.05;
 
     private final NodeProgram program;
     private final int incarnation;
@@ -41,19 +41,18 @@ final class NodeProcess {
     private volatile CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
     private volatile List<ProcessHandle> descendants = List.of();
     private volatile double cpuSeconds = Double.NaN;
-    /** The {@link ProcessorDemand} at the last look. */
-    private double lastLook;
-    /** Null while it runs. */
+    /** The {@link ProcessorDemand} at the last call of {@link #isWorking}. */
+    private double lastDemand;
+    /** Null unless the process is paused. */
     private Pause pause;
     /** Set by the conductor and read there. */
     private boolean dismissed;
 
     /**
-     * Starts the process, as Maelstrom does: in the system's directory for temporary files, by the binary's
-     * canonical path. Nobody listens to it yet.
+     * Starts the process as Maelstrom does: in the system's temporary directory, by its canonical path.
      *
      * @param incarnation       how many processes the node has had before
-     * @param earlierCpuSeconds the processor time that they have had; NaN when it is not known
+     * @param earlierCpuSeconds their CPU time; NaN if it is unknown
      */
     NodeProcess(NodeProgram program, int incarnation, double earlierCpuSeconds, Inbox inbox) throws IOException {
         this.program = program;
@@ -74,12 +73,12 @@ final class NodeProcess {
         readers.add(thread("stdout", stdout));
     }
 
-    /** The node's next process. */
+    /** Starts the node's next process. */
     NodeProcess next() throws IOException {
         return new NodeProcess(program, incarnation + 1, cpuSeconds, inbox);
     }
 
-    /** Begins to read what the process writes, and to write what it is sent. Once. */
+    /** Starts the threads that serve the pipes. Call it once. */
     void listen() {
         readers.forEach(Thread::start);
         thread("stdin", stdin).start();
@@ -94,7 +93,7 @@ final class NodeProcess {
 
     private void ended(Process dead) {
         killDescendants();
-        readers.forEach(reader -> Uninterruptibles.joinUninterruptibly(reader, PATIENCE));
+        readers.forEach(reader -> Uninterruptibles.joinUninterruptibly(reader, READER_TIMEOUT));
         inbox.put(new NodeEvent.Exited(program.index(), incarnation, dead.exitValue()));
     }
 
@@ -109,33 +108,32 @@ final class NodeProcess {
                 program.console().accept(line);
             }
         } catch (IOException e) {
-            // The pipe of a process that was killed ends in either way.
+            // Reading from a killed process may fail.
         }
     }
 
-    /** Where to write to the node. */
     StdinWriter stdin() {
         return stdin;
     }
 
-    /** What the process has printed since the last line feed; null when it has not printed anything. */
+    /** Returns the output since the last line feed, or null if the process has printed nothing. */
     String unfinishedLine() {
         return stdout.unfinishedLine();
     }
 
-    /** Whether the process, or one that it has started, has used or awaited a processor since this was last asked. */
+    /** Returns whether the process or a child has used or awaited a processor since the last call. */
     boolean isWorking() {
         noteDescendants();
         double now = Stream.concat(Stream.of(process.toHandle()), descendants.stream())
                 .mapToDouble(ProcessorDemand::seconds).sum();
-        boolean working = Math.abs(now - lastLook) > LITTLE; // less than before when threads have ended
-        lastLook = now;
+        boolean working = Math.abs(now - lastDemand) > IDLE_SECONDS; // less than before when threads have ended
+        lastDemand = now;
         return working;
     }
 
     /**
-     * The processor time that the node's processes and all that they have started have had by now, in seconds; NaN when
-     * the system does not tell, or has forgotten the process.
+     * Returns the CPU seconds of the node so far, including earlier processes and children. NaN if the process has
+     * exited or the system does not report it.
      */
     double cpuNow() {
         return earlierCpuSeconds + process.info().totalCpuDuration().map(own -> own.toNanos() / NANOS
@@ -151,19 +149,19 @@ final class NodeProcess {
                         .reduce(CpuClock.Reading::plus);
     }
 
-    /** Reads {@link #cpuNow} while there is somebody to ask. The first reading stands: what comes after is the end. */
+    /** Saves {@link #cpuNow} before the process exits. Only the first call counts, so the shutdown is left out. */
     void readCpu() {
         if (Double.isNaN(cpuSeconds) && process.isAlive()) {
             cpuSeconds = cpuNow();
         }
     }
 
-    /** What {@link #readCpu} has read; NaN when that is not known. */
+    /** The CPU time that {@link #readCpu} has saved, or NaN. */
     double cpuSeconds() {
         return cpuSeconds;
     }
 
-    /** Notes the processes that the node has started, to end them when it no longer can be asked. */
+    /** Records the child processes, because they can't be listed once their parent has exited. */
     void noteDescendants() {
         if (process.isAlive()) {
             List<ProcessHandle> found = new ArrayList<>(descendants);
@@ -176,18 +174,18 @@ final class NodeProcess {
         descendants.forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** Ends the process, and all that it has started, at once. For any thread. */
+    /** Kills the process and its children. Any thread. */
     void kill() {
         noteDescendants();
         readCpu();
         process.destroyForcibly();
         killDescendants();
-        // What a child has started since we looked is still to be found by way of that child.
+        // A child may have started more processes since they were listed.
         descendants.forEach(child -> child.descendants().forEach(ProcessHandle::destroyForcibly));
         resume();
     }
 
-    /** Stops the process, and all that it has started, until it is to {@link #resume}. */
+    /** Pauses the process and its children until {@link #resume}. */
     synchronized void pause() {
         noteDescendants();
         List<Long> pids = new ArrayList<>(List.of(process.pid()));
@@ -210,7 +208,7 @@ final class NodeProcess {
         return incarnation;
     }
 
-    /** For the conductor: whatever the process has said or still says, nobody wants to know. */
+    /** Marks all events of this process as obsolete. Conductor's thread. */
     void dismiss() {
         dismissed = true;
     }
@@ -227,7 +225,7 @@ final class NodeProcess {
         return process.waitFor(nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Waits until the process is gone and all that it wrote is read, within reason. */
+    /** Waits up to five seconds until the process has exited and its output is read. */
     void join() {
         end.completeOnTimeout(null, 5, TimeUnit.SECONDS).join();
     }
