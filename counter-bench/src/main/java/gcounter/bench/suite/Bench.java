@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The entry point of {@code counter-bench/bench}, with its small commands. Main thread. */
-@Command(name = "bench", mixinStandardHelpOptions = true, versionProvider = ProgramVersion.class, usageHelpWidth = 100,
+@Command(name = "bench", mixinStandardHelpOptions = true, versionProvider = ProgramVersion.class,
         synopsisSubcommandLabel = "COMMAND",
         description = {"Measures the parts of the counter beside their baselines, with JMH, and says what the figures"
             + " show.", ""},
@@ -54,14 +54,18 @@ public final class Bench {
         return execute(new BenchContext(home, out, err, null), args);
     }
 
-    private static int execute(BenchContext context, String... args) {
-        PrintStream err = context.err();
-        CommandLine commandLine = new CommandLine(new Bench(context))
+    static CommandLine commandLine(BenchContext context) {
+        return new CommandLine(new Bench(context))
                 .addSubcommand(RunCommand.commandLine(context))
-                .addSubcommand(new CompareCommand(context.out(), err))
+                .addSubcommand(new CompareCommand(context.out(), context.err()))
                 .addSubcommand(new FullCommand(context))
                 .addSubcommand(new CalibrateCommand(context))
                 .addSubcommand(new ReadmeCommand(context));
+    }
+
+    private static int execute(BenchContext context, String... args) {
+        PrintStream err = context.err();
+        CommandLine commandLine = commandLine(context);
         commandLine.setOut(new PrintWriter(context.out(), true, Charset.defaultCharset()))
                 .setErr(new PrintWriter(err, true, Charset.defaultCharset()));
         commandLine.setParameterExceptionHandler((e, given) -> {

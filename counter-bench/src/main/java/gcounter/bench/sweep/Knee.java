@@ -1,6 +1,6 @@
 package gcounter.bench.sweep;
 
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.plot.Numbers;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,7 +22,7 @@ final class Knee {
     }
 
     static boolean carried(Step step, double mostP99) {
-        return step.keptUp() && step.valid() == Validity.VALID && step.p99() <= mostP99;
+        return step.keptUp() && step.valid() == Verdict.VALID && step.p99() <= mostP99;
     }
 
     /** Returns the index of the knee in a search: that of the last rate before the first that is not carried. */

@@ -2,7 +2,7 @@ package gcounter.bench.sweep;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.google.common.math.Quantiles;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +60,8 @@ record Step(double rate, List<TestFigures> tests) {
     }
 
     /** Returns the worst verdict. */
-    Validity valid() {
-        return tests.stream().map(TestFigures::valid).reduce(Validity.VALID, Validity::and);
+    Verdict valid() {
+        return tests.stream().map(TestFigures::valid).reduce(Verdict.VALID, Verdict::and);
     }
 
     String verdict() {

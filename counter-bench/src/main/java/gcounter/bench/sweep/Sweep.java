@@ -7,7 +7,7 @@ import gcounter.bench.experiment.Explanation;
 import gcounter.bench.experiment.Group;
 import gcounter.bench.experiment.Rounds;
 import gcounter.bench.experiment.StoppingRule;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.profile.Profile;
 import java.io.IOException;
@@ -190,7 +190,7 @@ final class Sweep {
 
     private String describe(Point point) {
         TestFigures test = finished.get(point);
-        String valid = test.valid() == Validity.VALID ? "" : ", " + test.valid().remark();
+        String valid = test.valid() == Verdict.VALID ? "" : ", " + test.valid().remark();
         String limit = test.limit().isEmpty() ? "" : ", limit: " + test.limit();
         String latency = test.hasLatencies() ? "p50 " + Numbers.format(test.get(SweepFigure.P50)) + " ms, p99 "
                 + Numbers.format(test.get(SweepFigure.P99)) + " ms" : TestFigures.NO_LATENCIES;

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 
 /** The command {@code maelstrom sweep}: checks its flags, runs the sweep and prints the answer. Main thread. */
 @Command(name = "sweep", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
-        customSynopsis = "maelstrom sweep --bin [NAME=]PATH --rate RATE,RATE,... [OPTIONS] [-- ARGUMENTS]",
+        customSynopsis = "maelstrom sweep --bin [NAME=]PATH --rate RATES [OPTIONS] [-- ARGUMENTS]",
         description = {"Compares clusters, or finds out how much load they carry. It runs a short test for every "
             + "combination of the values given, and draws latency against throughput.", ""},
         footer = {"",

@@ -1,7 +1,7 @@
 package gcounter.bench.sweep;
 
 import gcounter.bench.report.Advantage;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.plot.Chart;
 import gcounter.maelstrom.plot.Chart.Axis;
 import gcounter.maelstrom.plot.Chart.Scale;
@@ -107,7 +107,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             for (Step step : curve.steps()) {
                 List<Object> row = new ArrayList<>(report.rows().get(rows.size()));
                 row.add(1, links.of(curve.label(), step.rate()));
-                if (step.valid() != Validity.VALID) {
+                if (step.valid() != Verdict.VALID) {
                     row.set(report.head().indexOf("verdict") + 1,
                             Html.of("<strong class=\"mark invalid\">%s</strong>", step.verdict()));
                 }
@@ -133,9 +133,9 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             if (knee != null) {
                 chart.ring(curve.label() + ", knee", color, knee.achieved(), knee.p99());
             }
-            if (curve.steps().stream().anyMatch(step -> step.valid() != Validity.VALID)) {
+            if (curve.steps().stream().anyMatch(step -> step.valid() != Verdict.VALID)) {
                 chart.crosses(curve.label() + ", not valid", "red", achieved,
-                        column(curve, step -> step.valid() == Validity.VALID ? Double.NaN : step.p99()));
+                        column(curve, step -> step.valid() == Verdict.VALID ? Double.NaN : step.p99()));
             }
         }
         return chart;

@@ -3,7 +3,7 @@ package gcounter.bench.sweep;
 import com.fasterxml.jackson.core.type.TypeReference;
 import gcounter.bench.experiment.Answers;
 import gcounter.bench.experiment.Explanation;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.plot.TextTable;
 import gcounter.maelstrom.run.CpuPhases;
@@ -47,8 +47,8 @@ final class SweepReport {
     }
 
     /** The worst verdict of a test. */
-    Validity valid() {
-        return tests.values().stream().map(TestFigures::valid).reduce(Validity.VALID, Validity::and);
+    Verdict valid() {
+        return tests.values().stream().map(TestFigures::valid).reduce(Verdict.VALID, Verdict::and);
     }
 
     /**

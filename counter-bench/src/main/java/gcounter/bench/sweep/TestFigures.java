@@ -1,6 +1,6 @@
 package gcounter.bench.sweep;
 
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.report.StoredResults;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ record TestFigures(StoredResults results) {
         return column.figure().of(results);
     }
 
-    Validity valid() {
+    Verdict valid() {
         return results.valid();
     }
 

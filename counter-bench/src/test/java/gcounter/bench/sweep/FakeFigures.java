@@ -1,6 +1,6 @@
 package gcounter.bench.sweep;
 
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.report.StoredResults;
 import java.util.Map;
 
@@ -8,7 +8,7 @@ import java.util.Map;
 final class FakeFigures {
     private FakeFigures() {}
 
-    static TestFigures of(Validity valid, double missing, double latency, Map<String, Double> cpu) {
+    static TestFigures of(Verdict valid, double missing, double latency, Map<String, Double> cpu) {
         return new TestFigures(StoredResults.of(Map.of("valid?", valid, "node-cpu", cpu,
                 "rate", Map.of("achieved", 1000 * (1 - missing), "missing", missing),
                 "latency", Map.of("all", Map.of("count", 1, "p50", latency, "p99", latency)),

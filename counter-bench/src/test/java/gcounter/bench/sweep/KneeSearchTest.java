@@ -3,7 +3,7 @@ package gcounter.bench.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ class KneeSearchTest {
     private String search(DoublePredicate carried) {
         KneeSearch search = new KneeSearch(1000, 1e6, 10, 3);
         for (double rate = search.next(tried); !Double.isNaN(rate); rate = search.next(tried)) {
-            TestFigures figures = FakeFigures.of(Validity.VALID, 0, carried.test(rate) ? 5 : 50, Map.of());
+            TestFigures figures = FakeFigures.of(Verdict.VALID, 0, carried.test(rate) ? 5 : 50, Map.of());
             tried.computeIfAbsent(rate, key -> new ArrayList<>()).add(figures);
             assertThat(++tests).isLessThan(100);
         }

@@ -2,7 +2,7 @@ package gcounter.bench.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,7 +13,7 @@ class KneeTest {
     /** @param p99 followed by a ! when it was not kept up with, or by a ? when there was no verdict */
     private static Step step(String p99) {
         double millis = Double.parseDouble(p99.replaceAll("[!?]", ""));
-        return new Step(1000, List.of(FakeFigures.of(p99.endsWith("?") ? Validity.UNKNOWN : Validity.VALID,
+        return new Step(1000, List.of(FakeFigures.of(p99.endsWith("?") ? Verdict.UNKNOWN : Verdict.VALID,
                 p99.endsWith("!") ? 0.5 : 0, millis, Map.of())));
     }
 

@@ -3,7 +3,7 @@ package gcounter.bench.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.experiment.Variant;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,8 +20,8 @@ class SeriesComparisonTest {
 
     /** A round in which the machine takes so many times as long as in a quiet one. */
     private void round(double slower, double missing) {
-        round(FakeFigures.of(Validity.VALID, 0, slower, Map.of("us-per-op", 100 * slower)),
-                FakeFigures.of(Validity.VALID, missing, slower, Map.of("us-per-op", 120 * slower)));
+        round(FakeFigures.of(Verdict.VALID, 0, slower, Map.of("us-per-op", 100 * slower)),
+                FakeFigures.of(Verdict.VALID, missing, slower, Map.of("us-per-op", 120 * slower)));
     }
 
     private void round(TestFigures before, TestFigures now) {
@@ -31,7 +31,7 @@ class SeriesComparisonTest {
     }
 
     private static TestFigures cpu(double cold, double warm) {
-        return FakeFigures.of(Validity.VALID, 0, 1,
+        return FakeFigures.of(Verdict.VALID, 0, 1,
                 Map.of("us-per-op", 9.0, "cold-us-per-op", cold, "warm-us-per-op", warm));
     }
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.bench.experiment.ExperimentException;
 import gcounter.bench.experiment.Variant;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,7 +107,7 @@ class SweepDirectoryTest {
         TestFigures figures = finish(grid.points().get(0), "true", 1000, 4);
         store.begin(grid.points().get(1));
         assertThat(finished(grid)).containsExactly(Map.entry(grid.points().get(0), figures));
-        assertThat(figures.valid()).isEqualTo(Validity.VALID);
+        assertThat(figures.valid()).isEqualTo(Verdict.VALID);
         assertThat(figures.limit()).isEmpty();
         assertThat(figures.get(SweepFigure.P99)).isEqualTo(4);
         assertThat(directory.resolve("s/001-one-1-node-0-ms-latency-1000-1/store/latest/history.jsonl"))
@@ -135,7 +135,7 @@ class SweepDirectoryTest {
             finish(point, "true", tooMuch ? 1500 : point.rate(), latencies[point.place()]);
         }
         SweepReport report = new SweepReport(grid, finished(grid), List.of());
-        assertThat(report.valid()).isEqualTo(Validity.VALID);
+        assertThat(report.valid()).isEqualTo(Verdict.VALID);
         assertThat(report.table().replaceAll(" {2,}", " | ")).isEqualTo("""
             series | asked/s | achieved/s | p50 ms | p99 ms | p99 range | node CPU µs/op | messages/op | limit | verdict
             one, 1 node, 0 ms latency | 1,000 | 1,000 | 1.5 | 3 | 2 – 4 | 150 | 0.5 | valid
@@ -177,14 +177,14 @@ class SweepDirectoryTest {
         finish(grid.points().get(0), "true", 1000, 1);
         finish(grid.points().get(1), "\"unknown\"", 1000, 1);
         SweepReport report = new SweepReport(grid, finished(grid), List.of());
-        assertThat(report.valid()).isEqualTo(Validity.UNKNOWN);
+        assertThat(report.valid()).isEqualTo(Verdict.UNKNOWN);
         report.write(directory.resolve("s"), "maelstrom sweep");
         assertThat(directory.resolve("s/table.txt")).content().contains("no verdict");
         assertThat(directory.resolve("s/report.html")).content().contains("no verdict");
         assertThat(directory.resolve("s/sweep.json")).content().contains("\"valid\" : \"unknown\"");
         finish(grid.points().get(2), "false", 1000, 1);
         report = new SweepReport(grid, finished(grid), List.of());
-        assertThat(report.valid()).isEqualTo(Validity.INVALID);
+        assertThat(report.valid()).isEqualTo(Verdict.INVALID);
         assertThat(report.table()).contains("not valid");
     }
 

@@ -31,7 +31,7 @@ final class CounterCheck {
         this.requiresEvidence = requiresEvidence;
     }
 
-    Finding check(History history) {
+    CheckResult check(History history) {
         Map<Long, Integer> uncertain = new HashMap<>();
         List<Integer> reads = new ArrayList<>();
         long added = 0;
@@ -52,13 +52,13 @@ final class CounterCheck {
             }
             sums = new AcceptableSums(added, uncertain);
         } catch (ArithmeticException e) {
-            return new Finding(Validity.UNKNOWN, "The sum of the adds leaves the range of 64 bits.",
+            return new CheckResult(Verdict.UNKNOWN, "The sum of the adds leaves the range of 64 bits.",
                     Map.of());
         }
         return judge(history, reads, adds, sums);
     }
 
-    private Finding judge(History history, List<Integer> reads, long adds, AcceptableSums sums) {
+    private CheckResult judge(History history, List<Integer> reads, long adds, AcceptableSums sums) {
         List<Integer> wrong = reads.stream()
                 .filter(row -> sums.contains(history.value(row)) == SubsetSums.Answer.NO).toList();
         List<?> errors = wrong.stream()
@@ -73,20 +73,20 @@ final class CounterCheck {
                 "adds-in-doubt", sums.inDoubt(),
                 "chance-to-hide", sums.chanceToHide());
         if (!errors.isEmpty()) {
-            return new Finding(Validity.INVALID, WrongSums.explain(history, reads, wrong, sums), details);
+            return new CheckResult(Verdict.INVALID, WrongSums.explain(history, reads, wrong, sums), details);
         }
         if (reads.isEmpty() && requiresEvidence) {
-            return new Finding(Validity.UNKNOWN, "No final read succeeded: the counter is unknown.", details);
+            return new CheckResult(Verdict.UNKNOWN, "No final read succeeded: the counter is unknown.", details);
         }
         if (adds == 0 && requiresEvidence) {
-            return new Finding(Validity.UNKNOWN, "No add succeeded, so there was nothing to count.", details);
+            return new CheckResult(Verdict.UNKNOWN, "No add succeeded, so there was nothing to count.", details);
         }
         if (reads.stream().anyMatch(row -> sums.contains(history.value(row)) == SubsetSums.Answer.UNKNOWN)) {
-            return new Finding(Validity.UNKNOWN, "Too many adds are in doubt to say which sums are possible.",
+            return new CheckResult(Verdict.UNKNOWN, "Too many adds are in doubt to say which sums are possible.",
                     details);
         }
         String finalReads = reads.size() == 1 ? "1 final read agrees" : reads.size() + " final reads agree";
-        return new Finding(Validity.VALID, finalReads + " with " + adds
+        return new CheckResult(Verdict.VALID, finalReads + " with " + adds
                 + (adds == 1 ? " acknowledged add." : " acknowledged adds."), details);
     }
 }

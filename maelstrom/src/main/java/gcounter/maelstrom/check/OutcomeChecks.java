@@ -13,7 +13,7 @@ public final class OutcomeChecks {
     }
 
     /** Counts the operations by outcome. Invalid if adds or reads were sent and none of them succeeded. */
-    public static Finding stats(History history) {
+    public static CheckResult stats(History history) {
         long[] all = new long[Outcome.values().length];
         long[] adds = new long[all.length];
         long[] reads = new long[all.length];
@@ -24,13 +24,15 @@ public final class OutcomeChecks {
         Map<String, Object> functions = new LinkedHashMap<>();
         Map<String, Object> details = counts(all);
         details.put("by-f", functions);
-        Finding stats = Finding.valid(details);
+        CheckResult stats = CheckResult.valid(details);
         for (Operation kind : new Operation[] {Operation.ADD, Operation.READ}) {
             long[] counts = kind == Operation.ADD ? adds : reads;
             if (Arrays.stream(counts).sum() > 0) {
-                Finding finding = new Finding(Validity.of(counts[Outcome.OK.ordinal()] > 0), null, counts(counts));
-                functions.put(kind.label(), finding.results());
-                stats = stats.orWorse(new Finding(finding.valid(), "Not one " + kind.label() + " succeeded.", details));
+                CheckResult result = new CheckResult(Verdict.of(counts[Outcome.OK.ordinal()] > 0), null,
+                        counts(counts));
+                functions.put(kind.label(), result.results());
+                stats = stats.orWorse(new CheckResult(result.valid(), "Not one " + kind.label() + " succeeded.",
+                        details));
             }
         }
         return stats;
@@ -52,17 +54,17 @@ public final class OutcomeChecks {
      *
      * @param demanded the fraction that has to succeed, from 0 to 1, or null
      */
-    public static Finding availability(History history, Double demanded) {
+    public static CheckResult availability(History history, Double demanded) {
         int ok = history.count(Outcome.OK);
         double exact = history.size() == 0 ? 1 : (double) ok / history.size();
         float fraction = (float) exact;
         Map<String, Object> details = Map.of("ok-fraction", fraction);
         if (demanded == null || fraction >= demanded) {
-            return Finding.valid(details);
+            return CheckResult.valid(details);
         }
         String part = exact < demanded ? ", fewer" : "; in single precision, which Maelstrom uses, that is "
                 + (double) fraction + ", less";
-        return new Finding(Validity.INVALID, ok + " of " + history.size() + " operations succeeded" + part
+        return new CheckResult(Verdict.INVALID, ok + " of " + history.size() + " operations succeeded" + part
                 + " than --availability demands.", details);
     }
 }

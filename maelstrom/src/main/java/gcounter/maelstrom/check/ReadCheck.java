@@ -53,9 +53,9 @@ final class ReadCheck implements History.Visitor {
         Arrays.fill(raisedBy, Violations.NO_ROW);
     }
 
-    Finding check() {
+    CheckResult check() {
         history.replay(this);
-        return violations.finding(Map.of("reads", checked));
+        return violations.result(Map.of("reads", checked));
     }
 
     /** The index of the bound that applies to an operation. */

@@ -25,7 +25,7 @@ final class ReplyCheck {
     }
 
     /** Reports the unsolicited replies of one kind as violations. */
-    Finding check(Kind kind) {
+    CheckResult check(Kind kind) {
         Violations violations = new Violations(history, nodes);
         List<UnsolicitedReply> first = unsolicited.first(kind);
         for (UnsolicitedReply reply : first) {
@@ -33,7 +33,7 @@ final class ReplyCheck {
             violations.add(() -> sentence(reply, row), row, Violations.NO_ROW);
         }
         violations.addUndescribed(unsolicited.count(kind) - first.size());
-        return violations.finding(
+        return violations.result(
                 kind == Kind.LATE ? Map.of("excused-count", unsolicited.count(Kind.EXCUSED)) : Map.of());
     }
 

@@ -94,11 +94,11 @@ final class Violations {
     }
 
     /** @param details more entries for the results */
-    Finding finding(Map<String, Object> details) {
+    CheckResult result(Map<String, Object> details) {
         Map<String, Object> all = new LinkedHashMap<>(details);
         all.put("violation-count", count);
         all.put("violations", shown);
         String more = count > 1 ? " (And " + (count - 1) + " more of this kind.)" : "";
-        return new Finding(Validity.of(count == 0), count == 0 ? null : shown.get(0).get("what") + more, all);
+        return new CheckResult(Verdict.of(count == 0), count == 0 ? null : shown.get(0).get("what") + more, all);
     }
 }

@@ -23,18 +23,18 @@ public final class WorkloadCheck {
         this.rules = rules;
     }
 
-    public Finding check(History history, UnsolicitedReplies unsolicited) {
-        Finding counter = new CounterCheck(nodes, rules != RuleSet.MAELSTROM).check(history);
+    public CheckResult check(History history, UnsolicitedReplies unsolicited) {
+        CheckResult counter = new CounterCheck(nodes, rules != RuleSet.MAELSTROM).check(history);
         List<Check> checks = Stream.of(Check.values()).filter(check -> check.isIn(rules)).toList();
         // In parallel, because a check may replay millions of operations, and shares no state with the others.
-        List<Finding> results = checks.parallelStream().map(check -> check.run(history, nodes, unsolicited))
+        List<CheckResult> results = checks.parallelStream().map(check -> check.run(history, nodes, unsolicited))
                 .toList();
         Map<String, Object> details = new LinkedHashMap<>(counter.details());
         for (int i = 0; i < checks.size(); i++) {
             details.put(checks.get(i).toString(), results.get(i).results());
         }
-        Finding worst = results.stream().reduce(counter, Finding::orWorse);
-        return new Finding(worst.valid(), worst.reason(), details);
+        CheckResult worst = results.stream().reduce(counter, CheckResult::orWorse);
+        return new CheckResult(worst.valid(), worst.reason(), details);
     }
 
     /** Warns if so many adds are in doubt that even large deltas may hide a wrong sum. Empty otherwise. */

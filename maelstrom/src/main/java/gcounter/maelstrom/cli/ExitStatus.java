@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cli;
 
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 
 /** The workbench's exit statuses: those of Maelstrom, and one for Ctrl-C. */
 public final class ExitStatus {
@@ -11,7 +11,7 @@ public final class ExitStatus {
     private ExitStatus() {
     }
 
-    public static int of(Validity valid) {
+    public static int of(Verdict valid) {
         return switch (valid) {
             case VALID -> 0;
             case INVALID -> 1;

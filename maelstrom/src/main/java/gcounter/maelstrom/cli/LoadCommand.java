@@ -1,7 +1,7 @@
 package gcounter.maelstrom.cli;
 
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.check.Finding;
+import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.console.Progress;
@@ -94,16 +94,16 @@ final class LoadCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Console console = new Console(spec.commandLine().getErr());
         try {
-            Finding finding = run(options, console);
-            out.println(TestDirectory.json(finding.results()));
+            CheckResult result = run(options, console);
+            out.println(TestDirectory.json(result.results()));
             out.println();
-            Object warning = finding.details().get("warning");
+            Object warning = result.details().get("warning");
             if (warning != null) {
                 out.println(warning);
             }
-            out.println(finding.valid().verdict(finding.reason()));
+            out.println(result.valid().sentence(result.reason()));
             out.flush();
-            return ExitStatus.of(finding.valid());
+            return ExitStatus.of(result.valid());
         } catch (IOException e) {
             console.line(e.getMessage());
         }
@@ -111,17 +111,17 @@ final class LoadCommand implements Callable<Integer> {
     }
 
     /** Runs the load, reports its progress, and stores its results. */
-    private Finding run(LoadOptions options, Console console) throws IOException {
+    private CheckResult run(LoadOptions options, Console console) throws IOException {
         LoadRun run = new LoadRun(options, console::line);
         TestDirectory store = store();
         try (LiveFile file = new LiveFile(store.directory(), Map.of("command",
                      CommandText.of(spec.commandLine().getParseResult().originalArgs()), "test", options.results()));
                 Progress progress = new Progress(console, file, run::latest)) {
             try {
-                Finding finding = run.run();
+                CheckResult result = run.run();
                 progress.over();
-                store.writeResults(finding.results());
-                return finding;
+                store.writeResults(result.results());
+                return result;
             } catch (IOException e) {
                 file.failed(e.getMessage());
                 throw e;

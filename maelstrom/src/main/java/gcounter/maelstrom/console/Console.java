@@ -40,7 +40,7 @@ public final class Console {
     }
 
     /** Redraws the bar, or prints a line where there is no terminal. */
-    synchronized void show(Snapshot snapshot) {
+    synchronized void show(ProgressSnapshot snapshot) {
         if (!isTerminal()) {
             line(snapshot.line());
             return;

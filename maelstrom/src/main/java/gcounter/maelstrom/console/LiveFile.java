@@ -35,8 +35,8 @@ public final class LiveFile implements AutoCloseable {
         write(head);
     }
 
-    void show(Snapshot snapshot) {
-        Snapshot.Pace pace = snapshot.pace();
+    void show(ProgressSnapshot snapshot) {
+        ProgressSnapshot.Pace pace = snapshot.pace();
         write(new Line(thousandths(snapshot.seconds()), snapshot.total(), snapshot.phase(), snapshot.ok(),
                 snapshot.fail(), snapshot.info(), Math.round(pace.rate()), thousandths(pace.p50()),
                 thousandths(pace.p99()), pace.lags(), snapshot.faults(), snapshot.line().strip()));

@@ -17,7 +17,7 @@ public final class Progress implements AutoCloseable {
     private boolean over;
 
     /** @param latest supplies the current progress; called on the progress thread */
-    public Progress(Console console, LiveFile file, Supplier<Snapshot> latest) {
+    public Progress(Console console, LiveFile file, Supplier<ProgressSnapshot> latest) {
         this.console = console;
         this.file = file;
         thread = new Thread(() -> run(latest), "progress");
@@ -25,7 +25,7 @@ public final class Progress implements AutoCloseable {
         thread.start();
     }
 
-    private void run(Supplier<Snapshot> latest) {
+    private void run(Supplier<ProgressSnapshot> latest) {
         try {
             for (int i = 1; !Thread.interrupted(); i++) {
                 Thread.sleep(INTERVAL_MILLIS);
@@ -36,7 +36,7 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    private synchronized void show(Snapshot snapshot, boolean toAll) {
+    private synchronized void show(ProgressSnapshot snapshot, boolean toAll) {
         file.show(snapshot);
         if (toAll && !over) {
             console.show(snapshot);

@@ -1,10 +1,10 @@
 package gcounter.maelstrom.load;
 
-import gcounter.maelstrom.check.Finding;
+import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.check.LatencySummary;
 import gcounter.maelstrom.check.OutcomeChecks;
 import gcounter.maelstrom.check.RuleSet;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadCheck;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Repeats;
@@ -23,11 +23,11 @@ final class LoadResults {
      * @param achieved operations a second that began
      * @param repeats  the adds that were asked for again; null where there was no such thing
      */
-    static Finding judge(LoadOptions options, long base, History history, UnsolicitedReplies unsolicited,
+    static CheckResult judge(LoadOptions options, long base, History history, UnsolicitedReplies unsolicited,
                          double achieved, Repeats repeats) {
-        Finding workload = new WorkloadCheck(options.names(), RuleSet.ALL).check(history, unsolicited);
-        Finding stats = OutcomeChecks.stats(history);
-        Finding verdict = workload.orWorse(stats);
+        CheckResult workload = new WorkloadCheck(options.names(), RuleSet.ALL).check(history, unsolicited);
+        CheckResult stats = OutcomeChecks.stats(history);
+        CheckResult verdict = workload.orWorse(stats);
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("base", base);
         details.put("workload", workload.results());
@@ -39,7 +39,7 @@ final class LoadResults {
         if (repeats != null) {
             details.put("retry", Map.of("adds-repeated", repeats.adds(), "repeats", repeats.attempts()));
             if (!workload.details().get("adds-in-doubt").equals(0)) {
-                verdict = verdict.orWorse(new Finding(Validity.UNKNOWN,
+                verdict = verdict.orWorse(new CheckResult(Verdict.UNKNOWN,
                         "Some adds are still in doubt, though they were repeated for a minute.", Map.of()));
             }
         }
@@ -47,6 +47,6 @@ final class LoadResults {
         if (!warning.isEmpty()) {
             details.put("warning", warning);
         }
-        return new Finding(verdict.valid(), verdict.reason(), details);
+        return new CheckResult(verdict.valid(), verdict.reason(), details);
     }
 }

@@ -1,14 +1,14 @@
 package gcounter.maelstrom.load;
 
-import gcounter.maelstrom.check.Finding;
+import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.cluster.net.ByteBuilder;
 import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.net.MessageLog;
-import gcounter.maelstrom.cluster.net.Network;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.Reply;
-import gcounter.maelstrom.console.Snapshot;
+import gcounter.maelstrom.cluster.net.SimulatedNetwork;
+import gcounter.maelstrom.console.ProgressSnapshot;
 import gcounter.maelstrom.remote.RenewedTls;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
@@ -90,7 +90,8 @@ public final class LoadRun {
         // Nodes remember keys from one run to the next, even one with the same seed.
         repeats = options.retry() ? new Repeats(UUID.randomUUID() + "-") : null;
         seeds = new SplittableRandom(options.seed());
-        Network counting = new Network(new Latency(Latency.Shape.constant, 0), new NetworkFaults(seeds.split()),
+        SimulatedNetwork counting = new SimulatedNetwork(new Latency(Latency.Shape.constant, 0),
+                new NetworkFaults(seeds.split()),
                 new Journal(), MessageLog.off(), seeds.split());
         ClientRegistry registry = new ClientRegistry();
         RequestWriter requests = new RequestWriter(names, counting, this::out);
@@ -111,7 +112,7 @@ public final class LoadRun {
      *
      * @throws IOException when the nodes could not be asked; the message is a sentence
      */
-    public Finding run() throws IOException {
+    public CheckResult run() throws IOException {
         loop.setOwningThread(Thread.currentThread());
         try {
             connections.forEach(NodeConnection::connect);
@@ -196,16 +197,17 @@ public final class LoadRun {
         progress.update(now, () -> snapshot(now));
     }
 
-    private Snapshot snapshot(long now) {
+    private ProgressSnapshot snapshot(long now) {
         String away = away();
-        return new Snapshot(phase, asking ? (now - start) / NANOS : 0, options.timeLimit() + options.recoveryTime(),
+        return new ProgressSnapshot(phase, asking ? (now - start) / NANOS : 0,
+                options.timeLimit() + options.recoveryTime(),
                 history.count(Outcome.OK), history.count(Outcome.FAIL), history.count(Outcome.INFO),
                 progress.pace(history, start, now),
                 away.isEmpty() ? "" : "away: " + away);
     }
 
     /** How the load stands. Any thread. */
-    public Snapshot latest() {
+    public ProgressSnapshot latest() {
         return progress.latest();
     }
 

@@ -1,7 +1,7 @@
 package gcounter.maelstrom.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.report.edn.EdnWriter;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
@@ -52,11 +52,11 @@ public final class JepsenLog {
      * @param results in Maelstrom's shape
      */
     public static void write(Path directory, Instant start, String command, History history, JsonNode results,
-                             Validity valid, String reason) throws IOException {
+                             Verdict valid, String reason) throws IOException {
         write(directory, start, command, log -> {
             log.operations(history, results);
             log.line(log.nanos, "test runner", "core", EdnWriter.write(results));
-            log.out.println("\n" + (valid.verdict(reason) + "\n" + valid.inMaelstrom()).strip());
+            log.out.println("\n" + (valid.sentence(reason) + "\n" + valid.inMaelstrom()).strip());
         });
     }
 

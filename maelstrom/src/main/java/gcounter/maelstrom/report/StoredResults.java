@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
 import com.fasterxml.jackson.core.filter.TokenFilter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.program.Conditions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,8 +72,8 @@ public record StoredResults(JsonNode json) {
         }
     }
 
-    public Validity valid() {
-        return Validity.ofLabel(json.path("valid?").asText());
+    public Verdict valid() {
+        return Verdict.ofLabel(json.path("valid?").asText());
     }
 
     /** The number at a JSON pointer. NaN if it is missing, or is a percentile of zero operations. */

@@ -77,8 +77,8 @@ public final class TestReport {
         rows.add(latency("read"));
         addFigure(rows, Figure.NODE_CPU,
                 figure(results.at("/node-cpu/seconds")) + " s from the nodes' start to the final reads");
-        addFigure(rows, Figure.COLD_CPU, "in the first operations");
-        addFigure(rows, Figure.WARM_CPU, "after the warm-up");
+        addFigure(rows, Figure.COLD_CPU, "while the nodes were new");
+        addFigure(rows, Figure.WARM_CPU, "once their code was compiled");
         addFigure(rows, Figure.MESSAGES, "between nodes and services");
         rows.add(List.of("sum of the acknowledged adds", Numbers.format(acknowledged), ""));
         page.section("Figures").table(List.of("figure", "#value", ""), rows);

@@ -37,9 +37,9 @@ record ViolationSection(Page page, List<TimedMessage> messages) {
                     () -> finalReads(workload, errors));
         }
         for (Map.Entry<String, JsonNode> check : broken) {
-            JsonNode finding = check.getValue();
-            page.folded(check.getKey() + ": " + number(finding, "violation-count") + ". "
-                    + text(finding.path("violations").path(0), "what"), () -> violations(finding));
+            JsonNode result = check.getValue();
+            page.folded(check.getKey() + ": " + number(result, "violation-count") + ". "
+                    + text(result.path("violations").path(0), "what"), () -> violations(result));
         }
     }
 
@@ -75,9 +75,9 @@ record ViolationSection(Page page, List<TimedMessage> messages) {
     }
 
     /** Writes a table for each violation, and a diagram for the first. */
-    private void violations(JsonNode finding) {
+    private void violations(JsonNode result) {
         boolean drawn = false;
-        for (JsonNode violation : finding.path("violations")) {
+        for (JsonNode violation : result.path("violations")) {
             page.paragraph(text(violation, "what"));
             table(violation);
             if (!drawn && violation.has("operation")) {

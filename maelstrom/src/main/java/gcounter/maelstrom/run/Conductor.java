@@ -3,7 +3,7 @@ package gcounter.maelstrom.run;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.Inbox;
 import gcounter.maelstrom.console.Console;
-import gcounter.maelstrom.console.Snapshot;
+import gcounter.maelstrom.console.ProgressSnapshot;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Outcome;
@@ -37,7 +37,7 @@ final class Conductor implements AutoCloseable {
     private final Saturation saturation;
     private final CpuPhases cpuPhases;
     private final ProgressMeter progress;
-    private final Supplier<Snapshot> snapshots = this::snapshot;
+    private final Supplier<ProgressSnapshot> snapshots = this::snapshot;
     private String phase = "starting";
     private long asked;
     private long behind;
@@ -157,15 +157,15 @@ final class Conductor implements AutoCloseable {
         clock.update();
     }
 
-    private Snapshot snapshot() {
+    private ProgressSnapshot snapshot() {
         History history = bed.history;
-        return new Snapshot(phase, clock.seconds(), options.load().timeLimit() + options.load().recoveryTime(),
+        return new ProgressSnapshot(phase, clock.seconds(), options.load().timeLimit() + options.load().recoveryTime(),
                 history.count(Outcome.OK), history.count(Outcome.FAIL), history.count(Outcome.INFO),
                 progress.pace(history, clock.start(), clock.now()), bed.nemesis.now());
     }
 
     /** The latest progress of the test. For any thread. */
-    Snapshot latest() {
+    ProgressSnapshot latest() {
         return progress.latest();
     }
 

@@ -2,8 +2,8 @@ package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.cluster.net.Message;
 import gcounter.maelstrom.cluster.net.Names;
-import gcounter.maelstrom.cluster.net.Network;
 import gcounter.maelstrom.cluster.net.Reply;
+import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.NodeEvent;
 import gcounter.maelstrom.cluster.service.Backend;
@@ -39,7 +39,7 @@ final class MessageRouter {
 
     private final List<String> nodes;
     private final Map<String, Integer> places = new HashMap<>();
-    private final Network network;
+    private final SimulatedNetwork network;
     private final Backend services;
     private final Cluster cluster;
     private final ClientRegistry registry;
@@ -54,8 +54,9 @@ final class MessageRouter {
     private final BitSet ignored = new BitSet();
 
     /** @param strict whether to ignore a node after its first undeliverable message, as Maelstrom does */
-    MessageRouter(List<String> nodes, Network network, Backend services, Cluster cluster, ClientRegistry registry,
-                  NodeSupervisor supervisor, Clients clients, Console console, boolean strict) {
+    MessageRouter(List<String> nodes, SimulatedNetwork network, Backend services, Cluster cluster,
+                  ClientRegistry registry, NodeSupervisor supervisor, Clients clients, Console console,
+                  boolean strict) {
         this.nodes = nodes;
         this.network = network;
         this.services = services;

@@ -1,7 +1,7 @@
 package gcounter.maelstrom.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.report.Figure;
@@ -33,16 +33,16 @@ final class Summary {
     Summary(TestResults results, boolean report, TestDirectory store) {
         this.results = results;
         this.stored = StoredResults.of(results.map());
-        List<String> verdict = Text.wrap(results.valid().verdict(results.reason()), WIDTH);
+        List<String> headline = Text.wrap(results.valid().sentence(results.reason()), WIDTH);
         // The launcher finds out whether stdout is a terminal.
-        lines.addAll(Boolean.getBoolean("maelstrom.colour") ? coloured(verdict, results.valid()) : verdict);
+        lines.addAll(Boolean.getBoolean("maelstrom.colour") ? coloured(headline, results.valid()) : headline);
         lines.add("");
         figures();
         errors();
         results.remarks().forEach(remark -> lines.addAll(Text.wrap(remark, WIDTH)));
         violation();
         files(report, store);
-        if (results.valid() != Validity.UNKNOWN) {
+        if (results.valid() != Verdict.UNKNOWN) {
             lines.add(results.valid().inMaelstrom());
         }
     }
@@ -51,13 +51,13 @@ final class Summary {
         return lines;
     }
 
-    private static List<String> coloured(List<String> verdict, Validity valid) {
+    private static List<String> coloured(List<String> headline, Verdict valid) {
         String greenRedOrYellow = switch (valid) {
             case VALID -> "32";
             case INVALID -> "31";
             case UNKNOWN -> "33";
         };
-        return verdict.stream().map(line -> "\u001b[1;" + greenRedOrYellow + "m" + line + "\u001b[0m").toList();
+        return headline.stream().map(line -> "\u001b[1;" + greenRedOrYellow + "m" + line + "\u001b[0m").toList();
     }
 
     private void figures() {

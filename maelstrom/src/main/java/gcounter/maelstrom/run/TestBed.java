@@ -6,8 +6,8 @@ import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.fault.Nemesis;
 import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.cluster.net.MessageLog;
-import gcounter.maelstrom.cluster.net.Network;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
+import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.EndOfProcess;
 import gcounter.maelstrom.cluster.process.Inbox;
@@ -66,7 +66,7 @@ final class TestBed {
     private final CycleClock clock;
     private final Inbox inbox;
     private final Cluster cluster;
-    private final Network network;
+    private final SimulatedNetwork network;
     private final Backend services;
     private NodeCrash crash;
 
@@ -81,7 +81,7 @@ final class TestBed {
                 options.output().logNetSend() ? console::line : null,
                 options.output().logNetRecv() ? console::line : null);
         NetworkFaults networkFaults = new NetworkFaults(seeds.split());
-        network = new Network(options.network().latency(), networkFaults, journal, messages, seeds.split());
+        network = new SimulatedNetwork(options.network().latency(), networkFaults, journal, messages, seeds.split());
         RandomGenerator staleness = seeds.split();
         services = options.network().etcd() == null ? new MemoryServices(staleness)
                 : new EtcdStore(options.network().etcd(), inbox::wake,

@@ -1,10 +1,10 @@
 package gcounter.maelstrom.run;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import gcounter.maelstrom.check.Finding;
+import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.check.LatencySummary;
 import gcounter.maelstrom.check.OutcomeChecks;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadCheck;
 import gcounter.maelstrom.cluster.fault.Fault;
 import gcounter.maelstrom.cluster.fault.FaultKind;
@@ -32,10 +32,10 @@ final class TestResults {
     private final Map<String, Object> map = new LinkedHashMap<>();
     private final TestRecord recorded;
     private final TestOptions options;
-    private final Finding workload;
+    private final CheckResult workload;
     private final RateReport rate;
     private final LatencySummary latencies;
-    private Finding verdict;
+    private CheckResult worst;
 
     TestResults(TestRecord recorded, TestOptions options) {
         this.recorded = recorded;
@@ -49,7 +49,7 @@ final class TestResults {
         }
         workload = new WorkloadCheck(options.nodes().names(), options.demands().rules())
                 .check(recorded.history(), recorded.unsolicited());
-        verdict = recorded.interrupted() ? interruption() : new Finding(Validity.VALID, workload.reason(), Map.of());
+        worst = recorded.interrupted() ? interruption() : new CheckResult(Verdict.VALID, workload.reason(), Map.of());
         add("nodes", nodes());
         add("workload", workload);
         addUnlessInterrupted("stats", OutcomeChecks.stats(recorded.history()));
@@ -67,7 +67,7 @@ final class TestResults {
         }
         map.put("faults", recorded.faults().stream().map(this::fault).toList());
         map.put("test", options.results());
-        map.put("valid?", verdict.valid().label());
+        map.put("valid?", worst.valid().label());
     }
 
     /** The number of operations, without the final reads. */
@@ -76,8 +76,8 @@ final class TestResults {
         return IntStream.range(0, history.size()).filter(row -> history.operation(row) != Operation.FINAL_READ).count();
     }
 
-    private Finding interruption() {
-        return new Finding(Validity.UNKNOWN, String.format(Locale.ROOT, "This is a partial report, because the test "
+    private CheckResult interruption() {
+        return new CheckResult(Verdict.UNKNOWN, String.format(Locale.ROOT, "This is a partial report, because the test "
                 + "was interrupted after %.1f of %d s.", recorded.asked(), options.load().timeLimit()), Map.of());
     }
 
@@ -96,27 +96,27 @@ final class TestResults {
                 .mapToObj(node -> sums[node] / Math.max(1, counts[node]) / NANOS * MILLIS).toList();
     }
 
-    private void add(String name, Finding finding) {
-        map.put(name, finding.results());
-        verdict = verdict.orWorse(finding);
+    private void add(String name, CheckResult result) {
+        map.put(name, result.results());
+        worst = worst.orWorse(result);
     }
 
     /** Adds a check that needs the whole history. It gives no verdict on an interrupted test. */
-    private void addUnlessInterrupted(String name, Finding finding) {
-        add(name, recorded.interrupted() ? new Finding(Validity.UNKNOWN, null, finding.details()) : finding);
+    private void addUnlessInterrupted(String name, CheckResult result) {
+        add(name, recorded.interrupted() ? new CheckResult(Verdict.UNKNOWN, null, result.details()) : result);
     }
 
-    private Finding nodes() {
+    private CheckResult nodes() {
         Map<String, Object> details = new LinkedHashMap<>(recorded.protocolErrors());
         NodeCrash crash = recorded.crash();
         if (crash == null) {
-            return Finding.valid(details);
+            return CheckResult.valid(details);
         }
         details.put("crash", crash);
-        return new Finding(Validity.INVALID, crash.what(), details);
+        return new CheckResult(Verdict.INVALID, crash.what(), details);
     }
 
-    private Finding net() {
+    private CheckResult net() {
         Journal journal = recorded.journal();
         int operations = recorded.history().size();
         Map<String, Object> details = new LinkedHashMap<>();
@@ -131,7 +131,7 @@ final class TestResults {
         }
         details.put("types", journal.types().stream()
                 .map(count -> new Type(count.link().label(), count.type(), count.messages())).toList());
-        return Finding.valid(details);
+        return CheckResult.valid(details);
     }
 
     private record Type(String link, String type, @JsonProperty("msg-count") long messages) {
@@ -168,13 +168,13 @@ final class TestResults {
         return latencies;
     }
 
-    Validity valid() {
-        return verdict.valid();
+    Verdict valid() {
+        return worst.valid();
     }
 
     /** The reason for the verdict. */
     String reason() {
-        return verdict.reason();
+        return worst.reason();
     }
 
     /** The errors that clients received, the most frequent first. */
@@ -184,7 +184,7 @@ final class TestResults {
 
     /** Warnings and hints to show beside the verdict. */
     List<String> remarks() {
-        String partial = recorded.interrupted() && valid() == Validity.INVALID ? interruption().reason() : "";
+        String partial = recorded.interrupted() && valid() == Verdict.INVALID ? interruption().reason() : "";
         return Stream.of(partial, rate.remark(),
                 WorkloadCheck.warning(workload.details(), options.load().largeDeltas()))
                 .filter(remark -> !remark.isEmpty()).toList();

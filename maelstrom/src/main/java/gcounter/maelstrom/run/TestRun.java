@@ -1,6 +1,6 @@
 package gcounter.maelstrom.run;
 
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.Inbox;
 import gcounter.maelstrom.console.Console;
@@ -59,7 +59,7 @@ public final class TestRun {
      * @throws TestException        when it could not be run to an end
      * @throws InterruptedException when a signal or an interrupt ended it
      */
-    public Validity run() throws TestException, InterruptedException {
+    public Verdict run() throws TestException, InterruptedException {
         Thread hook = new Thread(this::interrupted, "kill nodes");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
@@ -100,7 +100,7 @@ public final class TestRun {
         }
     }
 
-    private Validity runWithProgress() throws TestException, InterruptedException, IOException {
+    private Verdict runWithProgress() throws TestException, InterruptedException, IOException {
         String problem = options.network().etcd() == null ? null : EtcdStore.problem(options.network().etcd());
         if (problem != null) {
             throw new TestException("No member of etcd answers: " + problem + ".");
@@ -138,7 +138,7 @@ public final class TestRun {
                 console.line(missing);
             }
             TestRecord recorded = conductor.recorded();
-            Validity valid = judge(recorded, conditions, store);
+            Verdict valid = judge(recorded, conditions, store);
             if (recorded.interrupted()) {
                 throw new InterruptedException();
             }
@@ -210,7 +210,7 @@ public final class TestRun {
     }
 
     /** Runs the checks, stores the results, prints the summary, and writes the report. */
-    private Validity judge(TestRecord recorded, Conditions conditions, TestDirectory store)
+    private Verdict judge(TestRecord recorded, Conditions conditions, TestDirectory store)
             throws IOException, InterruptedException {
         TestResults results = new TestResults(recorded, options);
         results.map().put("version", ProgramVersion.number());

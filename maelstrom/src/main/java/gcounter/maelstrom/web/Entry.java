@@ -1,7 +1,7 @@
 package gcounter.maelstrom.web;
 
 import com.google.common.collect.Maps;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.report.Figure;
 import gcounter.maelstrom.report.LiveLog;
@@ -30,9 +30,9 @@ record Entry(String path, String time, State state, String remark, String node, 
     /** The verdict of a test, or the reason why it has none. */
     enum State {
         RUNNING("running"),
-        VALID(Validity.VALID.remark()),
-        INVALID(Validity.INVALID.remark()),
-        UNKNOWN(Validity.UNKNOWN.remark()),
+        VALID(Verdict.VALID.remark()),
+        INVALID(Verdict.INVALID.remark()),
+        UNKNOWN(Verdict.UNKNOWN.remark()),
         /** The test was interrupted or could not run. */
         NO_RESULTS("no results"),
         /** The results can't be read. */

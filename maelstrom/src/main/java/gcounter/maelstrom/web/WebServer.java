@@ -107,8 +107,8 @@ public final class WebServer implements AutoCloseable {
             case "test", "main", "stream" -> test(exchange, parts[0], files.find(rest), responder);
             case "run" -> run(responder);
             case "running" -> responder.redirect(store.entries().stream()
-                    .filter(one -> one.state() == Entry.State.RUNNING)
-                    .findFirst().map(one -> "/test/" + Html.link(one.path())).orElse("/"));
+                    .filter(one -> one.state() == Entry.State.RUNNING).findFirst()
+                    .map(one -> "/test/" + Html.link(one.path())).orElse("/"));
             default -> responder.failure(404, "There is no page '" + path + "'.");
         }
     }

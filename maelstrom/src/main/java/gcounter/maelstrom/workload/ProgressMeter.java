@@ -1,6 +1,6 @@
 package gcounter.maelstrom.workload;
 
-import gcounter.maelstrom.console.Snapshot;
+import gcounter.maelstrom.console.ProgressSnapshot;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +20,8 @@ public final class ProgressMeter {
 
     private final Histogram latencies = new Histogram(TimeUnit.MINUTES.toNanos(10), 2);
     private final Long[] lags;
-    private volatile Snapshot latest = Snapshot.initial();
-    private Snapshot.Pace pace = Snapshot.Pace.NONE;
+    private volatile ProgressSnapshot latest = ProgressSnapshot.initial();
+    private ProgressSnapshot.Pace pace = ProgressSnapshot.Pace.NONE;
     private long next;
     private long windowStart;
     private long windowCount;
@@ -33,7 +33,7 @@ public final class ProgressMeter {
     }
 
     /** Takes a snapshot if it is time for one. */
-    public void update(long now, Supplier<Snapshot> snapshot) {
+    public void update(long now, Supplier<ProgressSnapshot> snapshot) {
         if (now >= next) {
             latest = snapshot.get();
             next = now + INTERVAL;
@@ -45,13 +45,14 @@ public final class ProgressMeter {
      *
      * @param start the origin of the history's times
      */
-    public Snapshot.Pace pace(History history, long start, long now) {
+    public ProgressSnapshot.Pace pace(History history, long start, long now) {
         if (now - windowStart >= WINDOW) {
             long ok = history.count(Outcome.OK);
             double rate = (ok - windowCount) * (double) TimeUnit.SECONDS.toNanos(1) / (now - windowStart);
             sample(history, windowStart - start);
             boolean none = latencies.getTotalCount() == 0;
-            pace = new Snapshot.Pace(rate, none ? Double.NaN : latencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
+            pace = new ProgressSnapshot.Pace(rate,
+                    none ? Double.NaN : latencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
                     none ? Double.NaN : latencies.getValueAtPercentile(99) / NANOS_PER_MILLI,
                     Collections.unmodifiableList(Arrays.asList(lags.clone())));
             windowStart = now;
@@ -85,7 +86,7 @@ public final class ProgressMeter {
         return next;
     }
 
-    public Snapshot latest() {
+    public ProgressSnapshot latest() {
         return latest;
     }
 }

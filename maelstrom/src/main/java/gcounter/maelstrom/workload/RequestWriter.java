@@ -2,7 +2,7 @@ package gcounter.maelstrom.workload;
 
 import gcounter.maelstrom.cluster.net.ByteBuilder;
 import gcounter.maelstrom.cluster.net.Message;
-import gcounter.maelstrom.cluster.net.Network;
+import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -23,7 +23,7 @@ public final class RequestWriter {
     private final byte[][] add;
     private final byte[][] read;
     private final byte[][] init;
-    private final Network network;
+    private final SimulatedNetwork network;
     private final IntFunction<ByteBuilder> outgoing;
     /** The offset and the network id of the request that is being written. */
     private int start;
@@ -33,7 +33,7 @@ public final class RequestWriter {
      * @param nodes    the nodes' names, which need no escaping in JSON
      * @param outgoing returns the buffer for a node's index
      */
-    public RequestWriter(List<String> nodes, Network network, IntFunction<ByteBuilder> outgoing) {
+    public RequestWriter(List<String> nodes, SimulatedNetwork network, IntFunction<ByteBuilder> outgoing) {
         this.nodes = nodes;
         this.network = network;
         this.outgoing = outgoing;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
 class CounterCheckTest {
-    private static Finding check(Timeline timeline) {
+    private static CheckResult check(Timeline timeline) {
         return new CounterCheck(List.of("n0"), true).check(timeline.history);
     }
 
@@ -24,70 +24,70 @@ class CounterCheckTest {
 
     @Test
     void aCounterThatCountsIsValid() {
-        Finding finding = check(fiveAndThree().finalRead(8).finalRead(8));
-        assertThat(finding.valid()).isEqualTo(Validity.VALID);
-        assertThat(finding.results()).containsEntry("valid?", true).containsEntry("final-reads",
+        CheckResult result = check(fiveAndThree().finalRead(8).finalRead(8));
+        assertThat(result.valid()).isEqualTo(Verdict.VALID);
+        assertThat(result.results()).containsEntry("valid?", true).containsEntry("final-reads",
                 List.of(8L, 8L))
                 .containsEntry("acceptable", List.of(List.of(8L, 8L))).containsEntry("errors", List.of());
     }
 
     @Test
     void aLostAddIsFound() {
-        Finding finding = check(fiveAndThree().finalRead(8).finalRead(5));
-        assertThat(finding.valid()).isEqualTo(Validity.INVALID);
-        assertThat(finding.details().get("errors"))
+        CheckResult result = check(fiveAndThree().finalRead(8).finalRead(5));
+        assertThat(result.valid()).isEqualTo(Verdict.INVALID);
+        assertThat(result.details().get("errors"))
                 .isEqualTo(List.of(Map.of("node", "n0", "client", "c1", "value", 5L)));
     }
 
     @Test
     void aDoubledAddIsFound() {
-        assertThat(check(fiveAndThree().finalRead(13)).valid()).isEqualTo(Validity.INVALID);
+        assertThat(check(fiveAndThree().finalRead(13)).valid()).isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void nodesThatNeverConvergeAreFound() {
-        assertThat(check(fiveAndThree().finalRead(5).finalRead(3)).valid()).isEqualTo(Validity.INVALID);
+        assertThat(check(fiveAndThree().finalRead(5).finalRead(3)).valid()).isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void anIndeterminateAddMayCountOrNot() {
         for (Outcome open : new Outcome[] {Outcome.INFO, Outcome.OPEN}) {
             assertThat(check(fiveAndThree().add(4, open).finalRead(8).finalRead(12)).valid())
-                    .isEqualTo(Validity.VALID);
-            assertThat(check(fiveAndThree().add(4, open).finalRead(10)).valid()).isEqualTo(Validity.INVALID);
+                    .isEqualTo(Verdict.VALID);
+            assertThat(check(fiveAndThree().add(4, open).finalRead(10)).valid()).isEqualTo(Verdict.INVALID);
         }
     }
 
     @Test
     void aFailedAddMustNotCount() {
-        assertThat(check(fiveAndThree().add(4, Outcome.FAIL).finalRead(8)).valid()).isEqualTo(Validity.VALID);
+        assertThat(check(fiveAndThree().add(4, Outcome.FAIL).finalRead(8)).valid()).isEqualTo(Verdict.VALID);
         assertThat(check(fiveAndThree().add(4, Outcome.FAIL).finalRead(12)).valid())
-                .isEqualTo(Validity.INVALID);
+                .isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void withoutAFinalReadNothingIsKnown() {
-        Finding finding = check(fiveAndThree().finalRead(Outcome.INFO).finalRead(Outcome.FAIL));
-        assertThat(finding.valid()).isEqualTo(Validity.UNKNOWN);
-        assertThat(finding.reason()).contains("final read");
-        assertThat(finding.results()).containsEntry("valid?", "unknown");
+        CheckResult result = check(fiveAndThree().finalRead(Outcome.INFO).finalRead(Outcome.FAIL));
+        assertThat(result.valid()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.reason()).contains("final read");
+        assertThat(result.results()).containsEntry("valid?", "unknown");
     }
 
     @Test
     void withoutAnAddNothingIsShown() {
         assertThat(check(new Timeline().add(4, Outcome.FAIL).finalRead(0)).valid())
-                .isEqualTo(Validity.UNKNOWN);
-        assertThat(check(new Timeline().finalRead(0)).valid()).isEqualTo(Validity.UNKNOWN);
-        assertThat(check(new Timeline().finalRead(1)).valid()).isEqualTo(Validity.INVALID);
+                .isEqualTo(Verdict.UNKNOWN);
+        assertThat(check(new Timeline().finalRead(0)).valid()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(check(new Timeline().finalRead(1)).valid()).isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void maelstromsRulesAskForNothing() {
         CounterCheck lenient = new CounterCheck(List.of("n0"), false);
-        assertThat(lenient.check(new Timeline().finalRead(0).history).valid()).isEqualTo(Validity.VALID);
+        assertThat(lenient.check(new Timeline().finalRead(0).history).valid()).isEqualTo(Verdict.VALID);
         assertThat(lenient.check(fiveAndThree().finalRead(Outcome.INFO).history).valid())
-                .isEqualTo(Validity.VALID);
-        assertThat(lenient.check(fiveAndThree().finalRead(7).history).valid()).isEqualTo(Validity.INVALID);
+                .isEqualTo(Verdict.VALID);
+        assertThat(lenient.check(fiveAndThree().finalRead(7).history).valid()).isEqualTo(Verdict.INVALID);
     }
 
     @Test
@@ -102,17 +102,17 @@ class CounterCheckTest {
                 timeline.add(delta, Outcome.INFO);
                 sum += i % 3 == 0 ? delta : 0;
             }
-            Finding finding = check(timeline.finalRead(sum + change * acknowledged));
-            assertThat(finding.valid()).isEqualTo(change == 0 ? Validity.VALID : Validity.INVALID);
-            assertThat(finding.details()).containsEntry("adds-in-doubt", 30);
-            assertThat((double) finding.details().get("chance-to-hide")).isBetween(1e-6, 1e-3);
+            CheckResult result = check(timeline.finalRead(sum + change * acknowledged));
+            assertThat(result.valid()).isEqualTo(change == 0 ? Verdict.VALID : Verdict.INVALID);
+            assertThat(result.details()).containsEntry("adds-in-doubt", 30);
+            assertThat((double) result.details().get("chance-to-hide")).isBetween(1e-6, 1e-3);
         }
     }
 
     @Test
     void withSmallDeltasWhatIsInDoubtHidesALot() {
-        Finding finding = check(fiveAndThree().add(1, Outcome.INFO).add(2, Outcome.INFO).finalRead(8));
-        assertThat(finding.details()).containsEntry("chance-to-hide", 1.0);
+        CheckResult result = check(fiveAndThree().add(1, Outcome.INFO).add(2, Outcome.INFO).finalRead(8));
+        assertThat(result.details()).containsEntry("chance-to-hide", 1.0);
         assertThat(check(fiveAndThree().finalRead(8)).details()).containsEntry("chance-to-hide", 0.0);
     }
 
@@ -122,14 +122,14 @@ class CounterCheckTest {
         for (int i = 0; i < 60; i++) {
             timeline.add((1L << 50) / (i + 3) / 2 * 2, Outcome.INFO);
         }
-        assertThat(check(timeline.finalRead((1L << 50) + 2)).valid()).isEqualTo(Validity.UNKNOWN);
-        assertThat(check(timeline.finalRead(0)).valid()).isEqualTo(Validity.INVALID);
+        assertThat(check(timeline.finalRead((1L << 50) + 2)).valid()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(check(timeline.finalRead(0)).valid()).isEqualTo(Verdict.INVALID);
     }
 
     @Test
     void sumsBeyondALongAreUnknown() {
         Timeline timeline = new Timeline().add(Long.MAX_VALUE, Outcome.OK).add(1, Outcome.OK).finalRead(0);
-        assertThat(check(timeline).valid()).isEqualTo(Validity.UNKNOWN);
+        assertThat(check(timeline).valid()).isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test
@@ -138,10 +138,10 @@ class CounterCheckTest {
         for (int i = 0; i < 500; i++) {
             timeline.add(10, Outcome.INFO);
         }
-        Finding finding = check(timeline.finalRead(1001));
-        assertThat(finding.valid()).isEqualTo(Validity.VALID);
-        assertThat((List<?>) finding.details().get("acceptable")).hasSize(100);
-        assertThat(finding.details()).containsEntry("acceptable-count", 501);
+        CheckResult result = check(timeline.finalRead(1001));
+        assertThat(result.valid()).isEqualTo(Verdict.VALID);
+        assertThat((List<?>) result.details().get("acceptable")).hasSize(100);
+        assertThat(result.details()).containsEntry("acceptable-count", 501);
     }
 
     @Test

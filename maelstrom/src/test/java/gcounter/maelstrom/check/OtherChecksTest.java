@@ -26,11 +26,11 @@ class OtherChecksTest {
 
     @Test
     void falseBeatsUnknownBeatsTrue() {
-        assertThat(Validity.VALID.and(Validity.UNKNOWN)).isEqualTo(Validity.UNKNOWN);
-        assertThat(Validity.UNKNOWN.and(Validity.VALID)).isEqualTo(Validity.UNKNOWN);
-        assertThat(Validity.UNKNOWN.and(Validity.INVALID)).isEqualTo(Validity.INVALID);
-        assertThat(Validity.INVALID.and(Validity.VALID)).isEqualTo(Validity.INVALID);
-        assertThat(Validity.VALID.and(Validity.VALID)).isEqualTo(Validity.VALID);
+        assertThat(Verdict.VALID.and(Verdict.UNKNOWN)).isEqualTo(Verdict.UNKNOWN);
+        assertThat(Verdict.UNKNOWN.and(Verdict.VALID)).isEqualTo(Verdict.UNKNOWN);
+        assertThat(Verdict.UNKNOWN.and(Verdict.INVALID)).isEqualTo(Verdict.INVALID);
+        assertThat(Verdict.INVALID.and(Verdict.VALID)).isEqualTo(Verdict.INVALID);
+        assertThat(Verdict.VALID.and(Verdict.VALID)).isEqualTo(Verdict.VALID);
     }
 
     @Test
@@ -48,26 +48,26 @@ class OtherChecksTest {
 
     @Test
     void statsAreInvalidWhenOneKindNeverSucceeds() {
-        Finding finding = OutcomeChecks.stats(new Timeline().add(1, Outcome.FAIL).read(Outcome.OK).history);
-        assertThat(finding.valid()).isEqualTo(Validity.INVALID);
-        assertThat(finding.reason()).contains("add");
+        CheckResult result = OutcomeChecks.stats(new Timeline().add(1, Outcome.FAIL).read(Outcome.OK).history);
+        assertThat(result.valid()).isEqualTo(Verdict.INVALID);
+        assertThat(result.reason()).contains("add");
     }
 
     @Test
     void availabilityIsTheFractionThatSucceeded() {
         History half = mixed().history;
         assertThat(OutcomeChecks.availability(half, null).details()).containsEntry("ok-fraction", 0.5f);
-        assertThat(OutcomeChecks.availability(half, null).valid()).isEqualTo(Validity.VALID);
-        assertThat(OutcomeChecks.availability(half, 0.5).valid()).isEqualTo(Validity.VALID);
-        assertThat(OutcomeChecks.availability(half, 0.51).valid()).isEqualTo(Validity.INVALID);
-        assertThat(OutcomeChecks.availability(half, 1.0).valid()).isEqualTo(Validity.INVALID);
+        assertThat(OutcomeChecks.availability(half, null).valid()).isEqualTo(Verdict.VALID);
+        assertThat(OutcomeChecks.availability(half, 0.5).valid()).isEqualTo(Verdict.VALID);
+        assertThat(OutcomeChecks.availability(half, 0.51).valid()).isEqualTo(Verdict.INVALID);
+        assertThat(OutcomeChecks.availability(half, 1.0).valid()).isEqualTo(Verdict.INVALID);
         assertThat(OutcomeChecks.availability(new Timeline().read(Outcome.OK).history, 1.0).valid())
-                .isEqualTo(Validity.VALID);
+                .isEqualTo(Verdict.VALID);
         assertThat(OutcomeChecks.availability(new History(), 1.0).details()).containsEntry("ok-fraction",
                 1.0f);
     }
 
-    private static Finding availability(double demanded, int succeeded, int of) {
+    private static CheckResult availability(double demanded, int succeeded, int of) {
         Timeline timeline = new Timeline();
         for (int i = 0; i < of; i++) {
             timeline.read(i < succeeded ? Outcome.OK : Outcome.INFO);
@@ -78,17 +78,17 @@ class OtherChecksTest {
     /** In Clojure {@code (<= 0.9 (float 9/10))} is false, and {@code (<= 0.6 (float 6/10))} is true. */
     @Test
     void atTheDemandedPartAvailabilityIsJudgedInSinglePrecisionAsInMaelstrom() {
-        assertThat(availability(0.9, 9, 10).valid()).isEqualTo(Validity.INVALID);
+        assertThat(availability(0.9, 9, 10).valid()).isEqualTo(Verdict.INVALID);
         assertThat(availability(0.9, 9, 10).reason()).isEqualTo("9 of 10 operations succeeded; in single precision, "
                 + "which Maelstrom uses, that is 0.8999999761581421, less than --availability demands.");
-        assertThat(availability(0.9, 10, 11).valid()).isEqualTo(Validity.VALID);
-        assertThat(availability(0.6, 6, 10).valid()).isEqualTo(Validity.VALID);
-        assertThat(availability(0.75, 3, 4).valid()).isEqualTo(Validity.VALID);
+        assertThat(availability(0.9, 10, 11).valid()).isEqualTo(Verdict.VALID);
+        assertThat(availability(0.6, 6, 10).valid()).isEqualTo(Verdict.VALID);
+        assertThat(availability(0.75, 3, 4).valid()).isEqualTo(Verdict.VALID);
         assertThat(availability(0.6, 5, 10).reason())
                 .isEqualTo("5 of 10 operations succeeded, fewer than --availability demands.");
-        assertThat(availability(1, 10, 10).valid()).isEqualTo(Validity.VALID);
-        assertThat(availability(1, 999, 1000).valid()).isEqualTo(Validity.INVALID);
-        assertThat(availability(0, 0, 10).valid()).isEqualTo(Validity.VALID);
+        assertThat(availability(1, 10, 10).valid()).isEqualTo(Verdict.VALID);
+        assertThat(availability(1, 999, 1000).valid()).isEqualTo(Verdict.INVALID);
+        assertThat(availability(0, 0, 10).valid()).isEqualTo(Verdict.VALID);
     }
 
     @Test

@@ -21,25 +21,25 @@ class ReadChecksTest {
 
     private final Timeline timeline = new Timeline();
 
-    private Finding check(Rule rule) {
+    private CheckResult check(Rule rule) {
         return check(rule, timeline.history);
     }
 
-    private static Finding check(Rule rule, History history) {
+    private static CheckResult check(Rule rule, History history) {
         return new ReadCheck(rule, history, NODES).check();
     }
 
-    private static long count(Finding finding) {
-        return (long) finding.details().get("violation-count");
+    private static long count(CheckResult result) {
+        return (long) result.details().get("violation-count");
     }
 
     @Test
     void aReadThatGoesDownIsFound() {
         timeline.added(0, 9).answered(0, 9).answered(1, 0).answered(0, 4);
-        Finding finding = check(Rule.MONOTONIC);
-        assertThat(finding.valid()).isEqualTo(Validity.INVALID);
-        assertThat(finding.reason()).contains("Read 3 at n0 answered 4", "answered 9");
-        Map<?, ?> violation = (Map<?, ?>) ((List<?>) finding.details().get("violations")).get(0);
+        CheckResult result = check(Rule.MONOTONIC);
+        assertThat(result.valid()).isEqualTo(Verdict.INVALID);
+        assertThat(result.reason()).contains("Read 3 at n0 answered 4", "answered 9");
+        Map<?, ?> violation = (Map<?, ?>) ((List<?>) result.details().get("violations")).get(0);
         assertThat((Map<?, ?>) violation.get("against")).isEqualTo(Map.of("operation", 1, "f", "read",
                 "client", "c100", "node", "n0", "invoked", 3000L, "completed", 4000L, "type", "ok",
                 "value", 9L));
@@ -52,22 +52,22 @@ class ReadChecksTest {
         int slow = timeline.read(1, 0);
         int fast = timeline.read(2, 0);
         timeline.added(0, 9).ok(fast, 9).ok(slow, 0);
-        assertThat(check(Rule.MONOTONIC).valid()).isEqualTo(Validity.VALID);
+        assertThat(check(Rule.MONOTONIC).valid()).isEqualTo(Verdict.VALID);
     }
 
     @Test
     void readsThatFailOrStayOpenSayNothing() {
         timeline.answered(0, 9).end(timeline.read(1, 0), Outcome.INFO).end(timeline.read(1, 0), Outcome.FAIL);
         timeline.read(2, 0);
-        assertThat(check(Rule.MONOTONIC).valid()).isEqualTo(Validity.VALID);
+        assertThat(check(Rule.MONOTONIC).valid()).isEqualTo(Verdict.VALID);
     }
 
     @Test
     void aReadBelowItsNodesOwnAddsIsFound() {
         timeline.added(0, 5).added(1, 7).answered(0, 5).answered(1, 6);
-        Finding finding = check(Rule.OWN_ADDS);
-        assertThat(count(finding)).isEqualTo(1);
-        assertThat(finding.reason()).contains("Read 3 at n1 answered 6", "n1 had acknowledged a sum of 7");
+        CheckResult result = check(Rule.OWN_ADDS);
+        assertThat(count(result)).isEqualTo(1);
+        assertThat(result.reason()).contains("Read 3 at n1 answered 6", "n1 had acknowledged a sum of 7");
     }
 
     @Test
@@ -76,17 +76,17 @@ class ReadChecksTest {
         timeline.end(timeline.add(2, 0, 3), Outcome.INFO).end(timeline.add(2, 0, 3), Outcome.FAIL);
         int read = timeline.read(3, 0);
         timeline.ok(slow).ok(read, 0);
-        assertThat(check(Rule.OWN_ADDS).valid()).isEqualTo(Validity.VALID);
-        assertThat(check(Rule.ALL_ADDS).valid()).isEqualTo(Validity.VALID);
+        assertThat(check(Rule.OWN_ADDS).valid()).isEqualTo(Verdict.VALID);
+        assertThat(check(Rule.ALL_ADDS).valid()).isEqualTo(Verdict.VALID);
     }
 
     @Test
     void aStaleReadIsFound() {
         timeline.added(0, 5).answered(1, 0);
-        assertThat(check(Rule.OWN_ADDS).valid()).isEqualTo(Validity.VALID);
-        Finding finding = check(Rule.ALL_ADDS);
-        assertThat(finding.valid()).isEqualTo(Validity.INVALID);
-        assertThat(finding.reason()).contains("Read 1 at n1 answered 0", "a sum of 5");
+        assertThat(check(Rule.OWN_ADDS).valid()).isEqualTo(Verdict.VALID);
+        CheckResult result = check(Rule.ALL_ADDS);
+        assertThat(result.valid()).isEqualTo(Verdict.INVALID);
+        assertThat(result.reason()).contains("Read 1 at n1 answered 0", "a sum of 5");
     }
 
     @Test
@@ -95,9 +95,9 @@ class ReadChecksTest {
         int failed = timeline.add(2, 0, 3);
         timeline.end(failed, Outcome.FAIL).answered(1, 5).answered(1, 6);
         timeline.ok(open);
-        Finding finding = check(Rule.ALL_ASKED);
-        assertThat(count(finding)).isEqualTo(1);
-        assertThat(finding.reason()).contains("Read 3 at n1 answered 6", "come to only 5");
+        CheckResult result = check(Rule.ALL_ASKED);
+        assertThat(count(result)).isEqualTo(1);
+        assertThat(result.reason()).contains("Read 3 at n1 answered 6", "come to only 5");
     }
 
     @Test
@@ -105,7 +105,7 @@ class ReadChecksTest {
         int read = timeline.read(1, 0);
         timeline.add(2, 1, 5);
         timeline.ok(read, 5);
-        assertThat(check(Rule.ALL_ASKED).valid()).isEqualTo(Validity.VALID);
+        assertThat(check(Rule.ALL_ASKED).valid()).isEqualTo(Verdict.VALID);
     }
 
     @Test
@@ -114,10 +114,10 @@ class ReadChecksTest {
         for (int i = 0; i < 50; i++) {
             timeline.answered(0, 1);
         }
-        Finding finding = check(Rule.MONOTONIC);
-        assertThat(count(finding)).isEqualTo(50);
-        assertThat((List<?>) finding.details().get("violations")).hasSize(5);
-        assertThat(finding.reason()).endsWith("(And 49 more of this kind.)");
+        CheckResult result = check(Rule.MONOTONIC);
+        assertThat(count(result)).isEqualTo(50);
+        assertThat((List<?>) result.details().get("violations")).hasSize(5);
+        assertThat(result.reason()).endsWith("(And 49 more of this kind.)");
     }
 
     /** An operation, with the positions of its start and its end among all events. */
@@ -202,7 +202,7 @@ class ReadChecksTest {
         for (int round = 0; round < 100; round++) {
             History history = fresh(random);
             for (Rule rule : Rule.values()) {
-                assertThat(check(rule, history).valid()).isEqualTo(Validity.VALID);
+                assertThat(check(rule, history).valid()).isEqualTo(Verdict.VALID);
             }
         }
     }

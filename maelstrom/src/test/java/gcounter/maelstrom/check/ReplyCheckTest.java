@@ -18,23 +18,23 @@ class ReplyCheckTest {
     private final UnsolicitedReplies unsolicited =
             new UnsolicitedReplies(timeline.history, (node, time) -> false);
 
-    private Map<String, Finding> findings() {
+    private Map<String, CheckResult> results() {
         return Stream.of(Check.LATE_REPLIES, Check.SECOND_REPLIES, Check.UNKNOWN_REPLIES).collect(Collectors.toMap(
                 Check::toString, check -> check.run(timeline.history, List.of("n0", "n1"), unsolicited)));
     }
 
     @Test
     void noStraysAreNoViolations() {
-        assertThat(findings()).containsOnlyKeys("late-replies", "second-replies", "unknown-replies")
-                .allSatisfy((name, finding) -> assertThat(finding.valid()).isEqualTo(Validity.VALID));
+        assertThat(results()).containsOnlyKeys("late-replies", "second-replies", "unknown-replies")
+                .allSatisfy((name, result) -> assertThat(result.valid()).isEqualTo(Verdict.VALID));
     }
 
     @Test
     void excusedOnesAreCountedOnly() {
         timeline.add(7, 1, 3);
         unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.EXCUSED, 1, "c7", 1, 6 * SECOND));
-        assertThat(findings().get("late-replies").valid()).isEqualTo(Validity.VALID);
-        assertThat(findings().get("late-replies").details()).containsEntry("excused-count", 1L);
+        assertThat(results().get("late-replies").valid()).isEqualTo(Verdict.VALID);
+        assertThat(results().get("late-replies").details()).containsEntry("excused-count", 1L);
     }
 
     @Test
@@ -42,18 +42,18 @@ class ReplyCheckTest {
         int row = timeline.add(7, 1, 3);
         timeline.end(row, Outcome.INFO);
         unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.LATE, 1, "c7", 1, 6 * SECOND + 1_000_000));
-        Finding finding = findings().get("late-replies");
-        assertThat(finding.valid()).isEqualTo(Validity.INVALID);
-        assertThat(finding.reason())
+        CheckResult result = results().get("late-replies");
+        assertThat(result.valid()).isEqualTo(Verdict.INVALID);
+        assertThat(result.reason())
                 .isEqualTo("n1 answered operation 0 of c7 after 6.001 s, 6.000 s after it had begun.");
-        assertThat(finding.details().toString()).contains("around");
+        assertThat(result.details().toString()).contains("around");
     }
 
     @Test
     void aSecondReplyIsTracedToItsOperation() {
         timeline.added(0, 1).added(1, 2).added(0, 3).added(0, 4);
         unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.SECOND, 0, "c100", 2, SECOND));
-        assertThat(findings().get("second-replies").reason())
+        assertThat(results().get("second-replies").reason())
                 .isEqualTo("n0 answered operation 2 of c100 once more after 1.000 s.");
     }
 
@@ -62,10 +62,10 @@ class ReplyCheckTest {
         for (int i = 0; i < 30; i++) {
             unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.UNKNOWN, 0, "c999", i, SECOND));
         }
-        Finding finding = findings().get("unknown-replies");
-        assertThat(finding.reason())
+        CheckResult result = results().get("unknown-replies");
+        assertThat(result.reason())
                 .startsWith("n0 answered c999 after 1.000 s, but that client had sent no such request: in_reply_to");
-        assertThat(finding.details()).containsEntry("violation-count", 30L);
-        assertThat((List<?>) finding.details().get("violations")).hasSize(5);
+        assertThat(result.details()).containsEntry("violation-count", 30L);
+        assertThat((List<?>) result.details().get("violations")).hasSize(5);
     }
 }

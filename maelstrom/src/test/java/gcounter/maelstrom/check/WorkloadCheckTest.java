@@ -14,7 +14,7 @@ class WorkloadCheckTest {
     private final UnsolicitedReplies unsolicited =
             new UnsolicitedReplies(timeline.history, (node, time) -> false);
 
-    private Finding check(RuleSet rules) {
+    private CheckResult check(RuleSet rules) {
         return new WorkloadCheck(List.of("n0"), rules).check(timeline.history, unsolicited);
     }
 
@@ -28,7 +28,7 @@ class WorkloadCheckTest {
                 "second-replies", "unknown-replies").doesNotContainKey("stale-reads");
         assertThat(check(RuleSet.ALL_AND_FRESH).details()).containsKey("stale-reads");
         for (RuleSet rules : RuleSet.values()) {
-            assertThat(check(rules).valid()).isEqualTo(Validity.VALID);
+            assertThat(check(rules).valid()).isEqualTo(Verdict.VALID);
         }
     }
 
@@ -36,11 +36,11 @@ class WorkloadCheckTest {
     void aViolationMakesTheCounterInvalidUnlessRulesAreMaelstroms() {
         timeline.add(5, Outcome.OK).finalRead(5);
         unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.UNKNOWN, 0, "c9", 3, 0));
-        assertThat(check(RuleSet.MAELSTROM).valid()).isEqualTo(Validity.VALID);
-        Finding finding = check(RuleSet.ALL);
-        assertThat(finding.valid()).isEqualTo(Validity.INVALID);
-        assertThat(finding.reason()).contains("c9");
-        assertThat(((Map<?, ?>) finding.details().get("unknown-replies")).get("valid?")).isEqualTo(false);
+        assertThat(check(RuleSet.MAELSTROM).valid()).isEqualTo(Verdict.VALID);
+        CheckResult result = check(RuleSet.ALL);
+        assertThat(result.valid()).isEqualTo(Verdict.INVALID);
+        assertThat(result.reason()).contains("c9");
+        assertThat(((Map<?, ?>) result.details().get("unknown-replies")).get("valid?")).isEqualTo(false);
     }
 
     @Test
@@ -54,9 +54,9 @@ class WorkloadCheckTest {
     @Test
     void aViolationOutweighsThatNothingWasShown() {
         timeline.add(5, Outcome.OK);
-        assertThat(check(RuleSet.ALL).valid()).isEqualTo(Validity.UNKNOWN);
+        assertThat(check(RuleSet.ALL).valid()).isEqualTo(Verdict.UNKNOWN);
         unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.SECOND, 0, "c1", 1, 0));
-        assertThat(check(RuleSet.ALL).valid()).isEqualTo(Validity.INVALID);
+        assertThat(check(RuleSet.ALL).valid()).isEqualTo(Verdict.INVALID);
     }
 
     @Test

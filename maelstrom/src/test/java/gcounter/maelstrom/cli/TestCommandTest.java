@@ -2,6 +2,7 @@ package gcounter.maelstrom.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.run.TestOptions;
@@ -269,5 +270,14 @@ class TestCommandTest {
                 + "MAELSTROM_JAVA_OPTS=-Xmx3g would do.");
         assertThat(run("test", "--bin", "/bin/false", "--rate", "1e9", "--time-limit", "1000000")).isEqualTo(255);
         assertThat(err.toString()).startsWith("The history of 1,000,000,000,000,000 operations takes ");
+    }
+
+    @Test
+    void theHelpExplainsEveryFaultAndCheck() {
+        String help = commandLine().getSubcommands().get("test").getUsageMessage(CommandLine.Help.Ansi.OFF)
+                .replaceAll("\\s+", " ");
+        assertThat(help).contains("commas: partition, kill, ");
+        assertThat(FaultKind.values()).allMatch(fault -> help.contains(fault + " " + fault.help()));
+        assertThat(Check.values()).allMatch(check -> help.contains(check + " " + check.help()));
     }
 }

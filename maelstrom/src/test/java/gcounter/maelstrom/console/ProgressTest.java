@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProgressTest {
-    private static final Snapshot SNAPSHOT = new Snapshot("", 3, 12, 1400, 2, 3,
-            new Snapshot.Pace(480.4, 0.456, 12.34, Arrays.asList(0L, null)), "partition majority");
+    private static final ProgressSnapshot SNAPSHOT = new ProgressSnapshot("", 3, 12, 1400, 2, 3,
+            new ProgressSnapshot.Pace(480.4, 0.456, 12.34, Arrays.asList(0L, null)), "partition majority");
 
     @TempDir
     private Path directory;
@@ -63,7 +63,7 @@ class ProgressTest {
 
     @Test
     void whatThereIsNoneOfIsLeftOut() {
-        Snapshot snapshot = new Snapshot("recovering", 11, 12, 5, 0, 0, Snapshot.Pace.NONE, "");
+        ProgressSnapshot snapshot = new ProgressSnapshot("recovering", 11, 12, 5, 0, 0, ProgressSnapshot.Pace.NONE, "");
         assertThat(snapshot.summary()).isEqualTo("recovering  0 op/s  ok 5");
     }
 

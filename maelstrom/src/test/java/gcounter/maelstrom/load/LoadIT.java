@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.check.Finding;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.CheckResult;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.daemon.Daemons;
 import gcounter.maelstrom.daemon.Talker;
@@ -72,8 +72,8 @@ class LoadIT {
             try (Talker talker = new Talker(daemons.address("n0"), "n0")) {
                 talker.add("me", 1000);
             }
-            Finding finding = load(daemons, 2, 3, null, 2).run();
-            assertThat(finding.valid()).as(finding.results()::toString).isEqualTo(Validity.VALID);
+            CheckResult finding = load(daemons, 2, 3, null, 2).run();
+            assertThat(finding.valid()).as(finding.results()::toString).isEqualTo(Verdict.VALID);
             assertThat(finding.details()).containsEntry("base", 1000L);
             assertThat(told).contains("The counter stands at 1000.");
         }
@@ -117,7 +117,7 @@ class LoadIT {
     void addsWhoseConnectionsAreLostCountOnce() throws Exception {
         try (Daemons daemons = new Daemons(1); Wire wire = new Wire(daemons.address("n0"))) {
             daemons.start("n0");
-            Future<Finding> finding = other.submit(
+            Future<CheckResult> finding = other.submit(
                     () -> load(Map.of("n0", wire.address()), null, 2, 3, true).run());
             for (int i = 0; i < 3; i++) {
                 wire.cutAt("\"add\"");
@@ -127,7 +127,7 @@ class LoadIT {
                 wire.mend();
             }
             Map<String, Object> results = finding.get().results();
-            assertThat(finding.get().valid()).as(results::toString).isEqualTo(Validity.VALID);
+            assertThat(finding.get().valid()).as(results::toString).isEqualTo(Verdict.VALID);
             assertThat((Map<?, ?>) results.get("retry")).extracting("adds-repeated").as(results::toString)
                     .isNotEqualTo(0L);
         }
@@ -138,8 +138,8 @@ class LoadIT {
         TestAuthority authority = new TestAuthority(directory.resolve("good"));
         try (Daemons daemons = new Daemons(1).tls(authority.issue("n0"))) {
             daemons.start("n0");
-            Finding finding = load(daemons, 1, 2, authority.issue("client"), 0.5).run();
-            assertThat(finding.valid()).as(finding.results()::toString).isEqualTo(Validity.VALID);
+            CheckResult finding = load(daemons, 1, 2, authority.issue("client"), 0.5).run();
+            assertThat(finding.valid()).as(finding.results()::toString).isEqualTo(Verdict.VALID);
 
             Credentials client = new TestAuthority(directory.resolve("other")).issue("client");
             Credentials unknown = new Credentials(authority.certificate(), client.certificate(), client.key());
@@ -154,7 +154,7 @@ class LoadIT {
     /** It would wait for a minute, but says why at once. */
     private void assertNoWay(LoadRun load, String why) throws Exception {
         told.clear();
-        Future<Finding> finding = other.submit(load::run);
+        Future<CheckResult> finding = other.submit(load::run);
         while (told.isEmpty() && !finding.isDone()) {
             Thread.sleep(10);
         }
@@ -175,12 +175,12 @@ class LoadIT {
     @Test
     void saysForWhomItWaits() throws Exception {
         try (Daemons daemons = new Daemons(1)) {
-            Future<Finding> finding = other.submit(() -> load(daemons, 1, 2, null, 0.5).run());
+            Future<CheckResult> finding = other.submit(() -> load(daemons, 1, 2, null, 0.5).run());
             while (told.isEmpty()) {
                 Thread.sleep(10);
             }
             daemons.start("n0");
-            assertThat(finding.get().valid()).isEqualTo(Validity.VALID);
+            assertThat(finding.get().valid()).isEqualTo(Verdict.VALID);
             assertThat(told).first().asString()
                     .startsWith("Waiting for n0 at " + daemons.address("n0") + " (Connection refused");
             assertThat(told.stream().filter(line -> line.startsWith("Waiting for n0"))).hasSize(1);
@@ -199,9 +199,9 @@ class LoadIT {
                     return talker.add("somebody else", 5);
                 }
             });
-            Finding finding = load(daemons, 1, 1, null, 2).run();
+            CheckResult finding = load(daemons, 1, 1, null, 2).run();
             adding.get();
-            assertThat(finding.valid()).isEqualTo(Validity.INVALID);
+            assertThat(finding.valid()).isEqualTo(Verdict.INVALID);
             assertThat(finding.reason()).contains("It counted something twice");
         }
     }

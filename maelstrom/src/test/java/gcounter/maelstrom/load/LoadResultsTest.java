@@ -3,8 +3,8 @@ package gcounter.maelstrom.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.check.Finding;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.CheckResult;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -20,7 +20,7 @@ class LoadResultsTest {
         return history.begin(operation, 0, 0, row, row, delta);
     }
 
-    private Finding judge(int inDoubt) {
+    private CheckResult judge(int inDoubt) {
         history.complete(begin(Operation.ADD, 1), 1, Outcome.OK, History.NO_CODE);
         for (int i = 0; i < inDoubt; i++) {
             int row = begin(Operation.ADD, 1000 + i);
@@ -35,8 +35,8 @@ class LoadResultsTest {
 
     @Test
     void whereManyAddsAreInDoubtItIsSaidHowLittleThatTells() {
-        Finding finding = judge(50);
-        assertThat(finding.valid()).isEqualTo(Validity.VALID);
+        CheckResult finding = judge(50);
+        assertThat(finding.valid()).isEqualTo(Verdict.VALID);
         assertThat(finding.details().get("warning")).asString().startsWith("With 50 adds in doubt");
     }
 

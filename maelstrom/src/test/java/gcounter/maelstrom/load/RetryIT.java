@@ -2,8 +2,8 @@ package gcounter.maelstrom.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.check.Finding;
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.CheckResult;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.load.FlakyNodes.Harm;
 import java.io.IOException;
 import java.util.List;
@@ -20,19 +20,19 @@ class RetryIT {
 
     private final long seed = Long.getLong("retry.seed", System.nanoTime());
 
-    private Finding load(FlakyNodes nodes) throws IOException {
+    private CheckResult load(FlakyNodes nodes) throws IOException {
         return new LoadRun(new LoadOptions(nodes.addresses(), null, 2, 300, 12, 2, 0, true, seed), line -> { }).run();
     }
 
-    private String told(Finding finding) {
+    private String told(CheckResult finding) {
         return "-Dretry.seed=" + seed + ": " + finding.results();
     }
 
     @Test
     void theSumIsExactWhateverHappensToAdds() throws Exception {
         try (FlakyNodes nodes = new FlakyNodes(3, BEARABLE, true, seed)) {
-            Finding finding = load(nodes);
-            assertThat(finding.valid()).as(told(finding)).isEqualTo(Validity.VALID);
+            CheckResult finding = load(nodes);
+            assertThat(finding.valid()).as(told(finding)).isEqualTo(Verdict.VALID);
             assertThat((Map<?, ?>) finding.details().get("workload")).extracting("adds-in-doubt").isEqualTo(0);
             assertThat((Map<?, ?>) finding.details().get("retry")).extracting("adds-repeated").as(told(finding))
                     .isNotEqualTo(0L);
@@ -42,8 +42,8 @@ class RetryIT {
     @Test
     void nodesThatForgetKeysAreFound() throws Exception {
         try (FlakyNodes nodes = new FlakyNodes(3, List.of(Harm.CRASHED_AFTER), false, seed)) {
-            Finding finding = load(nodes);
-            assertThat(finding.valid()).as(told(finding)).isEqualTo(Validity.INVALID);
+            CheckResult finding = load(nodes);
+            assertThat(finding.valid()).as(told(finding)).isEqualTo(Verdict.INVALID);
             assertThat(finding.reason()).contains("It counted something twice");
         }
     }
@@ -51,8 +51,8 @@ class RetryIT {
     @Test
     void oneAttemptIsAnsweredOnce() throws Exception {
         try (FlakyNodes nodes = new FlakyNodes(1, List.of(Harm.ANSWERED_TWICE), true, seed)) {
-            Finding finding = load(nodes);
-            assertThat(finding.valid()).as(told(finding)).isEqualTo(Validity.INVALID);
+            CheckResult finding = load(nodes);
+            assertThat(finding.valid()).as(told(finding)).isEqualTo(Verdict.INVALID);
             assertThat((Map<?, ?>) finding.details().get("workload")).extracting("second-replies").asString()
                     .contains("once more");
         }

@@ -3,7 +3,7 @@ package gcounter.maelstrom.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gcounter.maelstrom.check.Validity;
+import gcounter.maelstrom.check.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +38,7 @@ class MaelstromResultsTest {
     void haveAVerdictAndFigures() throws Exception {
         Path test = test("theirs", "results.edn", LOST_ADDS);
         StoredResults results = StoredResults.read(StoredResults.file(test), "results.edn");
-        assertThat(results.valid()).isEqualTo(Validity.INVALID);
+        assertThat(results.valid()).isEqualTo(Verdict.INVALID);
         assertThat(results.figures()).containsEntry("stats ok-count", 9.0)
                 .containsEntry("availability ok-fraction", 0.75).containsEntry("net servers msgs-per-op", 0.5);
     }

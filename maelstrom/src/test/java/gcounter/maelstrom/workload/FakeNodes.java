@@ -7,8 +7,8 @@ import gcounter.maelstrom.cluster.net.ByteBuilder;
 import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.net.MessageLog;
-import gcounter.maelstrom.cluster.net.Network;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
+import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ final class FakeNodes {
     FakeNodes(int count, MessageLog log) {
         names = IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
         names.forEach(name -> stdin.add(new ByteBuilder(16)));
-        Network network = new Network(new Latency(Latency.Shape.constant, 0),
+        SimulatedNetwork network = new SimulatedNetwork(new Latency(Latency.Shape.constant, 0),
                 new NetworkFaults(new Random(1)), journal, log, new Random(1));
         requests = new RequestWriter(names, network, stdin::get);
     }

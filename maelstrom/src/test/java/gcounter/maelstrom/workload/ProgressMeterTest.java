@@ -3,7 +3,7 @@ package gcounter.maelstrom.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import gcounter.maelstrom.console.Snapshot;
+import gcounter.maelstrom.console.ProgressSnapshot;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -25,8 +25,8 @@ class ProgressMeterTest {
         operations(99, 2, Outcome.OK);
         operations(2, 40, Outcome.OK);
         operations(5, 5000, Outcome.INFO);
-        assertThat(pace(SECOND / 4)).isEqualTo(Snapshot.Pace.NONE);
-        Snapshot.Pace pace = pace(SECOND / 2);
+        assertThat(pace(SECOND / 4)).isEqualTo(ProgressSnapshot.Pace.NONE);
+        ProgressSnapshot.Pace pace = pace(SECOND / 2);
         assertThat(pace.rate()).isEqualTo(202);
         assertThat(pace.p50()).isCloseTo(2, within(0.05));
         assertThat(pace.p99()).isCloseTo(40, within(0.5));
@@ -42,7 +42,7 @@ class ProgressMeterTest {
         assertThat(pace(SECOND).p50()).isCloseTo(3, within(0.05));
     }
 
-    private Snapshot.Pace pace(long now) {
+    private ProgressSnapshot.Pace pace(long now) {
         return progress.pace(history, 0, now);
     }
 

@@ -19,12 +19,12 @@ class NetworkFaultsTest {
     private final Journal journal = new Journal();
     private final List<Long> arrivals = new ArrayList<>();
     private final List<Long> ids = new ArrayList<>();
-    private Network network;
+    private SimulatedNetwork network;
 
     @BeforeEach
     void prepare() {
-        network = new Network(new Latency(Latency.Shape.exponential, 10), networkFaults, journal, MessageLog.off(),
-                new Random(2));
+        network = new SimulatedNetwork(new Latency(Latency.Shape.exponential, 10), networkFaults, journal,
+                MessageLog.off(), new Random(2));
     }
 
     private void send(String src, String dest, int count) {

@@ -3,7 +3,7 @@ package gcounter.maelstrom.check;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /** The verdict of a check or a test. A later constant prevails over an earlier one, as in Jepsen. */
-public enum Validity {
+public enum Verdict {
     VALID("Valid", "valid"),
     UNKNOWN("Can't tell", "no verdict"),
     INVALID("Not valid", "not valid");
@@ -11,21 +11,21 @@ public enum Validity {
     private final String headline;
     private final String remark;
 
-    Validity(String headline, String remark) {
+    Verdict(String headline, String remark) {
         this.headline = headline;
         this.remark = remark;
     }
 
-    public Validity and(Validity other) {
+    public Verdict and(Verdict other) {
         return compareTo(other) >= 0 ? this : other;
     }
 
-    static Validity of(boolean valid) {
+    static Verdict of(boolean valid) {
         return valid ? VALID : INVALID;
     }
 
     /** Parses the value of {@code valid?}. Anything but true and false is unknown. */
-    public static Validity ofLabel(String label) {
+    public static Verdict ofLabel(String label) {
         return switch (label) {
             case "true" -> VALID;
             case "false" -> INVALID;
@@ -58,7 +58,7 @@ public enum Validity {
     }
 
     /** The verdict in a sentence, given its reason. */
-    public String verdict(String reason) {
+    public String sentence(String reason) {
         return headline + ": " + reason;
     }
 

@@ -12,7 +12,7 @@ import java.util.Locale;
  * @param pace    the recent rate and latency
  * @param faults  the active faults; empty if there are none
  */
-public record Snapshot(String phase, double seconds, double total, long ok, long fail, long info, Pace pace,
+public record ProgressSnapshot(String phase, double seconds, double total, long ok, long fail, long info, Pace pace,
                        String faults) {
     /**
      * Rate and latency in the last half second.
@@ -27,8 +27,8 @@ public record Snapshot(String phase, double seconds, double total, long ok, long
         public static final Pace NONE = new Pace(0, Double.NaN, Double.NaN, List.of());
     }
 
-    public static Snapshot initial() {
-        return new Snapshot("starting", 0, 1, 0, 0, 0, Pace.NONE, "");
+    public static ProgressSnapshot initial() {
+        return new ProgressSnapshot("starting", 0, 1, 0, 0, 0, Pace.NONE, "");
     }
 
     /** The time and the summary. */

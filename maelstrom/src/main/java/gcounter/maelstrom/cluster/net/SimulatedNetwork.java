@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
  * and duplication apply when a message is sent. Partitions apply when it arrives, as in Maelstrom. Times are
  * nanoseconds on the conductor's clock. Conductor's thread only.
  */
-public final class Network {
+public final class SimulatedNetwork {
     private final Latency latency;
     private final NetworkFaults networkFaults;
     private final Journal journal;
@@ -21,8 +21,8 @@ public final class Network {
     private long nextId;
     private long latest;
 
-    public Network(Latency latency, NetworkFaults networkFaults, Journal journal, MessageLog log,
-                   RandomGenerator random) {
+    public SimulatedNetwork(Latency latency, NetworkFaults networkFaults, Journal journal, MessageLog log,
+                            RandomGenerator random) {
         this.latency = latency;
         this.networkFaults = networkFaults;
         this.journal = journal;

@@ -9,13 +9,13 @@ import java.util.Map;
  * @param reason  a sentence; may be null if the check passed
  * @param details its part of the results, without {@code valid?}
  */
-public record Finding(Validity valid, String reason, Map<String, Object> details) {
-    public static Finding valid(Map<String, Object> details) {
-        return new Finding(Validity.VALID, null, details);
+public record CheckResult(Verdict valid, String reason, Map<String, Object> details) {
+    public static CheckResult valid(Map<String, Object> details) {
+        return new CheckResult(Verdict.VALID, null, details);
     }
 
     /** Returns the worse of the two results, or this one if their verdicts are equal. */
-    public Finding orWorse(Finding other) {
+    public CheckResult orWorse(CheckResult other) {
         return other.valid.compareTo(valid) > 0 ? other : this;
     }
 
@@ -23,7 +23,7 @@ public record Finding(Validity valid, String reason, Map<String, Object> details
     public Map<String, Object> results() {
         Map<String, Object> results = new LinkedHashMap<>();
         results.put("valid?", valid.label());
-        if (valid != Validity.VALID && reason != null) {
+        if (valid != Verdict.VALID && reason != null) {
             results.put("reason", reason);
         }
         results.putAll(details);

@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class NetworkTest {
+class SimulatedNetworkTest {
     private final NetworkFaults networkFaults = new NetworkFaults(new Random(2));
     private final Journal journal = new Journal();
     private final List<String> arrived = new ArrayList<>();
 
-    private Network network(Latency.Shape shape, long mean) {
-        return new Network(new Latency(shape, mean), networkFaults, journal, MessageLog.off(), new Random(1));
+    private SimulatedNetwork network(Latency.Shape shape, long mean) {
+        return new SimulatedNetwork(new Latency(shape, mean), networkFaults, journal, MessageLog.off(), new Random(1));
     }
 
     private static Message message(String src, String dest, int number) {
@@ -28,13 +28,13 @@ class NetworkTest {
         return TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    private void deliver(Network network, long now) {
+    private void deliver(SimulatedNetwork network, long now) {
         network.deliver(now, (id, message) -> arrived.add(message.text()));
     }
 
     @Test
     void aMessageArrivesWhenItsLatencyIsOver() {
-        Network network = network(Latency.Shape.constant, 50);
+        SimulatedNetwork network = network(Latency.Shape.constant, 50);
         network.send(message("n1", "n2", 1), millis(100));
         assertThat(network.nextDue()).isEqualTo(millis(150));
         deliver(network, millis(150) - 1);
@@ -46,7 +46,7 @@ class NetworkTest {
 
     @Test
     void withOneLatencyForAllTheOrderIsKept() {
-        Network network = network(Latency.Shape.constant, 0);
+        SimulatedNetwork network = network(Latency.Shape.constant, 0);
         List<String> sent = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             network.send(message("n1", "n2", i), 0);
@@ -58,7 +58,7 @@ class NetworkTest {
 
     @Test
     void withManyLatenciesMessagesOvertakeEachOther() {
-        Network network = network(Latency.Shape.exponential, 10);
+        SimulatedNetwork network = network(Latency.Shape.exponential, 10);
         for (int i = 0; i < 100; i++) {
             network.send(message("n1", "seq-kv", i), 0);
         }
@@ -68,7 +68,7 @@ class NetworkTest {
 
     @Test
     void partitionsAreJudgedOnArrival() {
-        Network network = network(Latency.Shape.constant, 10);
+        SimulatedNetwork network = network(Latency.Shape.constant, 10);
         Map<String, Set<String>> cut = Map.of("n2", Set.of("n1"));
         networkFaults.partition(cut);
         network.send(message("n1", "n2", 1), 0);
@@ -84,7 +84,7 @@ class NetworkTest {
 
     @Test
     void everythingIsCounted() {
-        Network network = network(Latency.Shape.constant, 10);
+        SimulatedNetwork network = network(Latency.Shape.constant, 10);
         networkFaults.partition(Map.of("n2", Set.of("n1")));
         network.send(message("n1", "n2", 1), 0);
         network.send(message("n1", "seq-kv", 2), 0);
@@ -103,7 +103,7 @@ class NetworkTest {
 
     @Test
     void typesWithoutEndAreCountedTogether() {
-        Network network = network(Latency.Shape.constant, 0);
+        SimulatedNetwork network = network(Latency.Shape.constant, 0);
         for (int i = 0; i < 1000; i++) {
             network.send(message("n1", "n2", i), 0);
         }
@@ -114,7 +114,7 @@ class NetworkTest {
     @Test
     void theFirstMessagesAreKeptWithTheirTimes() {
         MessageLog log = new MessageLog(3, null, null);
-        Network network = new Network(new Latency(Latency.Shape.constant, 10), networkFaults, journal,
+        SimulatedNetwork network = new SimulatedNetwork(new Latency(Latency.Shape.constant, 10), networkFaults, journal,
                 log, new Random(1));
         networkFaults.partition(Map.of("n2", Set.of("n1")));
         network.send(message("n1", "n2", 1), 5);
@@ -134,7 +134,7 @@ class NetworkTest {
 
     @Test
     void whatIsSentWhileDeliveringArrivesTooWhenItIsDue() {
-        Network network = network(Latency.Shape.constant, 0);
+        SimulatedNetwork network = network(Latency.Shape.constant, 0);
         network.send(message("n1", "seq-kv", 1), 0);
         network.deliver(0, (id, message) -> {
             arrived.add(message.text());
