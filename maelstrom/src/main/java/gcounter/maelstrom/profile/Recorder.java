@@ -95,7 +95,8 @@ public final class Recorder implements AutoCloseable {
         List<String> missing = nodes.stream().filter(node -> profile != null
                 && !Files.exists(directory.resolve(profile.file(node)))).toList();
         return missing.isEmpty() ? "" : "There is no flame graph of " + String.join(", ", missing)
-                + ": only a node that runs on a JVM, and exits when its stdin closes, writes one.";
+                + ": only a node that runs on a JVM, and exits when its stdin closes, writes one. "
+                + "If the profiler failed, the node's log gives the reason.";
     }
 
     /** Deletes the profiler and any recordings that were not collected. */
