@@ -21,9 +21,10 @@ public record Answer(String context, String variant, String reference, Differenc
 
     /** Returns a sentence for each phase. The decisive one comes last. */
     public List<String> sentences() {
-        return (cold.isMeasured() ? Stream.of(cold, decisive) : Stream.of(decisive)).map(difference -> context
-                + Conclusion.of(difference.ratio()).sentence(variant, reference, difference.quantity(),
-                        difference.phase())).toList();
+        Stream<Difference> phases = Stream.of(cold, cpu)
+                .filter(each -> each.isMeasured() && (each.equals(cold) || each.phase() == Phase.WARM));
+        return Stream.concat(phases, Stream.of(decisive)).distinct().map(each -> context
+                + Conclusion.of(each.ratio()).sentence(variant, reference, each.quantity(), each.phase())).toList();
     }
 
     boolean showsDifference() {

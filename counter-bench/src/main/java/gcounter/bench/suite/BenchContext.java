@@ -1,6 +1,6 @@
 package gcounter.bench.suite;
 
-import gcounter.bench.experiment.Answers;
+import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.report.BenchReport;
 import gcounter.bench.report.Results;
 import java.io.IOException;
@@ -28,7 +28,7 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed) {
     }
 
     /** Runs an experiment, and prints the path of its report and then its answer. */
-    Answers answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
+    ExperimentResult answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
         BenchmarkRun run = new BenchmarkRun(experiment, home, directory, err);
         Results results = run.measure();
         out.println("Report: " + directory.path().resolve("report.html"));

@@ -27,6 +27,8 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
     private final Comparison comparison;
     private final List<BenchmarkCase> cases;
     private final Instrument instrument;
+    /** Names the benchmark before each sentence, if the run has other groups. */
+    private final String context;
 
     /** Measures cases, and keeps their scores. */
     interface Instrument {
@@ -43,6 +45,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         this.cases = comparison.scores().stream()
                 .flatMap(key -> all.stream().filter(one -> one.isOf(key)).limit(1)).toList();
         this.instrument = instrument;
+        this.context = cases.size() == all.size() ? "" : comparison.first().keyWithout(comparison.param()) + ": ";
     }
 
     /** Sorts the cases of a run into groups. */
@@ -91,7 +94,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         String figure = comparison.decisive(score);
         Quantity cpuTime = score.quantity(Score.NODE_CPU);
         Difference warm = difference(one, Score.NODE_CPU, cpuTime, Phase.WARM);
-        return new Answer(score.keyWithout(comparison.param()) + ": ", name(one), name(reference(one)),
+        return new Answer(context, name(one), name(reference(one)),
                 figure.equals(Score.NODE_CPU) ? warm : difference(one, figure, score.quantity(figure), Phase.UNNAMED),
                 difference(one, Score.COLD_CPU, cpuTime, Phase.COLD),
                 // The profile of a cold node includes its start.

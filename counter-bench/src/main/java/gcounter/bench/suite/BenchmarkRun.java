@@ -1,6 +1,6 @@
 package gcounter.bench.suite;
 
-import gcounter.bench.experiment.Answers;
+import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
 import gcounter.bench.experiment.Interruption;
 import gcounter.bench.report.BenchReport;
@@ -53,7 +53,9 @@ final class BenchmarkRun {
                 Interruption interruption = new Interruption(BenchmarkRun::stopForks, this::sayHowToGoOn)) {
             List<BenchmarkCase> cases = experiment.cases(log.format());
             directory.removeEarlierReport();
-            writeEnvironment(List.of()); // now, so that a killed run can be resumed
+            if (!directory.isResumed() || !Files.exists(file)) {
+                writeEnvironment(List.of()); // now, so that a killed run can be resumed
+            }
             ResultsFile results = new ResultsFile(file, cases, directory.isResumed());
             try {
                 run(cases, new Forks(experiment.jmh(), log, results, directory.path(), interruption, err));
@@ -79,8 +81,8 @@ final class BenchmarkRun {
     }
 
     /** Returns the answers about variants of the node. The report words the comparisons with baselines itself. */
-    Answers answers() {
-        return new Answers(groups.stream().filter(BenchmarkGroup::hasVariants)
+    ExperimentResult answers() {
+        return new ExperimentResult(groups.stream().filter(BenchmarkGroup::hasVariants)
                 .flatMap(group -> group.answers().stream()).toList(), explanations);
     }
 
@@ -104,7 +106,9 @@ final class BenchmarkRun {
 
     /** Writes the environment, the report, and the file that JMH's {@code -rff} names. */
     private void finish(ResultsFile results) throws IOException {
-        writeEnvironment(results.sharedJvmOptions());
+        if (!results.measured().isEmpty()) {
+            writeEnvironment(results.sharedJvmOptions());
+        }
         if (results.scores().isEmpty()) {
             return;
         }

@@ -1,8 +1,8 @@
 package gcounter.bench.suite;
 
 import gcounter.bench.baseline.Handicap;
-import gcounter.bench.experiment.Answers;
 import gcounter.bench.experiment.Conclusion;
+import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
 import gcounter.bench.experiment.Ratio;
 import gcounter.bench.experiment.StoppingRule;
@@ -111,7 +111,7 @@ final class CalibrateCommand implements Callable<Integer> {
     private Score experiment(String kind, int handicap, Profile profile, int number, Path directory)
             throws IOException, InterruptedException, CommandLineOptionException {
         String name = String.format(Locale.ROOT, "%s-%02d", kind, number);
-        Answers answers = measure(handicap, profile, directory.resolve(name));
+        ExperimentResult answers = measure(handicap, profile, directory.resolve(name));
         Ratio ratio = answers.all().get(0).decisive().ratio();
         int row = 1 + answers.explanations().stream().flatMap(why -> why.changes().stream())
                 .map(Explanation.Change::function).toList().indexOf(Handicap.FUNCTION);
@@ -123,7 +123,7 @@ final class CalibrateCommand implements Callable<Integer> {
     }
 
     /** Runs an experiment silently. One that is done already is resumed without a budget, which only reads it. */
-    private Answers measure(int handicap, Profile profile, Path place)
+    private ExperimentResult measure(int handicap, Profile profile, Path place)
             throws IOException, InterruptedException, CommandLineOptionException {
         Path unfinished = Files.createDirectories(place).resolve("unfinished");
         boolean isDone = Files.exists(place.resolve("report.html")) && !Files.exists(unfinished);

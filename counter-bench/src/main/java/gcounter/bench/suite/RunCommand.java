@@ -1,7 +1,7 @@
 package gcounter.bench.suite;
 
 import gcounter.bench.experiment.Answer;
-import gcounter.bench.experiment.Answers;
+import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.StoppingRule;
 import gcounter.bench.experiment.Variant;
 import gcounter.bench.experiment.VariantFlags;
@@ -51,7 +51,7 @@ final class RunCommand implements Callable<Integer> {
                 + " lock. cpu also lists the functions that changed most. Default: none")
     private Profile profile;
 
-    @Option(names = "--bisect", description = Answers.BISECT_HELP)
+    @Option(names = "--bisect", description = ExperimentResult.BISECT_HELP)
     private boolean bisect;
 
     @Option(names = {"-h", "--help"}, description = "Show this help, and JMH's options.")
@@ -111,7 +111,7 @@ final class RunCommand implements Callable<Integer> {
             return bisect ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
         }
         List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
-        Answers answers = context.answer(files, new Experiment(typed, List.of(options), built, profile,
+        ExperimentResult answers = context.answer(files, new Experiment(typed, List.of(options), built, profile,
                 budget == null ? null : StoppingRule.within(budget)));
         if (profile == null) {
             answers.profileHint("counter-bench/bench", typed).ifPresent(context.err()::println);

@@ -10,6 +10,7 @@ import gcounter.bench.experiment.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.profile.Profile;
+import gcounter.maelstrom.program.CpuQuota;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,8 @@ final class Sweep {
     void run() throws IOException, InterruptedException {
         if (grid.isSearch()) {
             search();
+            CpuQuota.current().ifPresent(quota -> console.accept("A CPU quota of " + quota + " applies. The kernel "
+                    + "pauses a test that has used it up, so consider a higher --most-p99."));
             return;
         }
         finished.putAll(earlier.findAll(grid, grid.compares() && (budget != null || grid.repetitions() > 1)));

@@ -1,8 +1,8 @@
 package gcounter.bench.sweep;
 
 import gcounter.bench.experiment.Answer;
-import gcounter.bench.experiment.Answers;
 import gcounter.bench.experiment.ExperimentException;
+import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Interruption;
 import gcounter.maelstrom.cli.CommandText;
 import gcounter.maelstrom.cli.ExitStatus;
@@ -101,7 +101,7 @@ public final class SweepCommand implements Callable<Integer>, SweepProvider.Chec
                 + "graph. Default: none")
     private Profile profile;
 
-    @Option(names = "--bisect", description = Answers.BISECT_HELP)
+    @Option(names = "--bisect", description = ExperimentResult.BISECT_HELP)
     private boolean bisect;
 
     @Option(names = "--time-limit", paramLabel = "SECONDS", defaultValue = "10",

@@ -1,7 +1,7 @@
 package gcounter.bench.sweep;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import gcounter.bench.experiment.Answers;
+import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.plot.Numbers;
@@ -30,7 +30,7 @@ final class SweepReport {
     private final Map<Point, TestFigures> tests;
     private final List<Curve> curves;
     private final List<SeriesComparison> comparisons;
-    private final Answers answers;
+    private final ExperimentResult answers;
     /** The figures that some test measured. */
     private final List<SweepFigure> columns;
     private final int repetitions;
@@ -40,7 +40,8 @@ final class SweepReport {
         this.tests = tests;
         this.curves = Curve.of(grid, tests);
         this.comparisons = SeriesComparison.all(grid, tests);
-        this.answers = new Answers(comparisons.stream().map(SeriesComparison::answer).toList(), explanations);
+        this.answers = new ExperimentResult(
+                comparisons.stream().map(SeriesComparison::answer).toList(), explanations);
         this.columns = Stream.of(SweepFigure.values())
                 .filter(figure -> tests.values().stream().anyMatch(test -> !Double.isNaN(test.get(figure)))).toList();
         this.repetitions = tests.keySet().stream().mapToInt(Point::repetition).max().orElse(1);
@@ -144,7 +145,7 @@ final class SweepReport {
                         + " operations. To compare warm nodes, raise --time-limit, or use " + WARM_FLAGS + ".");
     }
 
-    Answers answers() {
+    ExperimentResult answers() {
         return answers;
     }
 

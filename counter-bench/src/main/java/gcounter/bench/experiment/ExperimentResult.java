@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param explanations empty unless the variants were profiled
  */
-public record Answers(List<Answer> all, List<Explanation> explanations) {
+public record ExperimentResult(List<Answer> all, List<Explanation> explanations) {
     /** The description of the flag {@code --bisect}. */
     public static final String BISECT_HELP = "Exit as 'git bisect run' expects: 0 if no variant is slower than its "
             + "reference, 1 if one is, 125 if the experiment can't tell or a revision can't be built. Default: off";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AnswersTest {
+class ExperimentResultTest {
     private static final Quantity CPU = new Quantity("CPU time", "takes", "more CPU time", "less CPU time", false);
 
     @TempDir
@@ -26,10 +26,10 @@ class AnswersTest {
                 DoubleStream.of(ratios).mapToObj(ratio -> ratio / 2).toList());
     }
 
-    private static Answers answers(Quantity quantity, Phase phase, double... ratios) {
+    private static ExperimentResult answers(Quantity quantity, Phase phase, double... ratios) {
         Difference decisive = difference(quantity, phase, ratios);
-        return new Answers(List.of(new Answer("", "<b>", "a", decisive, difference(CPU, Phase.COLD, 0.77, 0.77),
-                decisive)), List.of());
+        Difference cold = difference(CPU, Phase.COLD, 0.77, 0.77);
+        return new ExperimentResult(List.of(new Answer("", "<b>", "a", decisive, cold, decisive)), List.of());
     }
 
     @Test
