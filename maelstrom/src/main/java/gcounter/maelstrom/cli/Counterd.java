@@ -13,13 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The entrance of {@code counterd}: its flags, and what they come to. Main thread. */
+/** The command {@code counterd}: checks its flags, and runs a {@link Daemon}. Main thread. */
 @Command(name = "counterd", mixinStandardHelpOptions = true, versionProvider = Main.Version.class, sortOptions = false,
         separator = " ", customSynopsis = "counterd [--listen HOST:PORT] [--http HOST:PORT] [OPTIONS]",
         description = {"Serves a grow-only counter on a network, over JSON lines and HTTP. It stores totals in "
@@ -102,8 +103,9 @@ public final class Counterd implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         DaemonOptions options = options();
         Log log = new Log(System.err::println, node);
-        Daemon daemon = new Daemon(options, store.backend(log::limited), store.service(), log,
-                reason -> fail(log, reason));
+        Consumer<String> onFailure = reason -> fail(log, reason);
+        Thread.setDefaultUncaughtExceptionHandler(Daemon.failing(onFailure));
+        Daemon daemon = new Daemon(options, store.backend(log::limited), store.service(), log, onFailure);
         try {
             daemon.start();
         } catch (IOException e) {
@@ -118,16 +120,19 @@ public final class Counterd implements Callable<Integer> {
         return 0;
     }
 
-    /** Halts rather than exits: an orderly end is what can't be had. */
+    /** Halts the JVM, because the shutdown hook would wait for the thread that has failed. */
     private static void fail(Log log, String reason) {
-        log.line("It can't go on.", "reason", reason);
-        Runtime.getRuntime().halt(1);
+        try {
+            log.line("It can't go on.", "reason", reason);
+        } finally {
+            Runtime.getRuntime().halt(1);
+        }
     }
 
     /**
-     * What the flags ask for, once it is known to make sense.
+     * Checks the flags, and converts them to options.
      *
-     * @throws OptionRules.InvalidOptionException when it does not
+     * @throws OptionRules.InvalidOptionException when a flag is invalid
      */
     DaemonOptions options() {
         OptionRules.requireRange("--slots", slots, 1, FlusherSettings.MOST_SLOTS);
@@ -150,7 +155,7 @@ public final class Counterd implements Callable<Integer> {
                 maxClients, maxLine, idleTimeout, drain, slots);
     }
 
-    /** Where to listen; null for nowhere. */
+    /** Parses the address of a listener; null if the flag is absent. */
     private static HostAndPort address(String flag, String text, Credentials credentials) {
         if (text == null) {
             return null;

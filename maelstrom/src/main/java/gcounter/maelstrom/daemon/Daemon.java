@@ -1,11 +1,13 @@
 package gcounter.maelstrom.daemon;
 
+import com.google.common.base.Throwables;
 import com.google.common.net.HostAndPort;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import gcounter.maelstrom.cluster.service.Backend;
 import gcounter.maelstrom.daemon.http.Http;
 import gcounter.maelstrom.remote.Credentials;
-import gcounter.maelstrom.remote.RenewedTls;
-import gcounter.maelstrom.remote.WholeLines;
+import gcounter.maelstrom.remote.LineSplitter;
+import gcounter.maelstrom.remote.ReloadingSslContext;
 import gcounter.node.ProgramVersion;
 import gcounter.node.flusher.DutyCycle;
 import gcounter.node.flusher.Flusher;
@@ -37,27 +39,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/**
- * The daemon: puts the core, the network and the store together, and takes them apart again. The thread of its maker
- * starts it; any thread may {@link #stop} it.
- */
+/** Assembles the core, the network and the store, and shuts them down again. Any thread may {@link #stop} it. */
 public final class Daemon {
     private static final int THREADS = Runtime.getRuntime().availableProcessors();
-    private static final int LANE = 1 << 14;
+    /** The requests in a lane. It shrinks with many loops, because a lane keeps the names of its last clients alive. */
+    private static final int LANE = Math.max(1 << 10, (1 << 15) / Math.max(2, THREADS));
     private static final int BACKLOG = 1024;
-    /** How many bytes of answers may wait to be sent; from half of that on, a connection is not listened to. */
+    /** With this many bytes of unread replies, a connection is not read until half of them are sent. */
     private static final int UNREAD = 1 << 18;
+    /** Left to itself, the kernel buffers megabytes for each client that does not read. Linux doubles this size. */
+    private static final int SOCKET_BUFFER = 1 << 17;
     private static final long END_SECONDS = 3;
 
-    /** What it has to say with a stack trace, sessions say in a line. The field keeps the setting alive. */
+    /** Connections log their failures in one line, without Netty's stack traces. The field keeps the level alive. */
     private static final Logger NETTY = Logger.getLogger("io.netty");
 
     static {
@@ -76,61 +78,78 @@ public final class Daemon {
     private final Map<EventLoop, LoopHandler> handlers = new HashMap<>();
     private final Map<String, PeerLink> peers = new LinkedHashMap<>();
     private final List<Channel> listeners = new ArrayList<>();
-    private final AtomicInteger clients = new AtomicInteger();
+    private final ClientLimits limits;
+    private final Watchdog watchdog;
+    private final Thread watchdogThread;
     private volatile boolean draining;
 
     /**
-     * @param backend   makes the store, given what wakes its reader
-     * @param service   the name of the store's service that takes the part of seq-kv
-     * @param onFailure told, as the last act, why the daemon can't go on
+     * @param backend   makes the store from a task that wakes its reader
+     * @param service   the name of the store's service that serves as seq-kv
+     * @param onFailure receives the reason when the daemon can't go on, and has to end the process
      */
     public Daemon(DaemonOptions options, Function<Runnable, Backend> backend, String service, Log log,
             Consumer<String> onFailure) {
         this.options = options;
         this.log = log;
+        limits = new ClientLimits(options, Runtime.getRuntime().maxMemory(), THREADS);
         intake = new Intake(THREADS, LANE);
-        loops = new MultiThreadIoEventLoopGroup(THREADS, new DefaultThreadFactory("loop"),
-                NioIoHandler.newFactory());
+        loops = new MultiThreadIoEventLoopGroup(THREADS, threads("loop", onFailure), NioIoHandler.newFactory());
         store = new StoreLink(loops.next(), options.node(), backend, service, intake::offer, this::serve);
         outbox = new NetworkOutbox(store, peers);
         flusher = new Flusher(intake, outbox, System::nanoTime,
                 new Random(new SecureRandom().nextLong()),
-                new FlusherSettings(false, false, FlusherSettings.DRAIN_LIMIT, FlusherSettings.MAX_WAITING,
+                new FlusherSettings(false, false, FlusherSettings.DRAIN_LIMIT, limits.maxWaiting(),
                         TimeUnit.MILLISECONDS.toNanos(FlusherSettings.GOSSIP_MILLIS),
                         TimeUnit.MILLISECONDS.toNanos(FlusherSettings.LOOKUP_MILLIS)).listingSlots()
                         .withSlots(options.slots()));
         dutyCycle = new DutyCycle(flusher, intake, true, IdleStrategy.park,
                 new StatsLine(System.err, 0, System::nanoTime), onFailure);
-        flusherThread = new Thread(dutyCycle, "flusher");
+        flusherThread = threads("flusher", onFailure).newThread(dutyCycle);
+        watchdog = new Watchdog(handlers.values(), onFailure);
+        watchdogThread = threads("watchdog", onFailure).newThread(watchdog);
+    }
+
+    private static ThreadFactory threads(String name, Consumer<String> onFailure) {
+        return new ThreadFactoryBuilder().setThreadFactory(new DefaultThreadFactory(name))
+                .setUncaughtExceptionHandler(failing(onFailure)).build();
+    }
+
+    /** Turns an uncaught exception into the reason why the daemon can't go on. */
+    public static Thread.UncaughtExceptionHandler failing(Consumer<String> onFailure) {
+        return (thread, cause) -> onFailure.accept("thread " + thread.getName() + " has failed: "
+                + Throwables.getStackTraceAsString(cause).strip());
     }
 
     /**
-     * Starts it all.
+     * Starts the flusher, the listeners and the connections to peers.
      *
-     * @throws IOException when an address can't be had, or certificates can't be used; the message is a sentence
+     * @throws IOException when an address can't be bound, or certificates can't be used; the message is a sentence
      */
     public void start() throws IOException {
         log.line("Starting.", "version", ProgramVersion.number());
+        limits.warnOfSmallHeap(log);
         intake.offer(new Event.Init(options.node(), options.nodes(), new Client(options.node()), 0));
         int place = 0;
         for (var executor : loops) {
             EventLoop loop = (EventLoop) executor;
             Submitter submitter = new Submitter(intake, intake.lane(place++), System::nanoTime,
-                    FlusherSettings.MAX_WAITING);
+                    limits.maxWaiting());
             submitter.identify(options.node());
-            handlers.put(loop, new LoopHandler(loop, submitter, this::serve, options, clients));
+            handlers.put(loop, new LoopHandler(loop, submitter, this::serve, options, limits, store::hasRoomForKeys));
         }
-        SslContext toPeers = RenewedTls.orNone(options.tls(), () -> options.tls().client(), log::limited);
+        SslContext toPeers = ReloadingSslContext.orNone(options.tls(), () -> options.tls().client(), log::limited);
         options.peers().forEach((peer, address) ->
                 peers.put(peer, new PeerLink(options.node(), peer, address, loops.next(), toPeers, log)));
         flusherThread.start();
+        watchdogThread.start();
         if (options.listen() != null) {
             listen(options.listen(), options.tls(), "lines", (channel, handler) -> {
-                LineSession session = new LineSession(handler, log);
-                channel.pipeline().addLast(new WholeLines(options.line(), session::line), session);
+                LineConnection connection = new LineConnection(handler, log);
+                channel.pipeline().addLast(new LineSplitter(options.maxLine(), connection::line), connection);
             });
         }
-        Http http = new Http(this::figures, log);
+        Http http = new Http(this::figures, watchdog::isStalled, log);
         if (options.http() != null) {
             listen(options.http(), options.tls(), "http", http::connection);
         }
@@ -142,14 +161,15 @@ public final class Daemon {
 
     /**
      * @param credentials null for no TLS
-     * @param session     makes the pipeline of a connection
+     * @param pipeline    makes the pipeline of a connection
      */
     private void listen(HostAndPort address, Credentials credentials, String what,
-            BiConsumer<Channel, LoopHandler> session) throws IOException {
-        SslContext tls = RenewedTls.orNone(credentials, () -> credentials.server(), log::limited);
+            BiConsumer<Channel, LoopHandler> pipeline) throws IOException {
+        SslContext tls = ReloadingSslContext.orNone(credentials, () -> credentials.server(), log::limited);
         ServerBootstrap bootstrap = new ServerBootstrap().group(loops).channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG).option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER).childOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(UNREAD / 2, UNREAD))
                 .childHandler(new ChannelInitializer<>() {
@@ -158,7 +178,7 @@ public final class Daemon {
                         if (tls != null) {
                             channel.pipeline().addLast(tls.newHandler(channel.alloc()));
                         }
-                        session.accept(channel, handlers.get(channel.eventLoop()));
+                        pipeline.accept(channel, handlers.get(channel.eventLoop()));
                     }
                 });
         var bound = bootstrap.bind(address.getHost(), address.getPort()).awaitUninterruptibly();
@@ -171,26 +191,26 @@ public final class Daemon {
     }
 
     private Figures figures() {
-        return Figures.of(options, flusher, outbox, store, draining, clients.get(), peers);
+        return Figures.of(options, flusher, outbox, store, draining, limits, peers);
     }
 
-    /** Sees to it that the flusher gets to work. */
+    /** Gives the flusher a turn. */
     private void serve() {
         dutyCycle.serve();
     }
 
-    /** Where it listens, in the order of the options. */
+    /** The addresses of the listeners, in the order of the options. */
     public List<InetSocketAddress> addresses() {
         return listeners.stream().map(listener -> (InetSocketAddress) listener.localAddress()).toList();
     }
 
-    /** Ends it in an orderly way: first it is not ready any more, then it listens no more, then all else ends. */
+    /** Shuts down in order: reports "not ready", drains, closes the listeners, and ends the flusher and the loops. */
     public void stop() {
         draining = true;
         log.line("Draining.");
         handlers.forEach((loop, handler) -> loop.execute(handler::drain));
         try {
-            TimeUnit.SECONDS.sleep(options.drain());
+            TimeUnit.SECONDS.sleep(options.drainSeconds());
             listeners.forEach(listener -> listener.close().awaitUninterruptibly());
             dutyCycle.end(DutyCycle.End.FINISH);
             flusherThread.join(TimeUnit.SECONDS.toMillis(END_SECONDS));
@@ -199,6 +219,7 @@ public final class Daemon {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        watchdogThread.interrupt(); // last, so that it also ends a shutdown that hangs
         log.line("Ended.");
     }
 }

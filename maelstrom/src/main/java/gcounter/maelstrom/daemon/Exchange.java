@@ -1,11 +1,11 @@
 package gcounter.maelstrom.daemon;
 
-/** A request that is alone on its way, and how it is answered. Flusher thread; nothing may wait here. */
+/** Receives the reply to a single request. The flusher calls it, so it must not block. */
 public interface Exchange {
     void addOk();
 
     void readOk(long value);
 
-    /** @param code Maelstrom's */
+    /** @param code one of Maelstrom's error codes */
     void error(int code, String text);
 }

@@ -7,34 +7,37 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a daemon can tell of itself at one moment. Immutable.
+ * A snapshot of the daemon's state, for its pages and metrics. Immutable.
  *
  * @param node         its name
- * @param store        what the store is called
- * @param draining     whether its end was asked for
+ * @param store        the store's name
+ * @param draining     whether it is shutting down
  * @param open         whether the node has claimed its slot, and serves
- * @param storeWaited  how long the store has owed an answer, in nanoseconds; 0 when it owes none
- * @param storeErrors  how many of its answers were errors that left open what has happened
+ * @param storeWaited  the age of the oldest unanswered call to the store, in nanoseconds; 0 for none
+ * @param storeErrors  how many of the store's replies were indefinite errors
  * @param storeSize    how full the store is
  * @param totals       of each node of the cluster and of those that have left it, as known here
- * @param flusher      what the flusher has done
+ * @param flusher      the flusher's counters
  * @param repeatedAdds how many adds had keys under which they were counted before
- * @param lineOutcomes how requests in lines have ended
- * @param clients      how many have connected, in whatever way
+ * @param lineOutcomes the number of replies in lines, by type
+ * @param clients      the connections of clients, by lines and HTTP
+ * @param memoryUsed   the bytes that connections hold
+ * @param memoryLimit  the bytes that they may hold
  * @param peers        whether there is a connection, for each peer
  */
 public record Figures(String node, String store, boolean draining, boolean open, long storeWaited, long storeErrors,
                       StoreSize storeSize, Map<String, Long> totals, FlusherStats flusher, long repeatedAdds,
-                      Map<String, Long> lineOutcomes, int clients, Map<String, Boolean> peers) {
+                      Map<String, Long> lineOutcomes, int clients, long memoryUsed, long memoryLimit,
+                      Map<String, Boolean> peers) {
     /** Flusher thread. */
     static Figures of(DaemonOptions options, Flusher flusher, NetworkOutbox outbox, StoreLink store, boolean draining,
-                      int clients, Map<String, PeerLink> peers) {
+                      ClientLimits limits, Map<String, PeerLink> peers) {
         Map<String, Long> totals = new TreeMap<>(flusher.totals());
         options.nodes().forEach(node -> totals.putIfAbsent(node, 0L));
         Map<String, Boolean> up = new TreeMap<>();
         peers.forEach((name, link) -> up.put(name, link.isUp()));
         return new Figures(options.node(), options.store(), draining, flusher.isOpen(), flusher.storeWaited(),
                 flusher.storeErrors(), store.size(), totals, flusher.stats(), flusher.repeatedAdds(),
-                outbox.lineOutcomes(), clients, up);
+                outbox.lineOutcomes(), limits.connectedClients(), limits.budget().used(), limits.budget().limit(), up);
     }
 }

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.daemon;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.node.intake.Event;
 import gcounter.node.intake.Submitter;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
@@ -9,41 +10,42 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * A handler of the daemon: an event loop with a lane of its own, and the connections that it serves. All requests of
- * one turn of the loop are one batch. Loop's thread.
+ * one turn of the loop are one batch. Runs on that loop.
  */
 public final class LoopHandler {
     /** How long a new connection may take to send its first request. */
     private static final int FIRST_SECONDS = 5;
-    /** How many connections may not have sent a request yet. Beyond that, the oldest closes. */
-    private static final int MOST_UNKNOWN = 512;
 
     private final EventLoop loop;
     private final Submitter submitter;
     private final Runnable serve;
     private final DaemonOptions options;
-    private final AtomicInteger clients;
-    private final Runnable endBatch = this::endBatch;
-    private final Set<Session> unknown = new LinkedHashSet<>();
-    private final Set<Session> known = new LinkedHashSet<>();
-    private final Set<Session> peers = new LinkedHashSet<>();
+    private final ClientLimits limits;
+    private final BooleanSupplier hasRoomForKeys;
+    private final Runnable endBatch = Watchdog.vital(this::endBatch);
+    private final Set<Connection> unknown = new LinkedHashSet<>();
+    private final Set<Connection> known = new LinkedHashSet<>();
+    private final Set<Connection> peers = new LinkedHashSet<>();
     private boolean inBatch;
     private volatile boolean draining;
 
     /**
-     * @param serve   gives the flusher a turn
-     * @param clients how many clients all handlers have together
+     * @param serve          gives the flusher a turn
+     * @param hasRoomForKeys whether the store can take more keys of adds
      */
-    LoopHandler(EventLoop loop, Submitter submitter, Runnable serve, DaemonOptions options, AtomicInteger clients) {
+    LoopHandler(EventLoop loop, Submitter submitter, Runnable serve, DaemonOptions options, ClientLimits limits,
+            BooleanSupplier hasRoomForKeys) {
         this.loop = loop;
         this.submitter = submitter;
         this.serve = serve;
         this.options = options;
-        this.clients = clients;
-        loop.scheduleWithFixedDelay(this::closeSilent, 1, 1, TimeUnit.SECONDS);
+        this.limits = limits;
+        this.hasRoomForKeys = hasRoomForKeys;
+        loop.scheduleWithFixedDelay(Watchdog.vital(this::closeSilent), 1, 1, TimeUnit.SECONDS);
     }
 
     /** Accepts requests. Their batch is published at the end of the loop's turn. */
@@ -59,13 +61,16 @@ public final class LoopHandler {
     /** Submits an add from JSON, with its key if it has one, or refuses it with the reason. */
     public void add(Client client, long messageId, JsonNode delta, JsonNode key) {
         if (!isWhole(delta)) {
-            submitter().refuseDelta(client, messageId, delta.isMissingNode() ? "nothing" : delta.toString());
+            submitter().refuseDelta(client, messageId, delta.isMissingNode() ? "nothing" : ClientJson.excerpt(delta));
         } else if (key.isMissingNode()) {
             submitter().add(client, messageId, delta.longValue());
         } else if (!key.isTextual()) {
-            refuse(client, messageId, "a key must be a text, not " + key);
+            refuse(client, messageId, "a key must be a text, not " + ClientJson.excerpt(key));
         } else if (key.textValue().isEmpty()) {
             refuse(client, messageId, "the key is empty: use a different one for each add, or none");
+        } else if (!hasRoomForKeys.getAsBoolean()) {
+            submitter().refuse(client, messageId, ErrorCode.TEMPORARILY_UNAVAILABLE, "the store in memory has no room "
+                    + "for more keys until older ones expire (--key-retention); nothing was added");
         } else {
             submitter().addOnce(client, messageId, delta.longValue(), key.textValue());
         }
@@ -103,43 +108,53 @@ public final class LoopHandler {
         return options;
     }
 
-    /** Takes on a new connection. */
-    void opened(Session session) {
-        if (unknown.size() >= MOST_UNKNOWN) {
-            unknown.iterator().next().channel.close();
-        }
-        unknown.add(session);
+    ClientLimits limits() {
+        return limits;
     }
 
-    /** Counts a connection as a client's. Answers false when there are too many. */
-    boolean admitClient(Session session) {
-        if (clients.incrementAndGet() > options.clients()) {
-            clients.decrementAndGet();
+    /** Sends a task through this loop to the flusher, which runs it. Any thread. */
+    void probe(Runnable task) {
+        loop.execute(() -> submitter().deliver(new Event.Task(task)));
+    }
+
+    /** Registers a new connection. If too many have not sent a request yet, the oldest of them closes. */
+    void opened(Connection connection) {
+        if (unknown.size() >= limits.maxNewPerLoop()) {
+            Connection oldest = unknown.iterator().next();
+            unknown.remove(oldest);
+            oldest.abort();
+        }
+        unknown.add(connection);
+    }
+
+    /** Counts a connection as a client's. Returns false when there are too many. */
+    boolean admitClient(Connection connection) {
+        if (!limits.clients().tryAcquire()) {
             return false;
         }
-        unknown.remove(session);
-        known.add(session);
+        unknown.remove(connection);
+        known.add(connection);
         return true;
     }
 
     /** Counts a connection as a peer's. Peers have no limit. */
-    void admitPeer(Session session) {
-        closed(session);
-        peers.add(session);
+    void admitPeer(Connection connection) {
+        closed(connection);
+        peers.add(connection);
     }
 
-    void closed(Session session) {
-        unknown.remove(session);
-        peers.remove(session);
-        if (known.remove(session)) {
-            clients.decrementAndGet();
+    void closed(Connection connection) {
+        unknown.remove(connection);
+        peers.remove(connection);
+        if (known.remove(connection)) {
+            limits.clients().release();
         }
     }
 
     /** Announces to clients that the daemon is about to end. */
     void drain() {
         draining = true;
-        List.copyOf(known).forEach(Session::drain);
+        List.copyOf(known).forEach(Connection::drain);
     }
 
     /** Any thread. */
@@ -149,12 +164,12 @@ public final class LoopHandler {
 
     private void closeSilent() {
         closeSilent(unknown, FIRST_SECONDS);
-        closeSilent(known, options.idle());
+        closeSilent(known, options.idleSeconds());
         closeSilent(peers, PeerLink.SILENCE);
     }
 
-    private static void closeSilent(Set<Session> sessions, int seconds) {
-        sessions.stream().filter(session -> session.tick() > seconds).toList()
-                .forEach(session -> session.channel.close());
+    private static void closeSilent(Set<Connection> connections, int seconds) {
+        connections.stream().filter(connection -> connection.tick() > seconds).toList()
+                .forEach(connection -> connection.channel.close());
     }
 }

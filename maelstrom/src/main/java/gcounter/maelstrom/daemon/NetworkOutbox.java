@@ -11,21 +11,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Brings what the flusher says to where it belongs: answers to the sessions of those who asked, gossip to the peers,
- * calls to the store. Sessions send at the end of the turn, each on its own loop, so that the flusher waits for nobody.
- * Flusher thread.
+ * Routes the flusher's output: replies to their connections, gossip to the peers, and calls to the store. The event
+ * loops do the writing, so the flusher never waits. Flusher thread.
  */
 final class NetworkOutbox implements Outbox {
     private final StoreLink store;
     private final Map<String, PeerLink> peers;
     private final StreamOutbox encoder = new StreamOutbox(new ToCurrent());
-    private final List<LineSession> sessions = new ArrayList<>();
-    // How requests that came in lines have ended.
+    private final List<LineReplies> connections = new ArrayList<>();
+    // The replies in lines, counted for the metrics.
     private final Map<String, Long> errors = new TreeMap<>();
     private long adds;
     private long reads;
-    /** Whom the encoder encodes for. */
-    private LineSession current;
+    /** The receiver of the encoder's output. */
+    private LineReplies current;
 
     NetworkOutbox(StoreLink store, Map<String, PeerLink> peers) {
         this.store = store;
@@ -39,7 +38,7 @@ final class NetworkOutbox implements Outbox {
 
     @Override
     public void initOk(Client client, long inReplyTo) {
-        // The daemon has asked by itself.
+        // The daemon sends init to itself, and needs no reply.
     }
 
     @Override
@@ -89,11 +88,11 @@ final class NetworkOutbox implements Outbox {
     public void flush() throws IOException {
         encoder.flush();
         current = null;
-        sessions.forEach(LineSession::send);
-        sessions.clear();
+        connections.forEach(LineReplies::send);
+        connections.clear();
     }
 
-    /** How many replies in lines there were of each type; of errors, of each code. */
+    /** The number of replies in lines, by type, and for errors by code. */
     Map<String, Long> lineOutcomes() {
         Map<String, Long> counts = new TreeMap<>(errors);
         counts.put("add_ok", adds);
@@ -102,23 +101,23 @@ final class NetworkOutbox implements Outbox {
     }
 
     private StreamOutbox encodeFor(Client client) {
-        LineSession session = (LineSession) client.origin();
-        if (session != current) {
-            switchTo(session);
+        LineReplies connection = (LineReplies) client.origin();
+        if (connection != current) {
+            switchTo(connection);
         }
         return encoder;
     }
 
-    private void switchTo(LineSession session) {
+    private void switchTo(LineReplies connection) {
         try {
             encoder.flush();
         } catch (IOException e) {
             throw new IllegalStateException("memory can't be written", e);
         }
-        current = session;
+        current = connection;
     }
 
-    /** What was encoded goes to the session that it was encoded for. */
+    /** Passes the encoder's output to the current connection. */
     private final class ToCurrent extends OutputStream {
         @Override
         public void write(int b) {
@@ -128,7 +127,7 @@ final class NetworkOutbox implements Outbox {
         @Override
         public void write(byte[] bytes, int offset, int length) {
             if (current.append(bytes, offset, length)) {
-                sessions.add(current);
+                connections.add(current);
             }
         }
     }

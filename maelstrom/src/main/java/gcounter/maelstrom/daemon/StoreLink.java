@@ -50,7 +50,12 @@ final class StoreLink {
         });
     }
 
-    /** How full it is. Any thread. */
+    /** Whether the store can take more keys of adds. Etcd enforces its own quota. Any thread. */
+    boolean hasRoomForKeys() {
+        return !(backend instanceof MemoryStore memory) || memory.hasRoomForKeys();
+    }
+
+    /** How full the store is. Any thread. */
     StoreSize size() {
         return backend instanceof EtcdStore etcd ? etcd.size() : StoreSize.UNKNOWN;
     }
@@ -66,14 +71,14 @@ final class StoreLink {
             JsonNode body = JSON.readTree(message.body());
             intake.accept(Event.Answer.of(SeqKv.SERVICE, body));
         } catch (IOException e) {
-            throw new IllegalStateException("the backend's answer is no JSON: " + message.text(), e);
+            throw new IllegalStateException("the backend's answer is not JSON: " + message.text(), e);
         }
     }
 
-    /** After the end nobody wants to know. */
+    /** Runs a task on the loop, unless the daemon has ended. */
     private void execute(Runnable task) {
         if (!loop.isShuttingDown()) {
-            loop.execute(task);
+            loop.execute(Watchdog.vital(task));
         }
     }
 

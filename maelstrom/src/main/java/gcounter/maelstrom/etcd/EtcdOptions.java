@@ -2,7 +2,7 @@ package gcounter.maelstrom.etcd;
 
 import com.google.common.net.HostAndPort;
 import gcounter.maelstrom.remote.Credentials;
-import gcounter.maelstrom.remote.RenewedTls;
+import gcounter.maelstrom.remote.ReloadingSslContext;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
@@ -58,7 +58,7 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
      */
     SslContext tls(BiConsumer<String, String> log) {
         try {
-            return new RenewedTls(credentials,
+            return new ReloadingSslContext(credentials,
                     () -> credentials.client(GrpcSslContexts.forClient().protocols("TLSv1.3", "TLSv1.2")), log);
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);

@@ -9,7 +9,7 @@ import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import gcounter.maelstrom.console.ProgressSnapshot;
-import gcounter.maelstrom.remote.RenewedTls;
+import gcounter.maelstrom.remote.ReloadingSslContext;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.Deltas;
@@ -54,7 +54,7 @@ public final class LoadRun {
     private final ManualIoEventLoop loop = new ManualIoEventLoop(null, NioIoHandler.newFactory());
     /** The first of each node, in their order, then the second of each, and so on. */
     private final List<NodeConnection> connections = new ArrayList<>();
-    private final Baseline baseline;
+    private final InitialValue baseline;
     private final History history = new History();
     private final UnsolicitedReplies unsolicited = new UnsolicitedReplies(history, (node, time) -> false);
     private final Clients clients;
@@ -78,9 +78,9 @@ public final class LoadRun {
         this.options = options;
         this.console = console;
         List<String> names = options.names();
-        baseline = new Baseline(names.size());
+        baseline = new InitialValue(names.size());
         progress = new ProgressMeter(names.size());
-        SslContext tls = RenewedTls.orNone(options.tls(), () -> options.tls().client(),
+        SslContext tls = ReloadingSslContext.orNone(options.tls(), () -> options.tls().client(),
                 (kind, sentence) -> console.accept(sentence));
         for (int i = 0; i < options.connections() * names.size(); i++) {
             int node = i % names.size();
@@ -223,7 +223,7 @@ public final class LoadRun {
     private boolean agreed() {
         long now = System.nanoTime();
         if (allUp()) {
-            baseline.ask(now, node -> connections.get(node).ask("c" + Baseline.CLIENT, Baseline.READ));
+            baseline.ask(now, node -> connections.get(node).ask("c" + InitialValue.CLIENT, InitialValue.READ));
         }
         return baseline.isReached(now);
     }
@@ -243,7 +243,7 @@ public final class LoadRun {
     }
 
     void reply(int node, Reply reply) {
-        if (reply.client() == Baseline.CLIENT) {
+        if (reply.client() == InitialValue.CLIENT) {
             baseline.take(node, reply, System.nanoTime());
         } else {
             clients.receive(node, fromBase(reply), System.nanoTime());

@@ -60,7 +60,7 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
                         if (tls != null) {
                             channel.pipeline().addLast(tls.newHandler(channel.alloc(), node, address.getPort()));
                         }
-                        channel.pipeline().addLast(new WholeLines(LONGEST_LINE, NodeLink.this::line), NodeLink.this);
+                        channel.pipeline().addLast(new LineSplitter(LONGEST_LINE, NodeLink.this::line), NodeLink.this);
                     }
                 }).connect(address.getHost(), address.getPort()).addListener(done -> {
                     if (!done.isSuccess()) {

@@ -3,12 +3,16 @@ package gcounter.maelstrom.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gcounter.maelstrom.cluster.service.Backend;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -179,6 +183,20 @@ class DaemonIT {
             cluster.start("n1");
             awaitValue(cluster, "n1", 15);
         }
+    }
+
+    @Test
+    void anExceptionOfTheStoreEndsTheDaemon() throws Exception {
+        Backend broken = (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(),
+                new Class<?>[] {Backend.class}, (proxy, method, arguments) -> {
+                    throw new IllegalStateException("broken store");
+                });
+        CompletableFuture<String> reason = new CompletableFuture<>();
+        Daemon daemon = new Daemon(new DaemonOptions("n0", Map.of(), null, null, null, null, "memory", 1, 256, 1, 0, 1),
+                waker -> broken, MemoryStore.SERVICE, new Log(line -> { }, "n0"), reason::complete);
+        daemon.start();
+        assertThat(reason.get()).contains("thread loop", "broken store");
+        daemon.stop();
     }
 
     private Talker talker() throws IOException {

@@ -30,7 +30,13 @@ public final class DaemonProcess {
         log = directory.resolve("counterd-" + node + ".log");
     }
 
-    /** The flags by which it is known. */
+    /** Replaces the size of the heap, before the start. */
+    public DaemonProcess heap(int mebibytes) {
+        command.addAll(command.indexOf("-cp"), List.of("-Xmx" + mebibytes + "m", "-XX:+ExitOnOutOfMemoryError"));
+        return this;
+    }
+
+    /** The flags for these credentials. */
     public static List<String> flags(Credentials credentials) {
         return List.of("--tls-ca", credentials.authority().toString(), "--tls-cert",
                 credentials.certificate().toString(), "--tls-key", credentials.key().toString());
@@ -82,6 +88,12 @@ public final class DaemonProcess {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** The peak of its resident memory, as Linux reports it. */
+    String peakResident() throws IOException {
+        return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+                .filter(line -> line.startsWith("VmHWM")).findFirst().orElseThrow();
     }
 
     public boolean isAlive() {

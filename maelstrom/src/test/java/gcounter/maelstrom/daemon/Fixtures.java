@@ -1,6 +1,11 @@
 package gcounter.maelstrom.daemon;
 
+import com.google.common.net.HostAndPort;
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
@@ -42,6 +47,15 @@ public final class Fixtures {
             Assertions.fail(missing);
         }
         Assumptions.assumeTrue(installed, missing);
+    }
+
+    /** The value of a daemon's metric that has no labels. */
+    public static double metric(HostAndPort health, String name) throws IOException {
+        try (InputStream in = URI.create("http://" + health + "/metrics").toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
+                    .filter(line -> line.startsWith("counterd_" + name + " "))
+                    .mapToDouble(line -> Double.parseDouble(line.split(" ")[1])).findFirst().orElseThrow();
+        }
     }
 
     /** A text with some of its characters gone wrong, each below the limit. */

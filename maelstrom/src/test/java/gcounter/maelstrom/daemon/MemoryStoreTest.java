@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MemoryStoreTest {
-    private final MemoryStore store = new MemoryStore(Duration.ofMinutes(1));
+    private final MemoryStore store = new MemoryStore(Duration.ofHours(1), 1000);
 
     private String ask(String body) {
         List<String> answers = new ArrayList<>();
@@ -18,6 +18,16 @@ class MemoryStoreTest {
         store.drain(message -> answers.add(message.text()));
         assertThat(answers).hasSize(1);
         return answers.get(0);
+    }
+
+    @Test
+    void hasNoRoomOnceKeysFillTheirShare() {
+        for (int i = 0; i < 4; i++) {
+            assertThat(store.hasRoomForKeys()).isTrue();
+            assertThat(ask("{\"type\":\"cas\",\"key\":\"a\",\"from\":0,\"to\":0,\"create_if_not_exists\":true,"
+                    + "\"keys\":{\"k" + i + "\":0}}")).contains("cas_ok");
+        }
+        assertThat(store.hasRoomForKeys()).isFalse();
     }
 
     @Test

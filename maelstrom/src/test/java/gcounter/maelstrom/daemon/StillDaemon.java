@@ -12,11 +12,11 @@ import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** A daemon's core on one thread, which does nothing, and for which no time passes, unless the test says so. */
 public final class StillDaemon {
@@ -29,7 +29,9 @@ public final class StillDaemon {
     private final DaemonOptions options;
     private final StoreLink store;
     private final NetworkOutbox outbox;
-    private final AtomicInteger clients = new AtomicInteger();
+    private final ClientLimits limits;
+    private final Watchdog watchdog;
+    private final List<String> failures = new ArrayList<>();
     private boolean silent;
     private long now = TimeUnit.HOURS.toNanos(1);
 
@@ -44,7 +46,25 @@ public final class StillDaemon {
                 .listingSlots());
         Submitter submitter = new Submitter(intake, intake.lane(0), () -> now, MOST_WAITING);
         submitter.identify("n0");
-        handler = new LoopHandler(loop, submitter, () -> { }, options, clients);
+        limits = new ClientLimits(options, 512 << 20, 1);
+        handler = new LoopHandler(loop, submitter, () -> { }, options, limits, store::hasRoomForKeys);
+        watchdog = new Watchdog(List.of(handler), failures::add);
+    }
+
+    /** Lets the watchdog probe, and wait for so many seconds, in which the flusher takes no turn. */
+    public void stall(int seconds) {
+        for (int i = 0; i <= seconds; i++) {
+            watchdog.tick();
+        }
+    }
+
+    public boolean isStalled() {
+        return watchdog.isStalled();
+    }
+
+    /** The reasons for which the process would have ended. */
+    public List<String> failures() {
+        return failures;
     }
 
     public LoopHandler handler() {
@@ -52,12 +72,12 @@ public final class StillDaemon {
     }
 
     public Figures figures() {
-        return Figures.of(options, flusher, outbox, store, handler.isDraining(), clients.get(), Map.of());
+        return Figures.of(options, flusher, outbox, store, handler.isDraining(), limits, Map.of());
     }
 
     /** Others take all the places that there are for clients. */
     public void fill() {
-        clients.set(options.clients());
+        limits.clients().drainPermits();
     }
 
     /** From here on the store answers nothing, or does again. */

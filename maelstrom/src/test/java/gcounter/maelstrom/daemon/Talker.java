@@ -52,6 +52,11 @@ public final class Talker implements Closeable {
         return reply.path("body");
     }
 
+    String ping() throws IOException {
+        send("{\"src\":\"me\",\"body\":{\"type\":\"ping\"}}\n");
+        return line();
+    }
+
     public JsonNode add(String src, long delta) throws IOException {
         return ask(src, "{\"type\":\"add\",\"delta\":" + delta);
     }

@@ -92,15 +92,11 @@ class DaemonTest {
         }
     }
 
-    /**
-     * That the daemon answers as its document says is tested beside it. Two refusals have gone: monitors are answered
-     * however many clients there are.
-     */
+    /** {@code OpenApiTest} shows that the daemon answers as its document says. */
     @Test
     void promisesAllThatTheReleasedDocumentDid() throws Exception {
         JsonNode today = new ObjectMapper().readTree(ask("GET", "/openapi.json", "").body());
-        assertThat(OpenApi.missing(release.json("openapi.json"), today))
-                .isSubsetOf(" /healthz get responses 503", " /metrics get responses 503");
+        assertThat(OpenApi.missing(release.json("openapi.json"), today)).isEmpty();
     }
 
     @Test

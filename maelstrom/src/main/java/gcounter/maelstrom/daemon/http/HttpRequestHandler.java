@@ -1,59 +1,57 @@
 package gcounter.maelstrom.daemon.http;
 
-import gcounter.maelstrom.daemon.Exchange;
+import gcounter.maelstrom.daemon.Connection;
 import gcounter.maelstrom.daemon.Figures;
 import gcounter.maelstrom.daemon.LoopHandler;
-import gcounter.maelstrom.daemon.Session;
 import gcounter.node.intake.Event;
 import gcounter.node.wire.Client;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2StreamChannel;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
- * Takes the requests of a connection, or the one of a stream, and answers them in their order, one at a time. Loop's
- * thread, but for what the flusher says: it leaves word, and the loop writes the answer when it comes to it. Were it
- * written at once, the flusher could wait for itself, since the next request may have to wait for room in its lane.
+ * Turns HTTP requests into adds, reads and pages, and responds in order, one request at a time. It serves a connection
+ * of HTTP/1.1 or a stream of HTTP/2.
+ *
+ * <p>Runs on the event loop. The flusher only schedules the response there. If it wrote the response itself, it could
+ * deadlock: the next request may wait for the flusher to free its lane.
  */
-final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpRequest> implements Exchange {
-    private static final long LINGER_MILLIS = 1_000;
-    private static final int RETRY_SECONDS = 1;
+final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpRequest> {
+    /** How long the rest of a refused request may take to arrive. */
+    private static final int LINGER_SECONDS = 5;
+    /** Reserved for a page until it is rendered, because a few bytes of HTTP/2 can ask for hundreds of pages. */
+    private static final int PAGE_BYTES = 16 << 10;
 
     private final LoopHandler handler;
-    private final Session session;
+    private final Connection connection;
     private final Set<Route> routes;
-    private final Supplier<Figures> figures;
-    private final Metrics metrics;
-    private final Client client = new Client("http", this);
+    private final Pages pages;
+    private final HttpExchange exchange = new HttpExchange(this);
+    private final Client client = new Client("http", exchange);
 
     private ChannelHandlerContext context;
     private Runnable onReady = () -> { };
-    /** The request that is being answered; null when there is none. */
-    private Request asked;
-    private long askedAt;
-    /** Whether it is the connection's last: nothing that still comes in counts. */
+    /** Null between requests. */
+    private PendingRequest pending;
+    /** Whether the connection closes after this response. Further requests are ignored. */
     private boolean last;
 
-    /** @param routes what can be asked for */
-    HttpRequestHandler(LoopHandler handler, Session session, Set<Route> routes, Supplier<Figures> figures,
-            Metrics metrics) {
+    HttpRequestHandler(LoopHandler handler, Connection connection, Set<Route> routes, Pages pages) {
         this.handler = handler;
-        this.session = session;
+        this.connection = connection;
         this.routes = routes;
-        this.figures = figures;
-        this.metrics = metrics;
+        this.pages = pages;
     }
 
     @Override
@@ -62,114 +60,113 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpRequest> 
     }
 
     @Override
+    public void handlerRemoved(ChannelHandlerContext removed) {
+        exchange.detach();
+    }
+
+    @Override
     protected void channelRead0(ChannelHandlerContext from, HttpRequest message) {
         if (!last) {
-            ask(Request.of(message, routes));
+            handle(Request.of(message, routes));
         }
     }
 
-    /** Whether it takes another request: the one before is answered, and somebody takes the answers. */
+    /** Whether it accepts another request: the previous one has its response, and the client reads. */
     boolean isReady() {
-        return last || asked == null && context.channel().isWritable();
+        return last || pending == null && context.channel().isWritable();
     }
 
-    /** @param told when it may have become ready */
-    void onReady(Runnable told) {
-        onReady = told;
+    /** @param listener runs when the handler may have become ready */
+    void onReady(Runnable listener) {
+        onReady = listener;
     }
 
-    private void ask(Request request) {
-        asked = request;
-        askedAt = System.nanoTime();
-        last = !request.isKeepAlive();
-        session.active();
-        if (!isForMonitors(request) && !session.admit()) {
+    private void handle(Request request) {
+        pending = PendingRequest.of(request);
+        last = !pending.isComplete() || !HttpUtil.isKeepAlive(request.message());
+        connection.onRequest();
+        boolean isForMonitors = Route.FOR_MONITORS.contains(request.route());
+        if (!isForMonitors && !connection.admit()) {
             last = true;
-            answer(new Problem(HttpResponseStatus.SERVICE_UNAVAILABLE, "there are too many clients").response());
-            return;
+            respond(Problem.TOO_MANY_CLIENTS.response());
+        } else if (request.problem() != null) {
+            respond(request.problem().response());
+        } else if (isForMonitors && pages.isStalled().getAsBoolean()) {
+            respond(Problem.STALLED.response());
+        } else {
+            switch (request.route()) {
+                case ADD -> handler.add(client, 0, request.delta(), request.key());
+                case COUNTER -> handler.read(client, 0, request.fresh());
+                case HEALTH -> respond(Pages.ALIVE);
+                default -> requestPage();
+            }
         }
-        if (request.problem() != null) {
-            answer(request.problem().response());
-            return;
-        }
-        switch (request.route()) {
-            case ADD -> handler.add(client, 0, request.delta(), request.key());
-            case COUNTER -> handler.read(client, 0, request.fresh());
-            default -> handler.submitter().deliver(new Event.Task(this::figures));
-        }
     }
 
-    private static boolean isForMonitors(Request request) {
-        return request.route() != null && Route.FOR_MONITORS.contains(request.route());
+    /** Has the flusher take a snapshot, from which the event loop renders the page. */
+    private void requestPage() {
+        connection.memory().charge(PAGE_BYTES);
+        handler.submitter().deliver(new Event.Task(() -> {
+            Figures figures = pages.snapshot().get();
+            respondLater(request -> {
+                connection.memory().charge(-PAGE_BYTES);
+                return pages.render(request.route(), figures);
+            });
+        }));
     }
 
-    private void figures() {
-        Figures now = figures.get();
-        reply(() -> Pages.page(asked.route(), now, metrics));
-    }
-
-    @Override
-    public void addOk() {
-        reply(() -> Responses.json("{\"added\":" + asked.delta().longValue() + '}'));
-    }
-
-    @Override
-    public void readOk(long value) {
-        reply(() -> Responses.json("{\"value\":" + value + '}'));
-    }
-
-    @Override
-    public void error(int code, String text) {
-        reply(() -> Problem.ofError(code, text, asked).response());
-    }
-
-    /** Leaves word for the loop. Flusher. */
-    private void reply(Supplier<FullHttpResponse> response) {
+    /** Schedules the response on the event loop. Flusher thread. */
+    void respondLater(Function<PendingRequest, Response> response) {
         context.executor().execute(() -> {
-            answer(response.get());
-            onReady.run();
-            context.flush(); // what was answered to the next as well
+            try {
+                respond(response.apply(pending));
+                if (connection.memory().acceptsReplies()) {
+                    onReady.run();
+                    context.flush(); // last, because the next requests may have been answered on the spot
+                }
+            } catch (RuntimeException | Error e) {
+                exceptionCaught(context, e);
+            }
         });
     }
 
-    private void answer(FullHttpResponse response) {
-        Request request = asked;
-        asked = null;
-        metrics.answered(request.route(), response.status(), System.nanoTime() - askedAt);
-        HttpHeaders headers = response.headers();
-        if (response.status().equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
-            headers.set(HttpHeaderNames.ALLOW, request.route().allowed());
-        } else if (response.status().equals(HttpResponseStatus.SERVICE_UNAVAILABLE)) {
-            headers.setInt(HttpHeaderNames.RETRY_AFTER, RETRY_SECONDS);
-        } else if (response.status().equals(HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE)) {
-            headers.set(HttpHeaderNames.ACCEPT_ENCODING, HttpHeaderValues.IDENTITY);
-        }
-        if (request.isHead()) {
-            response.content().clear();
-        }
+    private void respond(Response response) {
+        PendingRequest request = pending;
+        pending = null;
+        pages.metrics().answered(request.route(), response.status(), System.nanoTime() - request.readAt());
         if (handler.isDraining()) {
             last = true;
-            session.drain();
+            connection.drain();
         }
-        HttpUtil.setKeepAlive(headers, request.message().protocolVersion(), !last);
-        if (last) {
-            end(context.write(response), request.isWhole());
+        FullHttpResponse message = response.encode(request, connection.memory());
+        HttpUtil.setKeepAlive(message.headers(), request.version(), !last);
+        if (!last) {
+            context.write(message, context.voidPromise());
+        } else if (request.isComplete()) {
+            context.write(message).addListener(ChannelFutureListener.CLOSE);
         } else {
-            context.write(response, context.voidPromise());
+            context.write(message).addListener(written -> linger());
         }
     }
 
     /**
-     * Ends the connection, in stages if more may be on its way to here (RFC 9112, section 9.6): what still comes in
-     * after a connection was closed makes the other side lose the answer.
+     * Drops the rest of a refused request before it closes. A client loses the response if its connection closes while
+     * it sends (RFC 9112, 9.6). A stream may be reset with NO_ERROR (RFC 9113, 8.1), but some clients lose it even so.
      */
-    private void end(ChannelFuture written, boolean whole) {
-        if (whole || !(context.channel() instanceof DuplexChannel channel)) {
-            written.addListener(ChannelFutureListener.CLOSE);
+    private void linger() {
+        if (context.channel() instanceof Http2StreamChannel stream) {
+            afterLinger(() -> stream.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.NO_ERROR)));
+        } else if (context.channel() instanceof DuplexChannel socket) {
+            socket.shutdownOutput();
+            afterLinger(socket::close);
         } else {
-            written.addListener(done -> channel.shutdownOutput());
-            context.executor().schedule(() -> channel.close(), LINGER_MILLIS, TimeUnit.MILLISECONDS);
+            context.close();
         }
+    }
+
+    private void afterLinger(Runnable close) {
+        Future<?> timer = context.executor().schedule(close, LINGER_SECONDS, TimeUnit.SECONDS);
+        context.channel().closeFuture().addListener(closed -> timer.cancel(false));
     }
 
     @Override
@@ -184,7 +181,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpRequest> 
 
     @Override
     public void exceptionCaught(ChannelHandlerContext from, Throwable cause) {
-        session.failed(cause);
+        connection.logFailure(cause);
         context.close();
     }
 }

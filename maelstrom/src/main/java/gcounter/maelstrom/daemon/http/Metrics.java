@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
-/** What the daemon counts, as Prometheus reads it. Any thread. */
+/** The daemon's metrics, in the text format of Prometheus. Any thread. */
 final class Metrics {
     static final AsciiString TYPE = new AsciiString(PrometheusTextFormatWriter.CONTENT_TYPE);
 
@@ -41,12 +41,12 @@ final class Metrics {
     private final Histogram seconds = Histogram.builder().name(PREFIX + "http_request_seconds")
             .help("Time from the last byte of an add or a read by HTTP to its answer, in seconds.").labelNames("path")
             .classicOnly().classicUpperBounds(SECONDS).withoutExemplars().register(registry);
-    /** Those that were done, by what they asked for; looked up beforehand, since they are many. */
+    /** The counters of status 200, looked up once because nearly every request needs one. */
     private final Map<Route, CounterDataPoint> done = new EnumMap<>(Route.class);
     private final Map<Route, DistributionDataPoint> times = new EnumMap<>(Map.of(
             Route.ADD, seconds.labelValues(Route.ADD.path()),
             Route.COUNTER, seconds.labelValues(Route.COUNTER.path())));
-    /** What the page shows that is being made. */
+    /** The snapshot for the page that is being rendered. */
     private Figures figures;
 
     Metrics() {
@@ -60,27 +60,31 @@ final class Metrics {
         gauge("value", "The counter's value as this node knows it.", now -> now.flusher().value());
         gauges("node_value", "What each node has added, as this node knows it.", "node",
                 Figures::totals);
-        counter("adds", "Adds that were taken in, by whatever way.", now -> now.flusher().adds());
+        counter("adds", "Adds received, by lines and HTTP.", now -> now.flusher().adds());
         counter("repeated_adds", "Adds with a key under which they had been counted before; part of the adds.",
                 Figures::repeatedAdds);
-        counter("reads", "Reads that were taken in, by whatever way.", now -> now.flusher().reads());
+        counter("reads", "Reads received, by lines and HTTP.", now -> now.flusher().reads());
         gauge("waiting_adds", "Adds that wait for their commit.", now -> now.flusher().waiting());
         counter("commits", "Commits to the store that were started, each of them for a group of adds.",
                 now -> now.flusher().commits());
         counter("store_calls", "Operations that the store was asked for.", now -> now.flusher().calls());
         counter("store_resends", "Messages to the store that were sent again, since no answer had come.",
                 now -> now.flusher().resent());
-        counter("store_errors", "Answers of the store that were errors and left open what has happened.",
+        counter("store_errors", "Errors of the store that left the outcome open.",
                 Figures::storeErrors);
         gauge("store_round_trip_seconds", "The median of the latest round trips to the store; NaN before the first.",
                 now -> now.flusher().roundTripNanos() < 0 ? Double.NaN : now.flusher().roundTripNanos() / NANOS);
-        gauge("store_waited_seconds", "How long the store has owed the answer that it has owed longest.",
+        gauge("store_waited_seconds", "The age of the oldest request that the store has not answered.",
                 now -> now.storeWaited() / NANOS);
-        gauge("store_used_bytes", "What etcd's data takes, former values included; 0 while unknown.",
+        gauge("store_used_bytes", "The size of etcd's file, which etcd compares with its quota; 0 while unknown.",
                 now -> now.storeSize().used());
         gauge("store_quota_bytes", "The size at which etcd refuses to write; 0 while unknown.",
                 now -> now.storeSize().quota());
-        gauge("clients", "Connections of clients, by whatever way.", Figures::clients);
+        gauge("clients", "Connections of clients, by lines and HTTP.", Figures::clients);
+        gauge("client_memory_bytes", "Memory for unread replies, incomplete requests and open streams.",
+                Figures::memoryUsed);
+        gauge("client_memory_limit_bytes", "The client memory beyond which the slowest clients are disconnected.",
+                Figures::memoryLimit);
         gauges("peer_up", "Whether there is a connection to the peer: 1 or 0.", "peer",
                 now -> Maps.transformValues(now.peers(), up -> up ? 1 : 0));
         CounterWithCallback.builder().name(PREFIX + "line_requests_total")
@@ -107,7 +111,7 @@ final class Metrics {
                 .register(registry);
     }
 
-    /** A request has been answered. */
+    /** Counts a response. */
     void answered(Route route, HttpResponseStatus status, long nanos) {
         if (status.equals(HttpResponseStatus.OK)) {
             done.get(route).inc();

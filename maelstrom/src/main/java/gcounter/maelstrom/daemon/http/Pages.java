@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.maelstrom.daemon.Figures;
 import gcounter.node.ProgramVersion;
-import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,30 +11,35 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-/** What the daemon tells of itself. Any thread. */
-final class Pages {
-    /** How long the store may owe an answer before the node is not ready. */
+/**
+ * Renders the pages that describe the daemon: health, readiness, metrics, the cluster and the API. Any thread.
+ *
+ * @param snapshot  only the flusher may call it
+ * @param isStalled whether the flusher or an event loop has stopped taking turns
+ */
+record Pages(Supplier<Figures> snapshot, BooleanSupplier isStalled, Metrics metrics) {
+    static final Response ALIVE = Response.json("{\"alive\":true}");
+
+    /** How long a call to the store may stay unanswered before the node is not ready. */
     private static final long STORE_PATIENCE = TimeUnit.SECONDS.toNanos(2);
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String OPEN_API = openApi();
 
-    private Pages() {
-    }
-
-    /** The answer to a request for one of the pages. */
-    static FullHttpResponse page(Route route, Figures figures, Metrics metrics) {
+    Response render(Route route, Figures figures) {
         return switch (route) {
-            case HEALTH -> Responses.json("{\"alive\":true}");
             case READINESS -> readiness(figures);
-            case METRICS -> Responses.of(HttpResponseStatus.OK, Metrics.TYPE, metrics.text(figures));
-            case OPENAPI -> Responses.json(openApi());
-            default -> Responses.json(cluster(figures));
+            case METRICS -> new Response(HttpResponseStatus.OK, Metrics.TYPE, metrics.text(figures));
+            case OPENAPI -> Response.json(OPEN_API);
+            default -> Response.json(cluster(figures));
         };
     }
 
-    private static FullHttpResponse readiness(Figures figures) {
+    private static Response readiness(Figures figures) {
         String reason = notReady(figures);
-        return reason == null ? Responses.json("{\"ready\":true}")
+        return reason == null ? Response.json("{\"ready\":true}")
                 : new Problem(HttpResponseStatus.SERVICE_UNAVAILABLE, reason).response();
     }
 

@@ -1,18 +1,19 @@
 package gcounter.maelstrom.daemon.http;
 
+import static gcounter.maelstrom.daemon.ClientJson.excerpt;
+
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import gcounter.maelstrom.daemon.JsonLimit;
+import gcounter.maelstrom.daemon.ClientJson;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufInputStream;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
@@ -24,28 +25,25 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.codec.http2.HttpConversionUtil;
 import io.netty.util.AsciiString;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a request asks for, or what is wrong with it. Immutable.
+ * A parsed HTTP request: its route and arguments, or the reason to refuse it. Immutable.
  *
  * @param message its head
- * @param route   null when there is nothing at its path
+ * @param route   null for an unknown path
  * @param fresh   whether a read is to be fresh
  * @param delta   what to add, unchecked
  * @param key     of the add, unchecked; missing where there is none
- * @param problem what is wrong with it; null when nothing is known to be
+ * @param problem the reason to refuse it; null if there is none so far
  */
 record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, JsonNode key, Problem problem) {
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+    private static final ObjectMapper JSON = ClientJson.mapper()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
     private static final AsciiString IDEMPOTENCY_KEY = AsciiString.cached("idempotency-key");
-    private static final int SHOWN = 120;
 
     private Request(HttpRequest message, Route route, boolean fresh, Problem problem) {
         this(message, route, fresh, MissingNode.getInstance(), MissingNode.getInstance(), problem);
@@ -57,7 +55,7 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
 
     /**
      * @param message with its body, unless it failed
-     * @param routes  what can be asked for
+     * @param routes  the routes of the listener
      */
     static Request of(HttpRequest message, Set<Route> routes) {
         String uri = target(message.uri());
@@ -76,24 +74,24 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
         }
         if (route == null) {
             return refused(message, null, HttpResponseStatus.NOT_FOUND,
-                    "there is nothing at " + shown(uri) + "; " + (routes.contains(Route.OPENAPI)
+                    "there is nothing at " + excerpt(uri) + "; " + (routes.contains(Route.OPENAPI)
                             ? "/openapi.json lists what there is" : "there are " + routes.stream().map(Route::path)
                             .collect(Collectors.joining(", "))));
         }
         if (!route.allows(method)) {
             return refused(message, route, HttpResponseStatus.METHOD_NOT_ALLOWED,
-                    route.path() + " takes " + route.allowed() + ", not " + shown(method));
+                    route.path() + " takes " + route.allowed() + ", not " + excerpt(method));
         }
         if (route == Route.ADD) {
             return add((FullHttpRequest) message);
         }
         if (route == Route.COUNTER && query >= 0) {
-            return read(message, new QueryStringDecoder(uri).parameters().getOrDefault("read", List.of("view")));
+            return read(message, uri);
         }
         return new Request(message, route, false, null);
     }
 
-    /** The path and the query, without the scheme and the host that a client may put before them, as for a proxy. */
+    /** The path and the query. A client may put a scheme and a host before them, as it does for a proxy. */
     private static String target(String uri) {
         int scheme = uri.indexOf("://");
         if (scheme <= 0 || uri.startsWith("/")) {
@@ -103,25 +101,32 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
         return path < 0 ? "/" : uri.substring(path);
     }
 
-    /** This is no HTTP, or not any more, or its end is not worth waiting for. */
+    /** The problem of a request that is malformed or too long. */
     private static Problem broken(Throwable cause) {
         if (cause instanceof TooLongHttpLineException) {
-            return new Problem(HttpResponseStatus.REQUEST_URI_TOO_LONG, "the request line is too long");
+            return new Problem(Problem.URI_TOO_LONG, "the request line is too long");
         }
         if (cause instanceof TooLongHttpHeaderException) {
             return new Problem(HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE, "the headers are too long");
         }
         if (cause instanceof TooLongHttpContentException) {
-            return new Problem(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, cause.getMessage());
+            return new Problem(Problem.CONTENT_TOO_LARGE, cause.getMessage());
         }
-        return new Problem(HttpResponseStatus.BAD_REQUEST, "this is no HTTP: " + shown(cause.getMessage()));
+        return new Problem(HttpResponseStatus.BAD_REQUEST, "this is no HTTP: " + excerpt(cause.getMessage()));
     }
 
-    private static Request read(HttpRequest message, List<String> how) {
+    private static Request read(HttpRequest message, String uri) {
+        List<String> how;
+        try {
+            how = new QueryStringDecoder(uri).parameters().getOrDefault("read", List.of("view"));
+        } catch (IllegalArgumentException e) {
+            return refused(message, Route.COUNTER, HttpResponseStatus.BAD_REQUEST,
+                    "the query has a % without two hexadecimal digits: " + excerpt(uri));
+        }
         boolean fresh = how.equals(List.of("fresh"));
         return fresh || how.equals(List.of("view")) ? new Request(message, Route.COUNTER, fresh, null)
                 : refused(message, Route.COUNTER, HttpResponseStatus.BAD_REQUEST,
-                        "read is to be fresh or view, not " + shown(String.join(", ", how)));
+                        "read is to be fresh or view, not " + excerpt(String.join(", ", how)));
     }
 
     private static Request add(FullHttpRequest message) {
@@ -129,12 +134,12 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
         if (type != null && !AsciiString.contentEqualsIgnoreCase(HttpUtil.getMimeType(type),
                 HttpHeaderValues.APPLICATION_JSON)) {
             return refused(message, Route.ADD, HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
-                    "the body has to be application/json, not " + shown(type));
+                    "the body has to be application/json, not " + excerpt(type));
         }
         String coding = message.headers().get(HttpHeaderNames.CONTENT_ENCODING);
         if (coding != null && !HttpHeaderValues.IDENTITY.contentEqualsIgnoreCase(coding)) {
             return refused(message, Route.ADD, HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
-                    "the body is compressed (Content-Encoding: " + shown(coding) + "): send it as it is");
+                    "the body is compressed (Content-Encoding: " + excerpt(coding) + "): send it as it is");
         }
         List<String> keys = message.headers().getAll(IDEMPOTENCY_KEY).stream().distinct().toList();
         if (keys.size() > 1) {
@@ -147,7 +152,7 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
             body = json(message.content());
         } catch (StreamConstraintsException e) {
             return refused(message, Route.ADD, HttpResponseStatus.BAD_REQUEST,
-                    JsonLimit.exceeded(e) + "; nothing was added");
+                    ClientJson.exceeded(e) + "; nothing was added");
         }
         JsonNode inBody = body.path("key");
         if (!body.isObject()) {
@@ -162,7 +167,7 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
                 null);
     }
 
-    /** The key, without the quotation marks that it may stand in. */
+    /** The key, without its optional quotation marks. */
     private static JsonNode keyIn(String header) {
         boolean quoted = header.length() > 1 && header.startsWith("\"") && header.endsWith("\"");
         return TextNode.valueOf(quoted ? header.substring(1, header.length() - 1) : header);
@@ -170,34 +175,12 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
 
     /** The body; missing when it is not JSON. */
     private static JsonNode json(ByteBuf body) throws StreamConstraintsException {
-        try (InputStream in = new ByteBufInputStream(body)) {
-            return JSON.readTree(in);
+        try {
+            return JSON.readTree(ByteBufUtil.getBytes(body));
         } catch (StreamConstraintsException e) {
             throw e;
         } catch (IOException e) {
             return MissingNode.getInstance();
         }
-    }
-
-    boolean isHead() {
-        return message.method().equals(HttpMethod.HEAD);
-    }
-
-    /** Whether all of it has come; of what is broken or too long, more may be on its way. */
-    boolean isWhole() {
-        return message.decoderResult().isSuccess();
-    }
-
-    /** Whether another request may follow on its connection. */
-    boolean isKeepAlive() {
-        return isWhole() && HttpUtil.isKeepAlive(message);
-    }
-
-    boolean hasKey() {
-        return !key.isMissingNode();
-    }
-
-    private static String shown(String text) {
-        return text == null || text.length() <= SHOWN ? String.valueOf(text) : text.substring(0, SHOWN) + "...";
     }
 }

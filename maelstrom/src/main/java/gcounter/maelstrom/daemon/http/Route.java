@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What can be asked for. What can be had by GET can be had by HEAD. */
+/** The paths of the HTTP interface, with their methods. A route for GET also allows HEAD. */
 enum Route {
     ADD("/v1/counter/add", "POST"),
     COUNTER("/v1/counter", "GET"),
@@ -46,7 +46,7 @@ enum Route {
         return method.equals(asked) || method.equals("GET") && asked.equals("HEAD");
     }
 
-    /** The methods that it allows, as a header has them. */
+    /** The value of the header {@code Allow}. */
     String allowed() {
         return method.equals("GET") ? "GET, HEAD" : method;
     }

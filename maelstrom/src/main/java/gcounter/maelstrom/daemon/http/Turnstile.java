@@ -1,25 +1,41 @@
 package gcounter.maelstrom.daemon.http;
 
+import gcounter.maelstrom.daemon.MemoryAccount;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Holds back what comes in on a connection while its handler is not ready for another request. Loop's thread. (Netty's
- * FlowControlHandler would switch reading off and on for each.)
+ * Holds back the pipelined requests of HTTP/1.1 until the handler is ready for the next one. Netty's
+ * {@code FlowControlHandler} would switch reading off and on for each request. Runs on the connection's event loop.
  */
 final class Turnstile extends ChannelInboundHandlerAdapter {
-    /** So many pieces of requests may wait before the connection is not listened to. */
+    /** While this many parts of requests wait, the connection is not read. */
     private static final int MOST_HELD = 32;
 
     private final HttpRequestHandler requests;
     private final Queue<Object> held = new ArrayDeque<>(2);
+    private final DecodedBytes heldBytes;
+    /** The headers that the decoder has parsed but not passed on yet. */
+    private final DecodedBytes decoderBytes;
 
-    Turnstile(HttpRequestHandler requests) {
+    Turnstile(HttpRequestHandler requests, MemoryAccount account) {
         this.requests = requests;
+        heldBytes = new DecodedBytes(account);
+        decoderBytes = new DecodedBytes(account);
+    }
+
+    /** Makes the decoder report each header, because a client may never finish them. */
+    HttpHeadersFactory counting(DefaultHttpHeadersFactory factory) {
+        return factory.withNameValidator(name -> {
+            factory.getNameValidator().validateName(name);
+            decoderBytes.add(DecodedBytes.PART);
+        });
     }
 
     @Override
@@ -29,13 +45,17 @@ final class Turnstile extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
+        decoderBytes.clear();
+        heldBytes.add(DecodedBytes.of(message));
         held.add(message);
         release(context);
     }
 
     private void release(ChannelHandlerContext context) {
         while (!held.isEmpty() && requests.isReady()) {
-            context.fireChannelRead(held.remove());
+            Object message = held.remove();
+            heldBytes.add(-DecodedBytes.of(message));
+            context.fireChannelRead(message);
         }
         Channel channel = context.channel();
         channel.config().setAutoRead(requests.isReady() || held.size() < MOST_HELD && channel.isWritable());

@@ -170,6 +170,29 @@ class HttpIT {
     }
 
     @Test
+    void theJdksClientSeesThe413OfALargeBodyInVersionTwo() throws Exception {
+        HttpClient client = client(Version.HTTP_2);
+        HttpResponse<String> refusal = client.send(HttpRequest.newBuilder(uri("/v1/counter/add"))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[3_000_000])).build(), BodyHandlers.ofString());
+        assertThat(refusal.statusCode()).isEqualTo(413);
+        assertThat(refusal.body()).contains("a body may have 4096 bytes");
+        assertThat(get(client, "/v1/counter")).isEqualTo("{\"value\":0}");
+    }
+
+    /** A charge without its refund would disconnect a client that stays for long. */
+    @ParameterizedTest
+    @EnumSource(Version.class)
+    void answeredRequestsHoldNoMemory(Version version) throws Exception {
+        HttpClient client = client(version);
+        for (int i = 0; i < 100; i++) {
+            client.send(add(i - 50, "key" + i), BodyHandlers.discarding());
+            get(client, i % 2 == 0 ? "/readyz" : "/nowhere");
+        }
+        assertThat(Fixtures.metric(daemons.health("n0"), "client_memory_bytes")).as("the page of metrics itself")
+                .isLessThan(25_000);
+    }
+
+    @Test
     void namesTheLimitThatNestedJsonExceeds() throws Exception {
         assertThat(talk(StillServer.add("[".repeat(1001), "Connection: close\r\n"), false)).startsWith("HTTP/1.1 400")
                 .contains("nesting depth (1001) exceeds the maximum allowed (1000); nothing was added");

@@ -223,6 +223,45 @@ class HttpRequestHandlerTest {
         }
     }
 
+    @Test
+    void healthFailsWhileTheFlusherTakesNoTurnAndTheDaemonEndsAfterAMinute() throws IOException {
+        server.daemon.stall(4);
+        assertThat(server.send(get("/healthz")).answer().status()).isEqualTo(200);
+        server.daemon.stall(1);
+        assertThat(server.send(get("/healthz")).answer().body()).contains("503", "takes no turn");
+        assertThat(server.send(get("/readyz")).answer().status()).isEqualTo(503);
+        assertThat(server.turn().send(get("/healthz")).answer().status()).isEqualTo(200);
+        assertThat(server.daemon.failures()).isEmpty();
+        server.daemon.stall(60);
+        assertThat(server.daemon.failures()).singleElement().asString().contains("has not taken a turn for 60 s");
+    }
+
+    @Test
+    void problemsHaveTheTitlesOfRfc9110() throws IOException {
+        server.send(add("{\"delta\":1,\"key\":\"k\"}")).turn().answer();
+        assertThat(server.send(add("{\"delta\":2,\"key\":\"k\"}")).turn().answer().body())
+                .contains("\"Unprocessable Content\"");
+        assertThat(server.send(add(" ".repeat(300))).answer().body()).contains("\"Content Too Large\"");
+        try (StillServer other = new StillServer(1)) {
+            assertThat(other.send("GET /" + "x".repeat(5000)).answer().body()).contains("\"URI Too Long\"");
+        }
+    }
+
+    @Test
+    void refusesAQueryWithABrokenEscape() {
+        assertThat(server.send(get("/v1/counter?read=%zz")).answer().status()).isEqualTo(400);
+    }
+
+    @Test
+    void chargesUnfinishedAndPipelinedRequestsUntilTheyAreAnswered() throws IOException {
+        server.send("GET /metrics HTTP/1.1\r\nHost: here\r\n" + "a:\r\n".repeat(2000));
+        assertThat(server.daemon.figures().memoryUsed()).isGreaterThan(200_000);
+        server.send("\r\n" + add("{\"delta\":1}").repeat(500));
+        assertThat(server.daemon.figures().memoryUsed()).isGreaterThan(300_000);
+        assertThat(server.turn().answers()).hasSize(501);
+        assertThat(server.daemon.figures().memoryUsed()).isZero();
+    }
+
     private String text() {
         StringBuilder text = new StringBuilder();
         ByteBuf bytes;

@@ -19,6 +19,7 @@ import gcounter.node.wire.Client;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -63,6 +64,12 @@ class OpenApiTest {
         situations.put("get /v1/counter 504", server -> timeOut(server, get("/v1/counter?read=fresh")));
         situations.put("get /v1/cluster 200", server -> server.send(get("/v1/cluster")).turn());
         situations.put("get /healthz 200", server -> server.send(get("/healthz")).turn());
+        for (String page : List.of("/healthz", "/metrics")) {
+            situations.put("get " + page + " 503", server -> {
+                server.daemon.stall(5);
+                server.send(get(page));
+            });
+        }
         situations.put("get /readyz 200", server -> server.send(get("/readyz")).turn());
         situations.put("get /readyz 503", server -> {
             server.daemon.close();

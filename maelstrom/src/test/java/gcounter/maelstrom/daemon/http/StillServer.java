@@ -30,7 +30,8 @@ final class StillServer implements AutoCloseable {
             @Override
             protected void initChannel(Channel fresh) {
                 daemon = new StillDaemon(fresh.eventLoop(), clients);
-                new Http(daemon::figures, new Log(line -> { }, "n0")).connection(fresh, daemon.handler());
+                new Http(daemon::figures, daemon::isStalled, new Log(line -> { }, "n0"))
+                        .connection(fresh, daemon.handler());
             }
         });
     }

@@ -13,7 +13,7 @@ import javax.net.ssl.SSLSessionContext;
  * TLS whose files may be replaced: each connection is made with what is in them then. What can't be used is told, and
  * the old ones stay. Any thread.
  */
-public final class RenewedTls extends SslContext {
+public final class ReloadingSslContext extends SslContext {
     private final Credentials credentials;
     private final Source source;
     private final BiConsumer<String, String> log;
@@ -31,7 +31,8 @@ public final class RenewedTls extends SslContext {
      * @param log takes what people should know: its kind, and a sentence
      * @throws IOException when the files are not what they should be; the message is a clause
      */
-    public RenewedTls(Credentials credentials, Source source, BiConsumer<String, String> log) throws IOException {
+    public ReloadingSslContext(Credentials credentials, Source source, BiConsumer<String, String> log)
+            throws IOException {
         this.credentials = credentials;
         this.source = source;
         this.log = log;
@@ -46,7 +47,7 @@ public final class RenewedTls extends SslContext {
     public static SslContext orNone(Credentials credentials, Source source, BiConsumer<String, String> log)
             throws IOException {
         try {
-            return credentials == null ? null : new RenewedTls(credentials, source, log);
+            return credentials == null ? null : new ReloadingSslContext(credentials, source, log);
         } catch (IOException e) {
             throw new IOException("TLS can't be had: " + e.getMessage() + ".", e);
         }

@@ -1,7 +1,6 @@
 package gcounter.maelstrom.daemon;
 
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.node.intake.Event;
@@ -10,8 +9,6 @@ import gcounter.node.wire.ClientTable;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.RequestScanner;
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.TooLongFrameException;
@@ -25,48 +22,82 @@ import java.util.List;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
- * A connection on which Maelstrom's messages come in, one to a line: a client's, or several clients' who share it, or
- * a peer's. Plain requests are read straight from the bytes. Who sends what is no message has to go. Loop's thread, but
- * for what the flusher appends.
+ * A connection that carries Maelstrom's messages, one per line, from any number of clients or from a peer. Plain
+ * requests are scanned straight from the bytes, and Jackson parses the others. A line that is not a message closes the
+ * connection. Runs on the connection's event loop.
  */
-final class LineSession extends Session {
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+final class LineConnection extends Connection {
+    private static final ObjectMapper JSON = ClientJson.mapper();
+    private static final byte[] NOTHING = {};
     private static final int SHOWN = 120;
     private static final int DNS_NAME = 2;
+    /** How many client names a connection may cache without a permit. */
+    private static final int FEW_NAMES = 8;
 
-    private final RequestScanner scanner = new RequestScanner(new ClientTable(this));
+    private final LineReplies replies = new LineReplies(this);
+    private RequestScanner scanner = new RequestScanner(new ClientTable(replies));
+    private Client lastClient;
+    /** How often the client has changed: an upper bound for the names that the scanner caches. */
+    private int clientChanges;
+    private boolean hasNameCachePermit;
+    private boolean ending;
 
-    /** What the flusher has to say, until the end of its turn. */
-    private ByteBuf answers;
-
-    LineSession(LoopHandler handler, Log log) {
+    LineConnection(LoopHandler handler, Log log) {
         super(handler, log);
     }
 
-    /** Takes a line. */
     void line(byte[] bytes, int offset, int length) {
-        active();
+        if (ending) {
+            return;
+        }
+        onRequest();
         if (!scanner.scan(bytes, offset, length) || scanner.type() == RequestScanner.Type.CAS_OK) {
-            unusual(bytes, offset, length);
+            parse(bytes, offset, length);
         } else if (admitOrEnd()) {
+            Client client = scanner.source();
             if (scanner.type() == RequestScanner.Type.ADD) {
-                handler.submitter().add(scanner.source(), scanner.messageId(), scanner.delta());
+                handler.submitter().add(client, scanner.messageId(), scanner.delta());
             } else {
-                handler.submitter().read(scanner.source(), scanner.messageId());
+                handler.submitter().read(client, scanner.messageId());
+            }
+            if (!hasNameCachePermit && client != lastClient) {
+                lastClient = client;
+                clientChanges++;
             }
         }
     }
 
-    private void unusual(byte[] bytes, int offset, int length) {
+    /** Trims what the scanner holds between reads: its cache of names, and the bytes of the last read. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (clientChanges > FEW_NAMES) {
+            clientChanges = 0;
+            hasNameCachePermit = handler.limits().nameCaches().tryAcquire();
+            if (!hasNameCachePermit) {
+                scanner = new RequestScanner(new ClientTable(replies));
+            }
+        }
+        scanner.scan(NOTHING, 0, 0);
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        super.handlerRemoved(context);
+        replies.detach();
+        if (hasNameCachePermit) {
+            handler.limits().nameCaches().release();
+        }
+    }
+
+    private void parse(byte[] bytes, int offset, int length) {
         JsonNode message = JSON.missingNode();
         String problem = "this is no message with \"src\" and a \"body\" that has a \"type\"";
         try {
             message = JSON.readTree(bytes, offset, length);
         } catch (StreamConstraintsException e) {
-            problem = JsonLimit.exceeded(e);
+            problem = ClientJson.exceeded(e);
         } catch (IOException e) {
-            // The sentence above says it.
+            // The default problem applies.
         }
         JsonNode body = message.path("body");
         String source = message.path("src").asText();
@@ -90,14 +121,14 @@ final class LineSession extends Session {
                     end("gossip is for the cluster's nodes, and this connection is not that of '" + source + "'");
                 }
             }
-            case "ping" -> channel.writeAndFlush(channel.alloc().buffer().writeBytes(PeerLink.PONG));
+            case "ping" -> channel.writeAndFlush(memory().buffer(PeerLink.PONG.length).writeBytes(PeerLink.PONG));
             default -> request(source, body);
         }
     }
 
     /**
-     * Whether it is a peer of this name that has connected: where there is TLS, that is who has a certificate of the
-     * name; without it, whoever says so, since only this machine can connect then.
+     * Whether the connection belongs to the peer of this name. With TLS, its certificate must carry the name. Without
+     * TLS the name is believed, because only this machine can connect.
      */
     private boolean isPeer(String name) {
         if (!handler.options().peers().containsKey(name)) {
@@ -122,13 +153,19 @@ final class LineSession extends Session {
             end("\"msg_id\" must be a whole number, or nobody can be answered");
             return;
         }
-        Client client = new Client(source, this);
+        Client client = new Client(source, replies);
         long messageId = id.longValue();
+        if (!handler.limits().admitsName(source)) {
+            handler.submitter().refuse(client, messageId, ErrorCode.TEMPORARILY_UNAVAILABLE, "too many requests have "
+                    + "a \"src\" of more than " + Client.MAX_NAME + " bytes; try again later, or use a shorter one");
+            return;
+        }
         switch (body.path("type").textValue()) {
             case "add" -> handler.add(client, messageId, body.path("delta"), body.path("key"));
             case "read" -> handler.read(client, messageId, body.path("fresh").asBoolean());
             default -> handler.submitter().refuse(client, messageId, ErrorCode.NOT_SUPPORTED,
-                    "unknown type " + body.path("type") + ": clients may send \"add\" and \"read\"");
+                    "unknown type " + ClientJson.excerpt(body.path("type"))
+                            + ": clients may send \"add\" and \"read\"");
         }
     }
 
@@ -153,30 +190,13 @@ final class LineSession extends Session {
         end(ErrorCode.MALFORMED_REQUEST, why);
     }
 
-    /** Says why, and closes the connection. */
+    /** Sends an error, ignores all further lines, and closes the connection. */
     private void end(int code, String why) {
+        ending = true;
         String line = "{\"src\":" + Outbox.quote(handler.options().node())
                 + ",\"dest\":\"\",\"body\":{\"type\":\"error\",\"code\":" + code + ",\"text\":"
                 + Outbox.quote(why) + "}}\n";
         channel.writeAndFlush(channel.alloc().buffer().writeBytes(line.getBytes(StandardCharsets.UTF_8)))
                 .addListener(ChannelFutureListener.CLOSE);
-    }
-
-    /** Takes some bytes for whoever has connected; answers whether these are the first since the last {@link #send}. */
-    boolean append(byte[] bytes, int offset, int length) {
-        boolean first = answers == null;
-        if (first) {
-            answers = channel.alloc().ioBuffer(length);
-        }
-        answers.writeBytes(bytes, offset, length);
-        return first;
-    }
-
-    /** Sends what was appended. Flusher. */
-    void send() {
-        ByteBuf all = answers;
-        answers = null;
-        Channel to = channel;
-        to.eventLoop().execute(() -> to.writeAndFlush(all));
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * Where the counter stands before a load: all nodes are asked again and again, until they have answered the same for a
  * while. From there on counts what is read. Loop's thread.
  */
-final class Baseline {
+final class InitialValue {
     /** The number of a client that the load will not come to. */
     static final int CLIENT = 999_999_999;
     static final String READ = "{\"type\":\"read\",\"msg_id\":1}";
@@ -21,7 +21,7 @@ final class Baseline {
     private long since;
     private long nextRound = System.nanoTime();
 
-    Baseline(int nodes) {
+    InitialValue(int nodes) {
         values = new Long[nodes];
     }
 

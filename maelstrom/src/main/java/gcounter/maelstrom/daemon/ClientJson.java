@@ -1,0 +1,35 @@
+package gcounter.maelstrom.daemon;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+/** Parses and quotes the JSON of clients within limits, so that it can't take much memory. Stateless. */
+public final class ClientJson {
+    /** More than a line of the default length can have. As a tree, each token takes up to 100 bytes. */
+    private static final int MAX_TOKENS = 100_000;
+    private static final int EXCERPT = 120;
+
+    private ClientJson() {
+    }
+
+    /** A mapper that caches no field names, because clients could fill the cache with long ones. */
+    public static ObjectMapper mapper() {
+        return new ObjectMapper(JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build()).build())
+                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    }
+
+    /** Names the limit that was exceeded, in a clause. */
+    public static String exceeded(StreamConstraintsException e) {
+        return "the JSON exceeds a limit: " + e.getOriginalMessage().replaceFirst(", from .*", ")");
+    }
+
+    /** The beginning of a client's value, for an error message. */
+    public static String excerpt(Object value) {
+        String text = String.valueOf(value);
+        return text.length() <= EXCERPT ? text : text.substring(0, EXCERPT) + "...";
+    }
+}
