@@ -9,8 +9,8 @@ import gcounter.maelstrom.cluster.service.ServiceException;
 import java.io.IOException;
 
 /**
- * One text for each JSON value: no spaces, the fields of objects sorted, numbers and strings written in one way. So
- * two values have the same bytes just when package {@code service} holds them for equal. Stateless.
+ * Writes JSON in a canonical form: no spaces, sorted fields, and one spelling for numbers and strings. Etcd compares
+ * bytes, so values that package {@code service} considers equal must have the same bytes. Stateless.
  */
 final class CanonicalJson {
     private static final ObjectMapper JSON =
@@ -19,7 +19,7 @@ final class CanonicalJson {
     private CanonicalJson() {
     }
 
-    /** The value's bytes. Fractions beyond the range of a double have none. */
+    /** The value's bytes. A fraction beyond the range of a double is rejected. */
     static byte[] bytes(JsonNode value) throws ServiceException {
         if (!isFinite(value)) {
             throw new ServiceException(ServiceException.MALFORMED, "a number is out of range");

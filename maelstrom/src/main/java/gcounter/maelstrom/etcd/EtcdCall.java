@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A request to a key-value store as a transaction of etcd, and what its answer means. Each is one transaction, so that
- * the errors are told apart at the moment of the comparison, and a value and the keys of its adds are written together
- * or not at all. Immutable.
+ * Translates a key-value request into one transaction of etcd, and etcd's response into the reply. With a single
+ * transaction, an error describes the state that was compared, and a value is written atomically with the keys of its
+ * adds. Immutable.
  *
- * <p>Whether a value is there is asked in a transaction of its own around those that look at the keys: etcd adds the
- * comparisons up along a branch, and a hundred of them twice are more than it takes.
+ * <p>An outer transaction tests whether the value exists, and the inner ones test the keys. Etcd limits the sum of the
+ * comparisons along a branch, so a branch can't compare a hundred keys twice.
  */
 final class EtcdCall {
     private final KeyValueRequest request;
@@ -57,7 +57,7 @@ final class EtcdCall {
         return ByteString.copyFrom(CanonicalJson.bytes(value));
     }
 
-    /** How many keys of adds it has, for which it takes a lease. */
+    /** The number of keys of adds. They need a lease. */
     int keys() {
         return keys.size();
     }
@@ -71,7 +71,7 @@ final class EtcdCall {
         };
     }
 
-    /** Puts the value where there is none, and else swaps. */
+    /** Puts the value if there is none, and swaps it otherwise. */
     private TxnRequest create(long lease) {
         TxnRequest.Builder absent = TxnRequest.newBuilder().addCompare(absent(slot)).addFailure(nested(swap(lease)));
         if (keys.isEmpty()) {
@@ -86,7 +86,7 @@ final class EtcdCall {
         return put(TxnRequest.newBuilder().addCompare(same), lease);
     }
 
-    /** Puts the new value and the keys if none of the keys is known, and else looks what is there. */
+    /** Puts the new value and the keys if none of the keys exists, and reads them all otherwise. */
     private TxnRequest put(TxnRequest.Builder transaction, long lease) {
         transaction.addSuccess(put(slot, to, KeyLeases.NONE)).addFailure(range(slot));
         for (Key key : keys) {
@@ -114,7 +114,7 @@ final class EtcdCall {
         return RequestOp.newBuilder().setRequestTxn(transaction).build();
     }
 
-    /** What a service answers, given what etcd answered. */
+    /** Converts etcd's response into the service's reply. */
     ObjectNode answer(TxnResponse response) throws IOException {
         TxnResponse result = innermost(response);
         return switch (request.kind()) {
@@ -161,7 +161,7 @@ final class EtcdCall {
         return request.keysKnown(known);
     }
 
-    /** What one of the looks found, or null. */
+    /** The value that one of the transaction's reads found, or null. */
     private static ByteString found(TxnResponse result, int index) throws IOException {
         if (index >= result.getResponsesCount() || !result.getResponses(index).hasResponseRange()) {
             throw new IOException("a transaction's answer says neither that it succeeded nor what was there");

@@ -34,9 +34,12 @@ import java.util.logging.Logger;
  * Asks etcd's members over gRPC, one at a time, and delivers their answers. {@link EtcdError} says what follows from a
  * failure. A call that may have been carried out is never repeated here. A member that did not answer is asked again
  * only after the others have failed as well. One thread calls and drains.
+ *
+ * <p>It chooses the member itself. gRPC's own choice among addresses stays with a member that is connected but has no
+ * leader, and its errors do not name the member.
  */
 final class EtcdClient implements Closeable {
-    /** What goes wrong is in the result of a call; what gRPC would print is that again, with stack traces. */
+    /** Silenced, because the result of a call reports the same failures without stack traces. */
     private static final Logger GRPC = Logger.getLogger("io.grpc");
     private static final int CONNECT_MILLIS = 1000;
 
@@ -55,8 +58,8 @@ final class EtcdClient implements Closeable {
 
     /**
      * @param waker wakes the thread that drains
-     * @param log   takes what people should know: its kind, and a sentence
-     * @throws IllegalArgumentException when a file is not what TLS needs, with a clause that says which
+     * @param log   receives the kind and the text of each log line
+     * @throws IllegalArgumentException when a file of TLS is invalid; the message is a clause that names it
      */
     EtcdClient(EtcdOptions options, Runnable waker, BiConsumer<String, String> log) {
         this.options = options;
@@ -73,41 +76,50 @@ final class EtcdClient implements Closeable {
         return (EtcdOptions.isTls(member) ? builder.sslContext(tls) : builder.usePlaintext()).build();
     }
 
-    /** @param to takes what comes of it, in {@link #drain} */
+    /** @param to receives the result, in {@link #drain} */
     <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
-        call(method, request, members.size(), true, to);
+        call(method, request, members.size(), to);
+    }
+
+    /** @param attempts how many members may be tried */
+    private <Q, A> void call(MethodDescriptor<Q, A> method, Q request, int attempts, Consumer<EtcdResult<A>> to) {
+        sendAsUser(method, request, true, to, result -> {
+            if (result.answer() == null) {
+                note(result);
+                if (result.then() == Action.NEXT_MEMBER && !result.isInDoubt() && attempts > 1) {
+                    call(method, request, attempts - 1, to);
+                    return;
+                }
+            }
+            to.accept(result);
+        });
     }
 
     /**
-     * @param attempts how many members may be tried
-     * @param renew    whether the call may be repeated with a new token
+     * Asks the current member with the user's token, and logs in first if necessary.
+     *
+     * @param renew          whether a refused call may be repeated with a new token
+     * @param onLoginFailure receives a failed login in place of the result; the failure is logged already
      */
-    private <Q, A> void call(MethodDescriptor<Q, A> method, Q request, int attempts, boolean renew,
-            Consumer<EtcdResult<A>> to) {
+    <Q, A> void sendAsUser(MethodDescriptor<Q, A> method, Q request, boolean renew,
+            Consumer<EtcdResult<A>> onLoginFailure, Consumer<EtcdResult<A>> to) {
         if (login.isDue()) {
             login.start(failure -> {
                 if (failure == null) {
-                    call(method, request, attempts, renew, to);
+                    sendAsUser(method, request, renew, onLoginFailure, to);
                 } else {
-                    to.accept(new EtcdResult<>(failure.member(), null, failure.status(), failure.isSent()));
+                    onLoginFailure.accept(new EtcdResult<>(failure.member(), null, failure.status(), failure.isSent()));
                 }
             });
             return;
         }
         Metadata headers = login.headers();
         send(method, request, headers, result -> {
-            if (result.answer() != null) {
-                to.accept(result);
-            } else if (result.then() == Action.LOG_IN && renew) {
+            if (renew && login.mayHelp(result, headers)) {
                 login.refused(headers);
-                call(method, request, attempts, false, to);
+                sendAsUser(method, request, false, onLoginFailure, to);
             } else {
-                note(result);
-                if (result.then() == Action.NEXT_MEMBER && !result.isInDoubt() && attempts > 1) {
-                    call(method, request, attempts - 1, renew, to);
-                } else {
-                    to.accept(result);
-                }
+                to.accept(result);
             }
         });
     }
@@ -141,26 +153,26 @@ final class EtcdClient implements Closeable {
         log.accept("etcd " + failure.member() + failure.text(), failure.sentence());
         int asked = options.members().indexOf(failure.member());
         if (failure.then() == Action.NEXT_MEMBER) {
-            members.get(asked).enterIdle(); // the connection may lead nowhere: the next call gets another, at once
+            members.get(asked).enterIdle(); // the connection may be dead, so the next call opens a new one
             if (asked == current) {
                 current = (current + 1) % members.size();
             }
         }
     }
 
-    /** Hands over the results that have come. */
+    /** Delivers the results that have arrived. */
     void drain() {
         for (Runnable result = arrived.poll(); result != null; result = arrived.poll()) {
             result.run();
         }
     }
 
-    /** Asks one member after the other until one has carried it out, waits for that, and answers what the last said. */
+    /** Asks one member after the other until one succeeds, and returns the last result. Blocks. */
     <Q, A> EtcdResult<A> ask(MethodDescriptor<Q, A> method, Q request) {
         AtomicReference<EtcdResult<A>> last = new AtomicReference<>();
         for (int i = 0; i < members.size() && (i == 0 || last.get().answer() == null); i++) {
             last.set(null);
-            call(method, request, 1, true, last::set);
+            call(method, request, 1, last::set);
             while (last.get() == null) {
                 Uninterruptibles.takeUninterruptibly(arrived).run();
             }
@@ -168,7 +180,7 @@ final class EtcdClient implements Closeable {
         return last.get();
     }
 
-    /** Calls that are under way fail. */
+    /** Calls in flight fail. */
     @Override
     public void close() {
         members.forEach(ManagedChannel::shutdownNow);

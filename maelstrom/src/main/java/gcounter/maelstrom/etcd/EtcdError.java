@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What follows from an error of etcd: a row of {@code errors.txt}, which explains the columns. Immutable.
+ * The reaction to an error of etcd: a row of {@code errors.txt}, which explains the columns. Immutable.
  *
  * @param text     etcd's, or the name of a code of gRPC
  * @param happened whether the request may have been carried out
@@ -24,7 +24,7 @@ record EtcdError(String text, boolean happened, Action then, String advice) {
 
     private static final String PREFIX = "etcdserver: ";
 
-    /** What a client does next. */
+    /** The client's next step. */
     enum Action { LOG_IN, NEXT_MEMBER, WAIT, GIVE_UP }
 
     static EtcdError of(Status status) {

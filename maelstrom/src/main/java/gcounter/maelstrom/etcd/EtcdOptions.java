@@ -14,16 +14,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Which etcd, and how. Immutable.
+ * The options for a connection to etcd. Immutable.
  *
  * @param members     where its members listen for clients
- * @param prefix      what all keys begin with
+ * @param prefix      the prefix of all keys
  * @param timeout     how long a member may take for an answer
- * @param erase       whether what was stored is erased in the end
+ * @param erase       whether closing the store deletes its keys
  * @param retention   how long the keys of adds are remembered at least; whole seconds, from 1 on
- * @param credentials what etcd is shown, and by what it is known
- * @param user        logs in; null for nobody
- * @param password    the user's, as it is at the time of a login
+ * @param credentials the client's certificate, and the authorities of etcd's certificates
+ * @param user        null for no login
+ * @param password    is read at each login
  */
 public record EtcdOptions(List<URI> members, String prefix, Duration timeout, boolean erase, Duration retention,
         Credentials credentials, String user, Supplier<String> password) {
@@ -47,14 +47,14 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
         }
     }
 
-    /** Keys are remembered for as long as is usual, and nothing but an address says who etcd is. */
+    /** Options with the default retention, no certificates and no user. */
     public EtcdOptions(List<URI> members, String prefix, Duration timeout, boolean erase) {
         this(members, prefix, timeout, erase, DEFAULT_RETENTION, Credentials.NONE, null, null);
     }
 
     /**
-     * @param log takes what people should know: its kind, and a sentence
-     * @throws IllegalArgumentException when a file is unfit, with a clause that says which
+     * @param log receives the kind and the text of each log line
+     * @throws IllegalArgumentException when a file is invalid; the message is a clause that names it
      */
     SslContext tls(BiConsumer<String, String> log) {
         try {
@@ -75,7 +75,7 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
         return member.toString().startsWith(HTTPS);
     }
 
-    /** Where a member listens. A URI gives no host that has an underscore, as names of containers often do. */
+    /** A member's address. {@link URI#getHost} rejects underscores, which names of containers often have. */
     static HostAndPort address(URI member) {
         return HostAndPort.fromString(String.valueOf(member.getRawAuthority()));
     }
@@ -83,7 +83,7 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
     /**
      * Reads the members from a list like {@code http://10.0.0.1:2379,http://10.0.0.2:2379}.
      *
-     * @throws IllegalArgumentException when it is none, with a clause that says what it should be
+     * @throws IllegalArgumentException when the list is malformed; the message is a clause
      */
     public static List<URI> members(String list) {
         List<URI> members = new ArrayList<>();

@@ -8,7 +8,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 
 /**
- * What came of a call to a member of etcd. Immutable.
+ * The result of a call to a member of etcd. Immutable.
  *
  * @param answer null unless the call was carried out
  * @param isSent whether it got as far as a connection
@@ -46,13 +46,13 @@ record EtcdResult<A>(URI member, A answer, Status status, boolean isSent) {
         return text == null ? status.getCode().toString() : text.lines().findFirst().orElse("");
     }
 
-    /** Whether the client has stopped waiting; a member says in other words that it has. */
+    /** Whether the client's deadline has passed. A member's own timeout has another text. */
     private boolean isTooLate() {
         return status.getCode() == Status.Code.DEADLINE_EXCEEDED
                 && (!isSent || String.valueOf(status.getDescription()).contains("CallOptions"));
     }
 
-    /** What people should know about a failure, in a sentence or two. */
+    /** Describes a failure for the log, with advice if there is any. */
     String sentence() {
         String advice = EtcdError.of(status).advice();
         String address = member.toString().replaceFirst("/$", "");

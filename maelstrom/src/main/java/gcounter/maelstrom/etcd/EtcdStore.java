@@ -22,11 +22,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * {@code seq-kv} and {@code lin-kv} on etcd, both of them linearizable. A {@code cas} is one transaction.
+ * Serves {@code seq-kv} and {@code lin-kv} on etcd, both of them linearizable. A {@code cas} is one transaction.
  *
- * <p>Whatever leaves it open whether a request was carried out is passed on as silence, and so is a cluster that can't
- * be reached, and a lease that has run out: whoever asked asks again. One thread submits and drains; all state is that
- * thread's.
+ * <p>A request gets no reply if its outcome is unknown, if etcd can't be reached, or if its lease has expired. Its
+ * sender then repeats it. One thread submits and drains, and owns all state.
  */
 public final class EtcdStore implements Backend {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,7 +40,7 @@ public final class EtcdStore implements Backend {
 
     /**
      * @param waker wakes the thread that drains
-     * @param log   takes what people should know: its kind, and a sentence
+     * @param log   receives the kind and the text of each log line
      */
     public EtcdStore(EtcdOptions options, Runnable waker, BiConsumer<String, String> log) {
         this.options = options;
@@ -65,7 +64,7 @@ public final class EtcdStore implements Backend {
         }
     }
 
-    /** What all keys of this cluster begin with. */
+    /** The prefix of this cluster's keys. */
     private static ByteString first(EtcdOptions options) {
         return ByteString.copyFromUtf8(options.prefix());
     }
@@ -127,14 +126,14 @@ public final class EtcdStore implements Backend {
                 }
             } else {
                 if (result.status().getCode() == Status.Code.NOT_FOUND) {
-                    leases.forget(lease); // whoever asks again gets another one
+                    leases.forget(lease); // the repeated request gets a new lease
                 }
                 failed(result, to);
             }
         });
     }
 
-    /** Says so when the request was certainly not carried out, and nothing otherwise. */
+    /** Replies with an error if etcd has refused the request. Other failures get no reply. */
     private static void failed(EtcdResult<?> result, Consumer<ObjectNode> to) {
         if (result.isRefused()) {
             to.accept(Answers.error(refusalCode(result.status().getCode()), "etcd: " + result.text()));
@@ -155,7 +154,7 @@ public final class EtcdStore implements Backend {
         return drained;
     }
 
-    /** Erases what was stored if that was asked for, as far as etcd lets it. */
+    /** Tries to delete all keys if the options say so, and closes the connections. */
     @Override
     public void close() {
         if (options.erase()) {

@@ -10,12 +10,12 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * The leases by which etcd forgets the keys of adds. One serves all keys of a minute (or of the retention, if that is
- * shorter) and lives for so much longer than the retention, so that its last key too is kept for that long. Then it is
- * left to run out, and the next is asked for when there are keys again. For the client's thread.
+ * Obtains the leases with which etcd expires the keys of adds. A lease takes the keys of one turn: a minute, or the
+ * retention if that is shorter. It lives for the retention plus one turn, so its last key also gets the full retention.
+ * Runs on the client's thread.
  *
- * <p>Etcd takes the keys of a lease away at once, and does nothing else meanwhile: 0.2 s for 10 000 of them, 2.4 s for
- * 200 000. So a lease has a number of keys that it is done with, too.
+ * <p>A lease also takes a limited number of keys, because etcd blocks while it deletes them: 0.2 s for 10,000 keys, and
+ * 2.4 s for 200,000.
  */
 final class KeyLeases {
     /** No lease. */
@@ -29,7 +29,7 @@ final class KeyLeases {
     private final LongSupplier clock;
     private final List<LongConsumer> waiting = new ArrayList<>();
     private long lease = NONE;
-    /** When the lease was asked for: its time may count from then. */
+    /** When the lease was requested. Its life begins no earlier. */
     private long begun;
     private int keys;
 
@@ -60,7 +60,7 @@ final class KeyLeases {
         }
     }
 
-    /** A lease that was granted without a word is nobody's, and runs out. */
+    /** If the reply was lost, the lease expires unused. */
     private void granted(EtcdResult<LeaseGrantResponse> result) {
         lease = result.answer() == null ? NONE : result.answer().getID();
         List<LongConsumer> served = List.copyOf(waiting);

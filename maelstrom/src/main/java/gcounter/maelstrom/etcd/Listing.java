@@ -61,7 +61,7 @@ final class Listing {
                 });
     }
 
-    /** Somebody else's keys may be no JSON texts; they are left out. */
+    /** Skips keys that are not JSON strings, because other programs wrote them. */
     private void take(KeyValue entry) {
         try {
             JsonNode key = CanonicalJson.value(entry.getKey().substring(prefix.size()).toByteArray());
@@ -73,7 +73,7 @@ final class Listing {
         }
     }
 
-    /** What is no JSON counts as a text, so that its reader can complain about it. */
+    /** A value that is not JSON becomes a string, so that the node can report it. */
     private static JsonNode value(ByteString bytes) {
         try {
             return CanonicalJson.value(bytes.toByteArray());

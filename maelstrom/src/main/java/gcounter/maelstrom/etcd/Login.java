@@ -30,7 +30,7 @@ final class Login {
         due = options.user() != null;
     }
 
-    /** What a call takes along. */
+    /** The headers for a call: the token, if there is one. */
     Metadata headers() {
         return headers;
     }
@@ -39,9 +39,18 @@ final class Login {
         return due;
     }
 
+    /**
+     * Whether a login may help a call that was sent with these headers. Without a token, that holds for any refusal:
+     * etcd takes such a call for one by the user whom the certificate names, and answers "permission denied".
+     */
+    boolean mayHelp(EtcdResult<?> result, Metadata used) {
+        return options.user() != null && result.isRefused()
+                && (result.then() == Action.LOG_IN || !used.containsKey(TOKEN));
+    }
+
     /** Etcd did not accept these headers. Others may have logged in since they were sent. */
     void refused(Metadata used) {
-        due |= options.user() != null && used == headers;
+        due |= used == headers;
     }
 
     /** @param then takes the failure; null when calls can go on */

@@ -3,7 +3,6 @@ package gcounter.maelstrom.etcd;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
-import io.grpc.Metadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -22,11 +21,13 @@ final class SizeWatch {
     private static final long QUOTA = 2L << 30;
     /** {@code dbSizeQuota}, which etcd has sent since 3.6, and which the client's messages do not have. */
     private static final int QUOTA_FIELD = 12;
+    private static final StatusRequest STATUS = StatusRequest.getDefaultInstance();
 
     private final EtcdClient client;
     private final LongSupplier clock;
     private final BiConsumer<String, String> log;
     private long next;
+    private boolean refused;
     private volatile StoreSize latest = StoreSize.UNKNOWN;
 
     /**
@@ -44,28 +45,38 @@ final class SizeWatch {
         return latest;
     }
 
-    /** Asks etcd when the last answer is a minute old. A failure is left to other calls to report. */
+    /** Asks etcd when the last answer is a minute old. Other calls report the failures that they share. */
     void look() {
         if (clock.getAsLong() - next < 0) {
             return;
         }
         next = clock.getAsLong() + TURN;
-        client.send(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), new Metadata(), result -> {
+        client.sendAsUser(MaintenanceGrpc.getStatusMethod(), STATUS, true, loginFailure -> { }, result -> {
             if (result.answer() != null) {
+                refused = false;
                 take(result.answer());
+            } else if (result.isRefused() && !refused) {
+                refused = true;
+                latest = StoreSize.UNKNOWN;
+                log.accept("etcd status", "Etcd refuses to report its size (" + result.text() + "), so there will be "
+                        + "no warning before its quota is full. Use an --etcd-user who may run etcdctl endpoint "
+                        + "status, or watch etcd's own metrics.");
             }
         });
     }
 
+    /** Etcd compares its quota with the size of its file, including the space that a compaction has freed. */
     private void take(StatusResponse status) {
         List<Long> quota = status.getUnknownFields().getField(QUOTA_FIELD).getVarintList();
-        StoreSize size = new StoreSize(status.getDbSizeInUse(), quota.isEmpty() ? QUOTA : quota.get(0));
+        StoreSize size = new StoreSize(status.getDbSize(), quota.isEmpty() ? QUOTA : quota.get(0));
         latest = size;
-        if (size.used() > size.quota() / EARLY) {
+        if (size.quota() > 0 && size.used() > size.quota() / EARLY) {
             log.accept("etcd size", "Etcd's data fills " + 100 * size.used() / size.quota() + " % of its quota ("
                     + (size.used() >> 20) + " of " + (size.quota() >> 20) + " MiB" + (quota.isEmpty()
                     ? " by default" : "") + "). When that is full, adds fail. Etcd keeps every former value until it "
-                    + "is compacted: start it with --auto-compaction-mode periodic --auto-compaction-retention 1h.");
+                    + "is compacted: start it with --auto-compaction-mode periodic --auto-compaction-retention 1h. "
+                    + "Only etcdctl defrag shrinks its file, by about "
+                    + (size.used() - status.getDbSizeInUse() >> 20) + " MiB now.");
         }
     }
 }

@@ -1,9 +1,9 @@
 package gcounter.maelstrom.etcd;
 
 /**
- * How full a store is, in bytes; 0 while that is not known. Immutable.
+ * The size and the quota of a store, in bytes; 0 while unknown. Immutable.
  *
- * @param used  what its data takes, former values included
+ * @param used  the size of its file, including former values and free space
  * @param quota the size at which it refuses to write
  */
 public record StoreSize(long used, long quota) {

@@ -17,8 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three daemons and three members of etcd under load, while operators do their work on them. The sum has to be exact.
+ * Etcd requires certificates, and the first operation turns on its users as well.
  * For longer than the few seconds that a build allows: {@code mvn -pl maelstrom -am verify -Dit.test=OperationsIT
  * -Dfailsafe.failIfNoSpecifiedTests=false -Doperations.seconds=300}, and {@code -Doperations.seed} for another order.
  * {@code -Doperations.released} takes the {@code maelstrom-app.jar} of another release, for upgrades and rollbacks.
@@ -82,7 +83,7 @@ class OperationsIT {
     /** What operators do. */
     private enum Operation {
         RENAME_NODE, REMOVE_AND_ADD_NODE, REPLACE_DEAD_NODE, RESTART_NODE, RENEW_CERTIFICATE, RESTART_MEMBER,
-        REPLACE_MEMBER, ADD_USER, CHANGE_PASSWORD, COMPACT, DEFRAGMENT, FILL_AND_FREE_QUOTA
+        REPLACE_MEMBER, ADD_USER, CHANGE_PASSWORD, COMPACT, DEFRAGMENT, FILL_AND_FREE_QUOTA, ENABLE_AUTHENTICATION
     }
 
     /** A daemon, where it listens, and what it shows. */
@@ -107,11 +108,11 @@ class OperationsIT {
     @Test
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void keepsTheSumExactWhateverOperatorsDo() throws Exception {
-        List<Operation> round = new ArrayList<>();
+        List<Operation> round = new ArrayList<>(List.of(Operation.ENABLE_AUTHENTICATION));
         startStore(0);
         underLoad(BackgroundLoad.REPEATING, () -> {
             if (round.isEmpty()) {
-                round.addAll(Arrays.asList(Operation.values()));
+                round.addAll(EnumSet.complementOf(EnumSet.of(Operation.ENABLE_AUTHENTICATION)));
                 Collections.shuffle(round, random);
             }
             operate(round.remove(0), random.nextInt(NODES));
@@ -133,6 +134,7 @@ class OperationsIT {
         List<String> round = new ArrayList<>();
         classPath = released;
         startStore(5);
+        etcd.enableAuthentication();
         underLoad(List.of(load.split(" ")), () -> {
             if (round.isEmpty()) {
                 round.addAll(Collections.nCopies(NODES, UPGRADE));
@@ -158,10 +160,10 @@ class OperationsIT {
 
     /** @param delay for how many milliseconds messages between it and the nodes are on their way */
     private void startStore(long delay) throws Exception {
-        members = new EtcdMembers(NODES, directory, null, "--bcrypt-cost", "4", "--quota-backend-bytes", QUOTA,
-                "--snapshot-count", SNAPSHOT_COUNT);
+        authority = new TestAuthority(directory.resolve("tls"));
+        members = new EtcdMembers(NODES, directory, authority.issue(EtcdOperator.USER), "--bcrypt-cost", "4",
+                "--quota-backend-bytes", QUOTA, "--snapshot-count", SNAPSHOT_COUNT);
         etcd = new EtcdOperator(members, directory.resolve("password"));
-        etcd.enableAuthentication();
         store = members.flag();
         for (URI member : delay == 0 ? List.<URI>of() : members.uris()) {
             Wire wire = new Wire(HostAndPort.fromParts(member.getHost(), member.getPort()), delay);
@@ -177,7 +179,6 @@ class OperationsIT {
      * @param step  is repeated until the time is up
      */
     private void underLoad(List<String> flags, Fixtures.Task step) throws Exception {
-        authority = new TestAuthority(directory.resolve("tls"));
         Map<String, HostAndPort> nodes = new LinkedHashMap<>();
         for (int i = 0; i < NODES; i++) {
             places[i] = new Place(Daemons.freeAddress(), freshName(), null, null);
@@ -247,6 +248,7 @@ class OperationsIT {
                 members.restartAndWait(which);
             }
             case REPLACE_MEMBER -> etcd.replace(which);
+            case ENABLE_AUTHENTICATION -> etcd.enableAuthentication();
             case ADD_USER -> etcd.addUser();
             case CHANGE_PASSWORD -> etcd.changePassword();
             case COMPACT -> etcd.compact();
@@ -275,6 +277,7 @@ class OperationsIT {
         List<String> arguments = new ArrayList<>(DaemonProcess.flags(credentials));
         arguments.addAll(List.of("--listen", address.toString(), "--store", store, "--etcd-user",
                 EtcdOperator.USER, "--etcd-password-file", etcd.passwordFile().toString()));
+        DaemonProcess.flags(credentials).forEach(word -> arguments.add(word.replace("--tls-", "--etcd-")));
         arguments.addAll(more);
         for (Place other : places) {
             if (!other.address().equals(address)) {

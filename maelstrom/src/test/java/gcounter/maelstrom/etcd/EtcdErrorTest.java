@@ -84,7 +84,9 @@ class EtcdErrorTest {
     @CsvSource({"UNAVAILABLE,rpc not supported for learner,NEXT_MEMBER",
         "FAILED_PRECONDITION,rpc not supported for learner,NEXT_MEMBER",
         "INVALID_ARGUMENT,revision of auth store is old,LOG_IN", "INVALID_ARGUMENT,user name is empty,LOG_IN",
-        "RESOURCE_EXHAUSTED,mvcc: database space exceeded,WAIT", "INVALID_ARGUMENT,anything else,GIVE_UP"})
+        "RESOURCE_EXHAUSTED,mvcc: database space exceeded,WAIT", "INVALID_ARGUMENT,anything else,GIVE_UP",
+        "UNAUTHENTICATED,invalid auth token,LOG_IN", "UNAVAILABLE,leader changed,NEXT_MEMBER",
+        "FAILED_PRECONDITION,not leader,NEXT_MEMBER", "NOT_FOUND,requested lease not found,WAIT"})
     void looksAtTheTextBeforeTheCode(Status.Code code, String text, Action then) {
         assertThat(EtcdError.of(code.toStatus().withDescription("etcdserver: " + text)).then()).isEqualTo(then);
     }

@@ -1,7 +1,6 @@
 package gcounter.maelstrom.etcd;
 
 import com.google.protobuf.ByteString;
-import gcounter.maelstrom.remote.Credentials;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
@@ -177,7 +176,7 @@ public final class EtcdOperator {
 
     private <Q, A> EtcdResult<A> result(List<URI> asked, MethodDescriptor<Q, A> method, Q request) {
         EtcdOptions options = new EtcdOptions(asked, "", Duration.ofMinutes(1), false, EtcdOptions.DEFAULT_RETENTION,
-                Credentials.NONE, USER, () -> password);
+                members.options("").credentials(), USER, () -> password);
         try (EtcdClient client = new EtcdClient(options, () -> { }, (kind, sentence) -> { })) {
             return client.ask(method, request);
         }

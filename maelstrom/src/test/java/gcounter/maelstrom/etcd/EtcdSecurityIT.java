@@ -115,6 +115,20 @@ class EtcdSecurityIT {
         }
     }
 
+    @Test
+    void logsInWhenEtcdTakesTheCertificateForAnotherUser() throws Exception {
+        TestAuthority authority = new TestAuthority(directory.resolve("ours"));
+        try (EtcdMembers members = new EtcdMembers(1, directory, authority.issue("etcd"), "--bcrypt-cost", "4");
+                EtcdStore store = store(new EtcdOptions(members.uris(), "a/", Duration.ofSeconds(30), false,
+                        EtcdOptions.DEFAULT_RETENTION, authority.issue("n0"), "root", () -> "secret"))) {
+            assertThat(write(store)).hasToString("{\"type\":\"write_ok\"}");
+            createRoot(members);
+            enable(members);
+            assertThat(write(store)).hasToString("{\"type\":\"write_ok\"}");
+            assertThat(told).isEmpty();
+        }
+    }
+
     /** Such a token names the version of the users that it was made for. */
     @Test
     void logsInAgainWhenUsersChangeWhoseTokensAreJwt() throws Exception {

@@ -12,7 +12,12 @@ import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -35,6 +40,10 @@ final class FakeMember implements Closeable {
     private final Queue<Object> answers;
     private final Server server;
     private long leases;
+    /** As in etcd 3.5.28 and later, when authentication is on. */
+    volatile boolean statusNeedsLogin;
+    /** Its error for a Status call; null for none. */
+    volatile Status statusError;
     /** What it says of itself. */
     volatile StatusResponse status = StatusResponse.getDefaultInstance();
 
@@ -49,7 +58,7 @@ final class FakeMember implements Closeable {
         this.answers = new ConcurrentLinkedQueue<>(List.of(answers));
         this.server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .directExecutor().addService(new Transactions()).addService(new Logins()).addService(new Leases())
-                .addService(new Sizes()).build().start();
+                .addService(ServerInterceptors.intercept(new Sizes(), new TokenCheck())).build().start();
     }
 
     URI uri() {
@@ -96,6 +105,20 @@ final class FakeMember implements Closeable {
         @Override
         public void status(StatusRequest request, StreamObserver<StatusResponse> to) {
             answer(status, to);
+        }
+    }
+
+    private final class TokenCheck implements ServerInterceptor {
+        @Override
+        public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
+                ServerCallHandler<Q, A> next) {
+            Status error = !statusNeedsLogin || headers.keys().contains("token") ? statusError
+                    : Status.INVALID_ARGUMENT.withDescription("etcdserver: user name is empty");
+            if (error == null) {
+                return next.startCall(call, headers);
+            }
+            call.close(error, new Metadata());
+            return new ServerCall.Listener<>() { };
         }
     }
 
