@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** The password in a file, which may change: each login reads it. One that can't be read leaves the last one in use. */
+/** Reads a password from its file at each login. If the file can't be read, the last password stays in use. */
 final class PasswordFile implements Supplier<String> {
     private final Path file;
     private final BiConsumer<String, String> log;
     private String latest;
 
-    /** @param log takes what people should know: its kind, and a sentence */
+    /** @param log receives the kind and the text of each log line */
     PasswordFile(Path file, BiConsumer<String, String> log) {
         this.file = file;
         this.log = log;

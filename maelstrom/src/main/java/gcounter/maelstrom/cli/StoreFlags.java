@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
-/** Where the daemon keeps its totals, and how it gets there. Main thread. */
+/** The flags for the daemon's store. Main thread. */
 final class StoreFlags {
     static final Section SECTION = Section.of("The store:", "--store", "--cluster", "--key-retention",
             "--etcd-ca", "--etcd-cert", "--etcd-key", "--etcd-user", "--etcd-password-file");
@@ -58,7 +58,7 @@ final class StoreFlags {
             description = "A file with the user's password. It is read again at each login.")
     private Path passwordFile;
 
-    /** What the store is called. */
+    /** The store's name. */
     String name() {
         return store.replaceFirst("=.*", "");
     }
@@ -68,13 +68,13 @@ final class StoreFlags {
         return !store.equals(MEMORY);
     }
 
-    /** The backend's service that takes the part of seq-kv. */
+    /** The backend's service that serves as seq-kv. */
     String service() {
         return isShared() ? SeqKv.SERVICE : MemoryStore.SERVICE;
     }
 
     /**
-     * Makes the store, given who is told what people should know, and what wakes its reader.
+     * Returns a factory that makes the store from a task that wakes its reader.
      *
      * @throws OptionRules.InvalidOptionException when the flags don't make sense
      */

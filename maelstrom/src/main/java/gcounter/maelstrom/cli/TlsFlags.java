@@ -4,7 +4,7 @@ import gcounter.maelstrom.remote.Credentials;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** By which certificates one side of a connection is known, and whom it believes. Main thread. */
+/** The flags for TLS: a certificate, its key, and the trusted authorities. Main thread. */
 final class TlsFlags {
     @Option(names = "--tls-ca", paramLabel = "FILE",
             description = "Certificates of the trusted authorities, PEM. Together with --tls-cert and --tls-key, it "
@@ -18,7 +18,7 @@ final class TlsFlags {
             description = "This side's private key, PEM, unencrypted. Default: none")
     private Path key;
 
-    /** What was given; null for no TLS. */
+    /** The credentials; null for no TLS. */
     Credentials credentials() {
         if (authority == null && certificate == null && key == null) {
             return null;

@@ -19,6 +19,7 @@ import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
 import gcounter.node.wire.Client;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -57,6 +58,8 @@ public final class Daemon {
     private static final int UNREAD = 1 << 18;
     /** Left to itself, the kernel buffers megabytes for each client that does not read. Linux doubles this size. */
     private static final int SOCKET_BUFFER = 1 << 17;
+    /** For each connection. With Netty's 16, a thousand busy clients would stretch a loop's turn to many seconds. */
+    private static final int READS_PER_TURN = 2;
     private static final long END_SECONDS = 3;
 
     /** Connections log their failures in one line, without Netty's stack traces. The field keeps the level alive. */
@@ -170,6 +173,8 @@ public final class Daemon {
                 .option(ChannelOption.SO_BACKLOG, BACKLOG).option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER).childOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER)
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR,
+                        new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN))
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(UNREAD / 2, UNREAD))
                 .childHandler(new ChannelInitializer<>() {

@@ -7,8 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.Consumer;
 
 /**
- * What people should know, a line each in the form {@code time=... node=... event="..." key=value ...} (logfmt). Of a
- * kind of line that may come a million times, one in ten seconds. Any thread.
+ * The daemon's log, in lines of the form {@code time=... node=... event="..." key=value ...} (logfmt). Any thread.
  */
 public final class Log {
     private final String node;
@@ -25,7 +24,7 @@ public final class Log {
         lines.line(text(event, details));
     }
 
-    /** @param kind of the same kind one is written now and then */
+    /** Writes at most one line of this kind in ten seconds. */
     public synchronized void limited(String kind, String event, Object... details) {
         lines.limited(kind, text(event, details));
     }

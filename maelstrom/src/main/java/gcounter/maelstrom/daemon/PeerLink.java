@@ -13,11 +13,11 @@ import io.netty.handler.timeout.IdleStateHandler;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The way to another node of the cluster. What is to be sent while there is none, or while the other side takes
- * nothing, is dropped: gossip bears that. Its loop's thread, but for {@link #send}.
+ * The outgoing connection to a peer. It drops messages while the peer is down or slow, because later gossip replaces
+ * them. Runs on its event loop, except for {@link #send}.
  */
 final class PeerLink extends NodeLink {
-    /** For how many seconds a peer may be silent, which pings when it has nothing to say. */
+    /** For how many seconds a peer may be silent. An idle peer pings more often than that. */
     static final int SILENCE = 15;
     static final byte[] PONG = "{\"src\":\"\",\"dest\":\"\",\"body\":{\"type\":\"pong\"}}\n"
             .getBytes(StandardCharsets.US_ASCII);
@@ -26,7 +26,7 @@ final class PeerLink extends NodeLink {
 
     private final String self;
     private final Log log;
-    /** Where it can be reached now; null for nowhere. */
+    /** Null while the peer is down. */
     private volatile Channel channel;
 
     /** @param tls null for none */
@@ -40,7 +40,7 @@ final class PeerLink extends NodeLink {
         return channel != null;
     }
 
-    /** Sends a message, if there is a way. Flusher thread. */
+    /** Sends a message, or drops it. Flusher thread. */
     void send(String body) {
         Channel to = channel;
         if (to != null && to.isWritable()) {
@@ -87,6 +87,6 @@ final class PeerLink extends NodeLink {
 
     @Override
     protected void line(byte[] bytes, int offset, int length) {
-        // a pong, or a reason to be gone
+        // A peer sends only pongs, and an error before it closes the connection.
     }
 }

@@ -5,16 +5,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Where the counter stands before a load: all nodes are asked again and again, until they have answered the same for a
- * while. From there on counts what is read. Loop's thread.
+ * Finds the counter's value before a load: it reads all nodes until they have agreed for a second. Later reads are
+ * checked relative to this value. Runs on the event loop.
  */
 final class InitialValue {
-    /** The number of a client that the load will not come to. */
+    /** A client number that the load never reaches. */
     static final int CLIENT = 999_999_999;
     static final String READ = "{\"type\":\"read\",\"msg_id\":1}";
 
     private static final long INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
-    /** Longer than nodes need to tell each other. */
+    /** Longer than nodes need for their gossip. */
     private static final long LONG_ENOUGH = TimeUnit.SECONDS.toNanos(1);
 
     private final Long[] values;
@@ -25,7 +25,7 @@ final class InitialValue {
         values = new Long[nodes];
     }
 
-    /** Has each node asked, if it is time for that. */
+    /** Sends a read to each node when the next round is due. */
     void ask(long now, Consumer<Integer> each) {
         if (now - nextRound >= 0) {
             nextRound = now + INTERVAL;

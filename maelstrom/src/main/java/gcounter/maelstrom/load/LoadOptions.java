@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a load was asked to be. Immutable and checked.
+ * The options of a load. Immutable and checked.
  *
- * @param nodes         the nodes and where they are served, in order
- * @param tls           by what clients are known, and whom they believe; null for no TLS
+ * @param nodes         the nodes with their addresses, in order
+ * @param tls           the clients' credentials; null for no TLS
  * @param connections   to each node
  * @param rate          operations per second over all nodes
  * @param clients       how many clients
  * @param timeLimit     seconds of operations
  * @param recoveryTime  seconds from the last operation to the final reads
- * @param retry         whether an add that is in doubt is asked for again, by a key
- * @param seed          decides what is asked and when
+ * @param retry         whether an add that is in doubt is repeated with its key
+ * @param seed          decides the operations and their times
  */
 public record LoadOptions(Map<String, HostAndPort> nodes, Credentials tls, int connections, double rate, int clients,
                           double timeLimit, double recoveryTime, boolean retry, long seed) {
@@ -25,7 +25,7 @@ public record LoadOptions(Map<String, HostAndPort> nodes, Credentials tls, int c
         return List.copyOf(nodes.keySet());
     }
 
-    /** The options, by the names of their flags; in place of a node's program, what is asked and where. */
+    /** The options, by the names of their flags. The addresses take the place of a node's arguments. */
     public Map<String, Object> results() {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("workload", "load");

@@ -13,23 +13,23 @@ import gcounter.node.ProgramVersion;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Judges a load that has ended, with the names of a test's results. Stateless. */
+/** Checks a finished load. Its results have the same fields as those of a test. Stateless. */
 final class LoadResults {
     private LoadResults() {
     }
 
     /**
-     * @param base     where the counter stood in the beginning
-     * @param achieved operations a second that began
-     * @param repeats  the adds that were asked for again; null where there was no such thing
+     * @param initial  the counter's initial value
+     * @param achieved operations started per second
+     * @param repeats  the adds that were repeated; null without {@code --retry}
      */
-    static CheckResult judge(LoadOptions options, long base, History history, UnsolicitedReplies unsolicited,
+    static CheckResult judge(LoadOptions options, long initial, History history, UnsolicitedReplies unsolicited,
                          double achieved, Repeats repeats) {
         CheckResult workload = new WorkloadCheck(options.names(), RuleSet.ALL).check(history, unsolicited);
         CheckResult stats = OutcomeChecks.stats(history);
         CheckResult verdict = workload.orWorse(stats);
         Map<String, Object> details = new LinkedHashMap<>();
-        details.put("base", base);
+        details.put("base", initial);
         details.put("workload", workload.results());
         details.put("stats", stats.results());
         details.put("latency", new LatencySummary(history, 0).results());

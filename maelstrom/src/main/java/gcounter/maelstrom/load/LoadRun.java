@@ -37,48 +37,48 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Asks nodes that are served elsewhere, lets them come and go, reads the counter once more through every client, and
- * judges what was seen. The thread that calls {@link #run} does all the work: it is the event loop.
+ * Runs a load against daemons: sends adds and reads, survives restarts of nodes, takes the final reads, and checks the
+ * history. The thread that calls {@link #run} is the event loop, and does all the work.
  */
 public final class LoadRun {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long TICK = TimeUnit.MILLISECONDS.toNanos(10);
-    /** How long nodes may take to be there, to agree, and to come back in the end. */
+    /** How long nodes may take to connect, to agree, and to come back in the end. */
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(60);
 
-    /** A wait as long as that is explained. */
-    private static final long UNTOLD = TimeUnit.SECONDS.toNanos(2);
+    /** A longer wait is reported on the console. */
+    private static final long QUIET_WAIT = TimeUnit.SECONDS.toNanos(2);
 
     private final LoadOptions options;
     private final Consumer<String> console;
     private final ManualIoEventLoop loop = new ManualIoEventLoop(null, NioIoHandler.newFactory());
     /** The first of each node, in their order, then the second of each, and so on. */
     private final List<NodeConnection> connections = new ArrayList<>();
-    private final InitialValue baseline;
+    private final InitialValue initial;
     private final History history = new History();
     private final UnsolicitedReplies unsolicited = new UnsolicitedReplies(history, (node, time) -> false);
     private final Clients clients;
-    /** Null where each add is asked for once. */
+    /** Null without {@code --retry}. */
     private final Repeats repeats;
     private final SplittableRandom seeds;
     private final ProgressMeter progress;
     private String phase = "starting";
     private int turns;
     private boolean asking;
-    private long base;
+    private long offset;
     private long start;
     private long asked;
     private double lasted;
 
     /**
-     * @param console takes lines on how it goes
-     * @throws IOException when the certificates are not what they should be; the message is a sentence
+     * @param console receives lines about the progress
+     * @throws IOException when the certificates are invalid; the message is a sentence
      */
     public LoadRun(LoadOptions options, Consumer<String> console) throws IOException {
         this.options = options;
         this.console = console;
         List<String> names = options.names();
-        baseline = new InitialValue(names.size());
+        initial = new InitialValue(names.size());
         progress = new ProgressMeter(names.size());
         SslContext tls = ReloadingSslContext.orNone(options.tls(), () -> options.tls().client(),
                 (kind, sentence) -> console.accept(sentence));
@@ -91,8 +91,7 @@ public final class LoadRun {
         repeats = options.retry() ? new Repeats(UUID.randomUUID() + "-") : null;
         seeds = new SplittableRandom(options.seed());
         SimulatedNetwork counting = new SimulatedNetwork(new Latency(Latency.Shape.constant, 0),
-                new NetworkFaults(seeds.split()),
-                new Journal(), MessageLog.off(), seeds.split());
+                new NetworkFaults(seeds.split()), new Journal(), MessageLog.off(), seeds.split());
         ClientRegistry registry = new ClientRegistry();
         RequestWriter requests = new RequestWriter(names, counting, this::out);
         double adds = options.rate() * options.timeLimit() / 3;
@@ -101,14 +100,14 @@ public final class LoadRun {
                 ErrorCodes::isDefinite, unsolicited, repeats);
     }
 
-    /** Where a request to a node goes: each of its connections takes its turn. */
+    /** The buffer for the next request to a node. Its connections take turns. */
     private ByteBuilder out(int node) {
         turns = (turns + 1) % options.connections();
         return connections.get(node + turns * options.nodes().size()).out();
     }
 
     /**
-     * Runs the load to its end; answers what was found.
+     * Runs the load to its end, and returns the result of the checks.
      *
      * @throws IOException when the nodes could not be asked; the message is a sentence
      */
@@ -120,8 +119,8 @@ public final class LoadRun {
             await(this::allUp, alone);
             await(this::agreed, () -> allUp() ? "The nodes don't agree on the counter's value: "
                     + "is there another who adds, or one of them cut off?" : alone.get());
-            base = baseline.value();
-            console.accept("The counter stands at " + base + ".");
+            offset = initial.value();
+            console.accept("The counter stands at " + offset + ".");
             ask();
             phase = "recovering";
             await(this::allUp, alone);
@@ -130,7 +129,7 @@ public final class LoadRun {
             phase = "final reads";
             clients.finalReads(System.nanoTime());
             await(() -> clients.outstanding() == 0, () -> "The final reads don't end.");
-            return LoadResults.judge(options, base, history, unsolicited, asked / lasted, repeats);
+            return LoadResults.judge(options, offset, history, unsolicited, asked / lasted, repeats);
         } finally {
             end();
         }
@@ -172,7 +171,7 @@ public final class LoadRun {
             if (waited > patience || Thread.interrupted()) {
                 throw new IOException(otherwise.get());
             }
-            if (!told && waited > UNTOLD && !allUp()) {
+            if (!told && waited > QUIET_WAIT && !allUp()) {
                 told = true;
                 console.accept("Waiting for " + away() + ".");
             }
@@ -180,7 +179,7 @@ public final class LoadRun {
         }
     }
 
-    /** Waits for what arrives. A wait too short for the system is spent giving way to others. */
+    /** Sends the requests, and waits for replies. A wait below the selector's millisecond becomes a yield. */
     private void turn(long nanos) {
         connections.forEach(NodeConnection::flush);
         if (nanos < TimeUnit.MILLISECONDS.toNanos(1)) {
@@ -206,7 +205,7 @@ public final class LoadRun {
                 away.isEmpty() ? "" : "away: " + away);
     }
 
-    /** How the load stands. Any thread. */
+    /** The latest progress. Any thread. */
     public ProgressSnapshot latest() {
         return progress.latest();
     }
@@ -223,19 +222,19 @@ public final class LoadRun {
     private boolean agreed() {
         long now = System.nanoTime();
         if (allUp()) {
-            baseline.ask(now, node -> connections.get(node).ask("c" + InitialValue.CLIENT, InitialValue.READ));
+            initial.ask(now, node -> connections.get(node).ask("c" + InitialValue.CLIENT, InitialValue.READ));
         }
-        return baseline.isReached(now);
+        return initial.isReached(now);
     }
 
-    /** One of a node's connections can be asked. */
+    /** Called when one of a node's connections has become ready. */
     void up(int node) {
         if (asking && connections.stream().allMatch(each -> each.place() != node || each.isReady())) {
             clients.admit(node);
         }
     }
 
-    /** One of a node's connections can't be asked any more, and what it was asked is answered no more. */
+    /** Called when one of a node's connections is lost, together with its pending requests. */
     void down(int node) {
         if (asking) {
             clients.suspend(node, System.nanoTime());
@@ -244,15 +243,15 @@ public final class LoadRun {
 
     void reply(int node, Reply reply) {
         if (reply.client() == InitialValue.CLIENT) {
-            baseline.take(node, reply, System.nanoTime());
+            initial.take(node, reply, System.nanoTime());
         } else {
-            clients.receive(node, fromBase(reply), System.nanoTime());
+            clients.receive(node, relative(reply), System.nanoTime());
         }
     }
 
-    /** What was there before doesn't count. */
-    private Reply fromBase(Reply reply) {
-        return base == 0 || !reply.integral() ? reply : new Reply(reply.client(), reply.inReplyTo(), reply.type(),
-                reply.code(), true, reply.value() - base, reply.extras());
+    /** Subtracts the initial value from the result of a read. */
+    private Reply relative(Reply reply) {
+        return offset == 0 || !reply.integral() ? reply : new Reply(reply.client(), reply.inReplyTo(), reply.type(),
+                reply.code(), true, reply.value() - offset, reply.extras());
     }
 }

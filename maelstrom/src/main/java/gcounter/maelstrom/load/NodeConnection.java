@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A connection to a node, shared by clients. It is ready once the node has answered something: before that, a
- * certificate may still be refused, or nobody may be listening behind an open port. Loop's thread.
+ * certificate may still be refused, or nobody may be listening behind an open port. Runs on the event loop.
  */
 final class NodeConnection extends NodeLink {
     private static final int CAPACITY = 1 << 16;
@@ -25,7 +25,7 @@ final class NodeConnection extends NodeLink {
     /** Null while there is none. */
     private Channel channel;
     private boolean ready;
-    /** What was wrong last. */
+    /** The reason of the last failure. */
     private String problem = "";
 
     /**
@@ -47,7 +47,7 @@ final class NodeConnection extends NodeLink {
         return ready;
     }
 
-    /** Who it is, where, and what was wrong last, for people. */
+    /** The node's name and address, and the reason of the last failure. */
     String description() {
         return node + " at " + address + (problem.isEmpty() ? "" : " (" + problem + ")");
     }

@@ -1,6 +1,5 @@
 /**
- * The workbench's clients on a real network: they ask nodes over TCP or TLS, and are judged as in a test.
- * One thread does it all, as Netty's event loop.
- * It knows the clients of package {@code workload}, connections and checks, and nothing of how nodes are run.
+ * The command {@code load}: the workbench's clients and checks, against daemons on a real network. One thread runs it,
+ * as Netty's event loop. It does not start or stop nodes.
  */
 package gcounter.maelstrom.load;

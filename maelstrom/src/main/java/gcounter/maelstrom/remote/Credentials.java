@@ -20,11 +20,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * By what one side of a connection is known, and whom it believes. Files are PEM. Immutable.
+ * A certificate with its key, and the trusted authorities, as PEM files. Immutable.
  *
- * @param authority   certificates of those who are believed; null, for a client only, for those whom the JDK believes
- * @param certificate this side's certificate, and what leads from there to the authority; null, for a client only, for
- *                    none
+ * @param authority   the certificates of the trusted authorities; a client may pass null for those of the JDK
+ * @param certificate this side's chain of certificates; a client may pass null for none
  * @param key         its private key, not encrypted
  */
 public record Credentials(Path authority, Path certificate, Path key) {
@@ -37,7 +36,7 @@ public record Credentials(Path authority, Path certificate, Path key) {
             ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, ApplicationProtocolNames.HTTP_2,
             ApplicationProtocolNames.HTTP_1_1);
 
-    /** @throws IllegalArgumentException when one of two is missing that go together */
+    /** @throws IllegalArgumentException when only one of certificate and key is given */
     public Credentials {
         if ((certificate == null) != (key == null)) {
             throw new IllegalArgumentException("a certificate and its key are given together or not at all");
@@ -45,9 +44,9 @@ public record Credentials(Path authority, Path certificate, Path key) {
     }
 
     /**
-     * What a server needs. Whoever shows it no certificate of the authority's gets no further than the handshake.
+     * Builds a server's context, which requires a trusted certificate from each client.
      *
-     * @throws IOException when the files are not what they should be; the message is a clause
+     * @throws IOException when the files are invalid; the message is a clause
      */
     public SslContext server() throws IOException {
         Identity own = identity();
@@ -57,15 +56,15 @@ public record Credentials(Path authority, Path certificate, Path key) {
     }
 
     /**
-     * What a client needs. It believes only who has a certificate of the name that it connects to.
+     * Builds a client's context, which requires the server's name in the server's certificate.
      *
-     * @throws IOException when the files are not what they should be; the message is a clause
+     * @throws IOException when the files are invalid; the message is a clause
      */
     public SslContext client() throws IOException {
         return client(SslContextBuilder.forClient().sslProvider(SslProvider.JDK).protocols(PROTOCOL));
     }
 
-    /** @param builder has the rest of what such a client needs */
+    /** @param builder has the client's other settings */
     public SslContext client(SslContextBuilder builder) throws IOException {
         if (authority != null) {
             builder.trustManager(authorities());
@@ -77,7 +76,7 @@ public record Credentials(Path authority, Path certificate, Path key) {
         return builder.endpointIdentificationAlgorithm("HTTPS").build();
     }
 
-    /** When one of the files was last changed, in milliseconds; 0 when one can't be looked at. */
+    /** When one of the files was last changed, in milliseconds; 0 when one can't be read. */
     public long modified() {
         long latest = 0;
         try {
@@ -90,7 +89,7 @@ public record Credentials(Path authority, Path certificate, Path key) {
         return latest;
     }
 
-    /** The certificates of those who are believed. One that has expired does no harm beside others. */
+    /** Reads the trusted authorities. At least one of them must not have expired. */
     private List<X509Certificate> authorities() throws IOException {
         List<X509Certificate> authorities = new PemFile(authority).certificates();
         if (authorities.stream().allMatch(Credentials::hasExpired)) {
@@ -122,7 +121,7 @@ public record Credentials(Path authority, Path certificate, Path key) {
                 return new Identity(signs, chain);
             }
         } catch (GeneralSecurityException e) {
-            // They are not even of one kind.
+            // The key has another algorithm than the certificate.
         }
         throw new IOException("the key in '" + key + "' is not that of the certificate in '" + certificate + "'");
     }
@@ -136,7 +135,7 @@ public record Credentials(Path authority, Path certificate, Path key) {
                 + certificate.getNotAfter().toInstant());
     }
 
-    /** What one side shows: its certificate, what leads from there to the authority, and what proves that it is its. */
+    /** A chain of certificates with its private key. */
     private record Identity(PrivateKey key, List<X509Certificate> chain) {
     }
 }

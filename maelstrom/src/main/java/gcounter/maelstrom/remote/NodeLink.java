@@ -15,7 +15,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** The way to a node: a connection that is made again when it breaks. Loop's thread. */
+/** An outgoing connection to a node, which reconnects when it breaks. Runs on its event loop. */
 public abstract class NodeLink extends ChannelInboundHandlerAdapter {
     /** How long a connection, and then the first answer, may take. */
     protected static final int PATIENCE_MILLIS = 5_000;
@@ -40,16 +40,16 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
         this.tls = tls;
     }
 
-    /** There is a connection, and TLS is agreed on. */
+    /** Called when the connection is open, and its TLS handshake is complete. */
     protected abstract void up(Channel channel);
 
-    /** There is none, or none any more, for this reason; it is tried again. */
+    /** Called when an attempt has failed or the connection is lost. Another attempt follows. */
     protected abstract void down(String reason);
 
-    /** The node has said something. */
+    /** Receives a line from the node. */
     protected abstract void line(byte[] bytes, int offset, int length);
 
-    /** Connects, again and again. */
+    /** Connects, and keeps reconnecting until the loop shuts down. */
     public final void connect() {
         new Bootstrap().group(loop).channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, PATIENCE_MILLIS)

@@ -104,8 +104,12 @@ final class PemFile {
         return KeyFactory.getInstance(verifies.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(key));
     }
 
-    private byte[] content(MatchResult block) {
-        return Base64.getMimeDecoder().decode(block.group(2));
+    private byte[] content(MatchResult block) throws IOException {
+        try {
+            return Base64.getMimeDecoder().decode(block.group(2));
+        } catch (IllegalArgumentException e) {
+            throw new IOException("'" + file + "' holds damaged Base64: " + e.getMessage(), e);
+        }
     }
 
     /**

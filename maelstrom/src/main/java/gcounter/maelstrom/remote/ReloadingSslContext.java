@@ -10,8 +10,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * TLS whose files may be replaced: each connection is made with what is in them then. What can't be used is told, and
- * the old ones stay. Any thread.
+ * An {@code SslContext} that reloads its PEM files when they change. If the new files are invalid, it logs the reason
+ * and keeps the old ones. Any thread.
+ *
+ * <p>gRPC's {@code AdvancedTlsX509KeyManager} can't replace it. That class polls at most once a minute, reads only
+ * PKCS#8, and accepts a key that does not match its certificate, as happens between the replacement of the two files.
  */
 public final class ReloadingSslContext extends SslContext {
     private final Credentials credentials;
@@ -23,13 +26,13 @@ public final class ReloadingSslContext extends SslContext {
     /** Reads the files. */
     @FunctionalInterface
     public interface Source {
-        /** @throws IOException when they are not what they should be; the message is a clause */
+        /** @throws IOException when they are invalid; the message is a clause */
         SslContext read() throws IOException;
     }
 
     /**
-     * @param log takes what people should know: its kind, and a sentence
-     * @throws IOException when the files are not what they should be; the message is a clause
+     * @param log receives the kind and the text of each log line
+     * @throws IOException when the files are invalid; the message is a clause
      */
     public ReloadingSslContext(Credentials credentials, Source source, BiConsumer<String, String> log)
             throws IOException {
@@ -42,7 +45,7 @@ public final class ReloadingSslContext extends SslContext {
 
     /**
      * @return null without credentials
-     * @throws IOException when the files are not what they should be; the message is a sentence
+     * @throws IOException when the files are invalid; the message is a sentence
      */
     public static SslContext orNone(Credentials credentials, Source source, BiConsumer<String, String> log)
             throws IOException {
@@ -89,7 +92,7 @@ public final class ReloadingSslContext extends SslContext {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // whoever extends this class needs it all the same
+    @SuppressWarnings("deprecation") // the method is abstract
     public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
         return latest().applicationProtocolNegotiator();
     }

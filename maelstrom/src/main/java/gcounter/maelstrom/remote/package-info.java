@@ -1,6 +1,5 @@
 /**
- * What both ends of a real network have in common: certificates, the way to a node, and how lines are cut.
- * It runs on the event loop whose connection it is.
- * It knows Netty, and nothing of what is said.
+ * The network code that the daemon and its clients share: certificates, outgoing connections, and the splitting of
+ * lines. It runs on the event loop of each connection, and does not interpret messages.
  */
 package gcounter.maelstrom.remote;

@@ -98,6 +98,12 @@ class CredentialsTest {
     }
 
     @Test
+    void namesAFileWithDamagedBase64() throws Exception {
+        Files.writeString(good.certificate(), "-----BEGIN CERTIFICATE-----\nA\n-----END CERTIFICATE-----\n");
+        assertUnusable(good, "holds damaged Base64");
+    }
+
+    @Test
     void anExpiredCertificateIsRefused() throws Exception {
         assertUnusable(authority.issue("n0", -1), "has expired at ");
     }
