@@ -17,7 +17,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Runs every benchmark for a moment, with every contender, so that none rots. It measures nothing, but whole nodes and
+ * Runs every benchmark for a moment, with every variant, so that none rots. It measures nothing, but whole nodes and
  * add paths have to have counted right.
  */
 @Execution(ExecutionMode.CONCURRENT)
@@ -37,7 +37,7 @@ public class SmokeIT {
     void everyBenchmarkRuns(String question) throws RunnerException {
         Collection<RunResult> results = new Runner(new OptionsBuilder()
                 .include("gcounter.bench." + question)
-                // Of circumstances one each: it is the contenders that may rot.
+                // One value of each parameter is enough, as long as every variant runs.
                 .param("mix", "mixed")
                 .param("burst", "64")
                 .param("storeMicros", "100")

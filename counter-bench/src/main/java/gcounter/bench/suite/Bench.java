@@ -116,7 +116,7 @@ public final class Bench {
     }
 
     @Command(name = "report", mixinStandardHelpOptions = true, sortOptions = false,
-            description = "Writes the report on results that are there already.")
+            description = "Writes the report on stored results.")
     int report(@Parameters(paramLabel = "RESULTS",
                     description = "A file of results, by bench or by JMH, or the directory of a run.") Path results,
             @Option(names = "--out", paramLabel = "DIR",

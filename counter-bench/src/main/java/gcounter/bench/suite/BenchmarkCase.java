@@ -65,7 +65,7 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
         return benchmark.startsWith(WHOLE_NODES);
     }
 
-    /** Whether others can be measured in the same fork: its node has to cost nothing while it waits for requests. */
+    /** Whether it can share a fork with other cases, which requires a node that uses no CPU while idle. */
     boolean canTakeTurns() {
         return isWholeNode() && params.containsKey("node")
                 && !params.getOrDefault("options", "").contains("--idle");
@@ -113,7 +113,7 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
         return resultKey().key().replaceAll("[^A-Za-z0-9.+]+", "-");
     }
 
-    /** Whether this score is its own. */
+    /** Whether a score belongs to this case. */
     boolean isOf(Score score) {
         return benchmark.endsWith("." + score.name()) && mode.shortLabel().equals(score.mode())
                 && resultParams().equals(score.params());

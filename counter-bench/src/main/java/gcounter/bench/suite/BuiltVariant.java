@@ -54,9 +54,9 @@ record BuiltVariant(String name, Path counter, NodeJvm jvm) {
     }
 
     /**
-     * Gives a fork that runs the node's classes the JDK and the options of this variant.
+     * Sets this variant's JDK for a fork that runs the node's classes.
      *
-     * @return the JVM options
+     * @return the JVM options that the fork needs as well
      */
     List<String> applyTo(ChainedOptionsBuilder fork) {
         if (jvm.jdk() != null) {

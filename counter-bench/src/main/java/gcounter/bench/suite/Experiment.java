@@ -16,15 +16,15 @@ import org.openjdk.jmh.runner.options.Options;
  *
  * @param arguments  the arguments of {@code bench}, so that the run can be resumed
  * @param selections benchmarks with their parameters. The first one's other options count for all
- * @param variants   of the node; each benchmark runs with all of them
+ * @param variants   the variants of the node; each benchmark runs with all of them
  * @param profile    the kind of flame graph; null for none
- * @param rule       null for the usual one, with a minute for each comparison, and five at the least
+ * @param rule       null for the usual one, with a minute for each comparison, and at least five minutes
  */
 record Experiment(List<String> arguments, List<? extends Options> selections, List<BuiltVariant> variants,
         Profile profile, StoppingRule rule) {
     private static final int LEAST_MINUTES = 5;
 
-    /** With the node as it is, and without flame graphs. */
+    /** Plans a run without variants or flame graphs. */
     Experiment(List<String> arguments, List<? extends Options> selections, StoppingRule rule) {
         this(arguments, selections, List.of(BuiltVariant.NONE), null, rule);
     }

@@ -22,7 +22,7 @@ final class Surroundings {
     private static final double NANOS = 1e9;
     private static final double HUNDREDTHS = 100;
     private static final double THOUSANDTHS = 1000;
-    // Places in /proc/stat's first line, and in /proc/self/stat from behind the program's name.
+    // Indexes into the first line of /proc/stat, and into /proc/self/stat after the program's name.
     private static final int IDLE = 3;
     private static final int WAITING = 4;
     private static final int STOLEN = 7;
@@ -33,7 +33,7 @@ final class Surroundings {
     /**
      * Ticks since the machine started; NaN on systems other than Linux.
      *
-     * @param own of this process and of its children that have ended
+     * @param own the ticks of this process and of its children that have ended
      */
     private record Ticks(double all, double busy, double stolen, double own) {}
 
@@ -52,8 +52,8 @@ final class Surroundings {
     /**
      * Returns the record of the run so far.
      *
-     * @param arguments with which {@code bench} repeats it; none when it can't
-     * @param flags     of the JVMs that measured
+     * @param arguments the arguments that resume the run; empty if it can't be resumed
+     * @param flags     the JVM options of the forks
      * @param earlier   how long the run took before it was resumed
      */
     Environment environment(String command, List<String> arguments, List<String> flags, Duration earlier) {

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param knee  the index of the knee among them, or {@link Knee#NONE}
  * @param says  the result of a search, as a sentence without its subject; null without a search
  */
-record Curve(@JsonProperty("series") String label, List<Step> steps, @JsonIgnore int knee,
+record Curve(@JsonProperty("series") String label, List<RateStep> steps, @JsonIgnore int knee,
              @JsonInclude(JsonInclude.Include.NON_NULL) String says) {
     /** Returns a curve for each series that has a finished test. */
     static List<Curve> of(Grid grid, Map<Point, TestFigures> tests) {
@@ -28,8 +28,8 @@ record Curve(@JsonProperty("series") String label, List<Step> steps, @JsonIgnore
         sorted.values().removeIf(Map::isEmpty);
         List<Curve> curves = new ArrayList<>();
         sorted.forEach((label, byRate) -> {
-            List<Step> steps = new ArrayList<>();
-            byRate.forEach((rate, repetitions) -> steps.add(new Step(rate, repetitions)));
+            List<RateStep> steps = new ArrayList<>();
+            byRate.forEach((rate, repetitions) -> steps.add(new RateStep(rate, repetitions)));
             int knee = grid.isSearch() ? Knee.of(steps, grid.mostP99()) : Knee.of(steps);
             curves.add(new Curve(label, steps, knee,
                     grid.isSearch() ? Knee.sentence(steps, knee, grid.mostP99()) : null));
@@ -38,13 +38,13 @@ record Curve(@JsonProperty("series") String label, List<Step> steps, @JsonIgnore
     }
 
     /** The step at the knee; null when there is none. */
-    Step kneeStep() {
+    RateStep kneeStep() {
         return knee == Knee.NONE ? null : steps.get(knee);
     }
 
     /** Formats the knee's rate. If the last rate is the knee, the true one may be higher. */
     String kneeText() {
-        Step step = kneeStep();
+        RateStep step = kneeStep();
         return step == null ? "less than " + Numbers.format(steps.get(0).rate())
                 : (knee == steps.size() - 1 ? "at least " : "") + Numbers.format(step.achieved());
     }

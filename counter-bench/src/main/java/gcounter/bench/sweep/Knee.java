@@ -21,17 +21,17 @@ final class Knee {
     private Knee() {
     }
 
-    static boolean carried(Step step, double mostP99) {
+    static boolean carried(RateStep step, double mostP99) {
         return step.keptUp() && step.valid() == Verdict.VALID && step.p99() <= mostP99;
     }
 
     /** Returns the index of the knee in a search: that of the last rate before the first that is not carried. */
-    static int of(List<Step> steps, double mostP99) {
+    static int of(List<RateStep> steps, double mostP99) {
         return (int) IntStream.range(0, steps.size()).takeWhile(i -> carried(steps.get(i), mostP99)).count() - 1;
     }
 
     /** Returns the result of a search, as a sentence without its subject. */
-    static String sentence(List<Step> steps, int knee, double mostP99) {
+    static String sentence(List<RateStep> steps, int knee, double mostP99) {
         String bound = " operations/s at p99 ≤ " + Numbers.format(mostP99) + " ms";
         if (knee == NONE) {
             return "carries less than " + Numbers.format(steps.get(0).rate()) + bound;
@@ -46,9 +46,9 @@ final class Knee {
     }
 
     /** Returns the index of the knee among steps in rising order of their rates, or {@link #NONE}. */
-    static int of(List<Step> steps) {
-        double best = steps.stream().filter(step -> step.keptUp() && step.hasLatencies()).mapToDouble(Step::p99).min()
-                .orElse(Double.NaN);
+    static int of(List<RateStep> steps) {
+        double best = steps.stream().filter(step -> step.keptUp() && step.hasLatencies()).mapToDouble(RateStep::p99)
+                .min().orElse(Double.NaN);
         return IntStream.range(0, steps.size()).filter(i -> carried(steps.get(i), SLOWER * best)).max().orElse(NONE);
     }
 }

@@ -27,7 +27,8 @@ record KneeSearch(double start, double most, double mostP99, int repetitions) {
      * @param tried the finished tests, by rate
      */
     double next(SortedMap<Double, List<TestFigures>> tried) {
-        List<Step> steps = tried.entrySet().stream().map(one -> new Step(one.getKey(), one.getValue())).toList();
+        List<RateStep> steps = tried.entrySet().stream().map(one -> new RateStep(one.getKey(), one.getValue()))
+                .toList();
         int knee = Knee.of(steps, mostP99);
         if (steps.isEmpty()) {
             return start;

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * @param reference the tests of the reference, in the same rounds
  */
 @JsonIncludeProperties({"series", "first", "rate", "ratios", "kept-up"})
-record SeriesComparison(String context, @JsonProperty("series") String label, String first, Step step,
-        Step reference) {
+record SeriesComparison(String context, @JsonProperty("series") String label, String first, RateStep step,
+        RateStep reference) {
     private static final double TEN = 10;
 
     /** Returns all comparisons of a sweep that have at least one round. */
@@ -39,8 +39,8 @@ record SeriesComparison(String context, @JsonProperty("series") String label, St
         List<TestFigures> theirs = grid.rounds(reference, rate, tests);
         int rounds = Math.min(own.size(), theirs.size());
         return new SeriesComparison(grid.hasOneRate() ? "" : "At " + Numbers.format(rate) + "/s: ",
-                series.label(grid.series()), reference.label(grid.series()), new Step(rate, own.subList(0, rounds)),
-                new Step(rate, theirs.subList(0, rounds)));
+                series.label(grid.series()), reference.label(grid.series()), new RateStep(rate, own.subList(0, rounds)),
+                new RateStep(rate, theirs.subList(0, rounds)));
     }
 
     @JsonProperty

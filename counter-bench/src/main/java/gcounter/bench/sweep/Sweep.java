@@ -171,7 +171,7 @@ final class Sweep {
         TestFigures figures = earlier.find(point);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             figures = figures == null || attempt > 0 ? tests.measure(point) : figures;
-            if (!figures.isDisturbed() || Knee.carried(new Step(point.rate(), List.of(figures)), grid.mostP99())) {
+            if (!figures.isDisturbed() || Knee.carried(new RateStep(point.rate(), List.of(figures)), grid.mostP99())) {
                 return figures;
             }
             console.accept(point.label() + " did not carry " + Numbers.format(point.rate()) + "/s while other programs "

@@ -93,7 +93,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
     private List<List<String>> knees() {
         List<List<String>> rows = new ArrayList<>();
         for (Curve curve : curves) {
-            Step knee = curve.kneeStep();
+            RateStep knee = curve.kneeStep();
             rows.add(List.of(curve.label(), curve.kneeText(), knee == null ? "" : Numbers.format(knee.p50()),
                     knee == null ? "" : Numbers.format(knee.p99())));
         }
@@ -104,7 +104,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
     private List<List<Object>> figures() throws IOException {
         List<List<Object>> rows = new ArrayList<>();
         for (Curve curve : curves) {
-            for (Step step : curve.steps()) {
+            for (RateStep step : curve.steps()) {
                 List<Object> row = new ArrayList<>(report.rows().get(rows.size()));
                 row.add(1, links.of(curve.label(), step.rate()));
                 if (step.valid() != Verdict.VALID) {
@@ -122,14 +122,14 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         for (int i = 0; i < curves.size(); i++) {
             Curve curve = curves.get(i);
             String color = Chart.color(i);
-            double[] achieved = column(curve, Step::achieved);
-            chart.dottedLine(curve.label() + ", p99", color, achieved, column(curve, Step::p99))
-                    .dashes(curve.label() + ", p50", color, achieved, column(curve, Step::p50));
+            double[] achieved = column(curve, RateStep::achieved);
+            chart.dottedLine(curve.label() + ", p99", color, achieved, column(curve, RateStep::p99))
+                    .dashes(curve.label() + ", p50", color, achieved, column(curve, RateStep::p50));
             if (report.repetitions() > 1) {
-                chart.ranges(curve.label() + ", p99 range", color, achieved, column(curve, Step::p99Least),
-                        column(curve, Step::p99Most));
+                chart.ranges(curve.label() + ", p99 range", color, achieved, column(curve, RateStep::p99Least),
+                        column(curve, RateStep::p99Most));
             }
-            Step knee = curve.kneeStep();
+            RateStep knee = curve.kneeStep();
             if (knee != null) {
                 chart.ring(curve.label() + ", knee", color, knee.achieved(), knee.p99());
             }
@@ -143,7 +143,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
 
     /** The rates of each series at which there is nothing to draw. */
     private String withoutLatencies() {
-        String all = curves.stream().filter(curve -> !curve.steps().stream().allMatch(Step::hasLatencies))
+        String all = curves.stream().filter(curve -> !curve.steps().stream().allMatch(RateStep::hasLatencies))
                 .map(curve -> curve.label() + " at " + curve.steps().stream().filter(step -> !step.hasLatencies())
                         .map(step -> Numbers.format(step.rate())).collect(Collectors.joining(", ")) + "/s")
                 .collect(Collectors.joining("; "));
@@ -152,18 +152,18 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
     }
 
     private Chart throughput() {
-        double[] rates = curves.stream().flatMapToDouble(curve -> curve.steps().stream().mapToDouble(Step::rate))
+        double[] rates = curves.stream().flatMapToDouble(curve -> curve.steps().stream().mapToDouble(RateStep::rate))
                 .sorted().toArray();
         Chart chart = new Chart("Throughput", new Axis("operations per second asked for", Scale.LOG),
                 new Axis("operations per second begun", Scale.LOG)).dashes("as asked", "slate", rates, rates);
         for (int i = 0; i < curves.size(); i++) {
-            chart.dottedLine(curves.get(i).label(), Chart.color(i), column(curves.get(i), Step::rate),
-                    column(curves.get(i), Step::achieved));
+            chart.dottedLine(curves.get(i).label(), Chart.color(i), column(curves.get(i), RateStep::rate),
+                    column(curves.get(i), RateStep::achieved));
         }
         return chart;
     }
 
-    private static double[] column(Curve curve, ToDoubleFunction<Step> figure) {
+    private static double[] column(Curve curve, ToDoubleFunction<RateStep> figure) {
         return curve.steps().stream().mapToDouble(figure).toArray();
     }
 }

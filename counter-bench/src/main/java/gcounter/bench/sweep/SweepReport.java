@@ -98,7 +98,7 @@ final class SweepReport {
         List<List<String>> rows = new ArrayList<>();
         for (Curve curve : curves) {
             for (int i = 0; i < curve.steps().size(); i++) {
-                Step step = curve.steps().get(i);
+                RateStep step = curve.steps().get(i);
                 List<String> row = new ArrayList<>(List.of(curve.label(), Numbers.format(step.rate()),
                         Numbers.format(step.achieved()), Numbers.format(step.p50()), Numbers.format(step.p99()),
                         range(step)));
@@ -111,7 +111,7 @@ final class SweepReport {
         return rows;
     }
 
-    private String range(Step step) {
+    private String range(RateStep step) {
         return repetitions == 1 || !step.hasLatencies() ? ""
                 : Numbers.format(step.p99Least()) + " – " + Numbers.format(step.p99Most());
     }

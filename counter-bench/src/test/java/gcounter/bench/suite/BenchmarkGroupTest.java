@@ -138,15 +138,15 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     @Test
     void sparesCasesThatNoHeadlineIsAboutWhenTimeIsShort() throws Exception {
         BenchmarkCase counter = node("counter", "4096");
-        BenchmarkCase rival = node("mutex", "4096");
+        BenchmarkCase mutex = node("mutex", "4096");
         BenchmarkCase floor = node("floor", "4096");
-        run(0, StoppingRule.forMany(Duration.ofHours(1)), Map.of(counter, 0.05, rival, 0.05, floor, 0.3));
+        run(0, StoppingRule.forMany(Duration.ofHours(1)), Map.of(counter, 0.05, mutex, 0.05, floor, 0.3));
         assertThat(forks.get(floor)).hasSize(3);
-        assertThat(forks.get(rival)).hasSizeGreaterThan(6).hasSameSizeAs(forks.get(counter));
+        assertThat(forks.get(mutex)).hasSizeGreaterThan(6).hasSameSizeAs(forks.get(counter));
     }
 
     @Test
-    void keepsAllRivalsWhereSeveralHeadlinesHaveABestOfTheirOwn() throws Exception {
+    void keepsAllBaselinesWhereSeveralHeadlinesHaveABestOfTheirOwn() throws Exception {
         BenchmarkCase counter = cold("counter");
         BenchmarkCase dear = cold("cas_per_add");
         run(0, StoppingRule.forMany(Duration.ofHours(1)), Map.of(counter, 0.05, cold("mutex"), 0.05, dear, 0.5));

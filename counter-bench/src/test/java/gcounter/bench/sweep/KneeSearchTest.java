@@ -28,7 +28,8 @@ class KneeSearchTest {
             tried.computeIfAbsent(rate, key -> new ArrayList<>()).add(figures);
             assertThat(++tests).isLessThan(100);
         }
-        List<Step> steps = tried.entrySet().stream().map(one -> new Step(one.getKey(), one.getValue())).toList();
+        List<RateStep> steps = tried.entrySet().stream().map(one -> new RateStep(one.getKey(), one.getValue()))
+                .toList();
         return Knee.sentence(steps, Knee.of(steps, 10), 10);
     }
 

@@ -11,9 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class KneeTest {
     /** @param p99 followed by a ! when it was not kept up with, or by a ? when there was no verdict */
-    private static Step step(String p99) {
+    private static RateStep step(String p99) {
         double millis = Double.parseDouble(p99.replaceAll("[!?]", ""));
-        return new Step(1000, List.of(FakeFigures.of(p99.endsWith("?") ? Verdict.UNKNOWN : Verdict.VALID,
+        return new RateStep(1000, List.of(FakeFigures.of(p99.endsWith("?") ? Verdict.UNKNOWN : Verdict.VALID,
                 p99.endsWith("!") ? 0.5 : 0, millis, Map.of())));
     }
 
@@ -25,7 +25,7 @@ class KneeTest {
         "it is not hidden by a rate without latencies | 1 NaN | 0",
         "none when no rate is kept up with | 1! NaN | -1"})
     void theKneeIs(String what, String p99s, int knee) {
-        List<Step> steps = Stream.of(p99s.split(" ")).map(KneeTest::step).toList();
+        List<RateStep> steps = Stream.of(p99s.split(" ")).map(KneeTest::step).toList();
         assertThat(Knee.of(steps)).as(what).isEqualTo(knee);
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** The tests of one series at one rate, summarised by medians. A figure that no test measured is NaN. Immutable. */
-record Step(double rate, List<TestFigures> tests) {
+record RateStep(double rate, List<TestFigures> tests) {
     double median(SweepFigure figure) {
         return median(test -> test.get(figure));
     }
