@@ -55,10 +55,10 @@ final class CounterCheck {
             return new CheckResult(Verdict.UNKNOWN, "The sum of the adds leaves the range of 64 bits.",
                     Map.of());
         }
-        return judge(history, reads, adds, sums);
+        return checkReads(history, reads, adds, sums);
     }
 
-    private CheckResult judge(History history, List<Integer> reads, long adds, AcceptableSums sums) {
+    private CheckResult checkReads(History history, List<Integer> reads, long adds, AcceptableSums sums) {
         List<Integer> wrong = reads.stream()
                 .filter(row -> sums.contains(history.value(row)) == SubsetSums.Answer.NO).toList();
         List<?> errors = wrong.stream()

@@ -138,7 +138,7 @@ public final class TestRun {
                 console.line(missing);
             }
             TestRecord recorded = conductor.recorded();
-            Verdict valid = judge(recorded, conditions, store);
+            Verdict valid = checkAndReport(recorded, conditions, store);
             if (recorded.interrupted()) {
                 throw new InterruptedException();
             }
@@ -210,7 +210,7 @@ public final class TestRun {
     }
 
     /** Runs the checks, stores the results, prints the summary, and writes the report. */
-    private Verdict judge(TestRecord recorded, Conditions conditions, TestDirectory store)
+    private Verdict checkAndReport(TestRecord recorded, Conditions conditions, TestDirectory store)
             throws IOException, InterruptedException {
         TestResults results = new TestResults(recorded, options);
         results.map().put("version", ProgramVersion.number());

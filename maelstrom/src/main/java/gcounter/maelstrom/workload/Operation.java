@@ -4,7 +4,7 @@ package gcounter.maelstrom.workload;
 public enum Operation {
     ADD("add"),
     READ("read"),
-    /** A read after the faults are healed, by which the counter is judged. */
+    /** A read after the faults are healed, which has to return the full sum. */
     FINAL_READ("read");
 
     private final String label;
