@@ -146,7 +146,7 @@
                   <arg value="${java.home}"/>
                   <arg value="${project.build.directory}/counter-bench-app.jar"/>
                   <arg value="${project.build.directory}/class-data${java.home}"/>
-                  <arg value="gcounter.bench.baseline.LockedNode"/>
+                  <arg value="gcounter.bench.baseline.MutexNode"/>
                   <arg value="mutex"/>
                 </exec>
               </target>

@@ -6,6 +6,7 @@ import gcounter.node.flusher.StatsLine;
 import gcounter.node.handler.RequestHandler;
 import gcounter.node.handler.StdinHandler;
 import gcounter.node.handler.Warnings;
+import gcounter.node.intake.HandOver;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
 import gcounter.node.wire.Outbox;
@@ -37,11 +38,16 @@ public final class CounterNode {
     private CounterNode() {}
 
     public static void main(String[] args) {
+        Intake intake = new Intake(1, QUEUE);
+        run(args, intake, intake.lane(0));
+    }
+
+    /** Runs the node with this hand-over. A baseline brings its own. */
+    public static void run(String[] args, HandOver intake, HandOver.Writer lane) {
         NodeOptions options = new NodeOptions();
-        if (args.length > 0 && !parse(args, options)) {
-            return;
+        if (args.length == 0 || parse(args, options)) {
+            run(options, intake, lane);
         }
-        run(options);
     }
 
     /** Called only if there are arguments, because loading picocli would double the time to start. */
@@ -62,12 +68,11 @@ public final class CounterNode {
         return true;
     }
 
-    private static void run(NodeOptions options) {
+    private static void run(NodeOptions options, HandOver intake, HandOver.Writer lane) {
         LongSupplier clock = new SystemClock();
         Warnings warnings = new Warnings(System.err, clock);
-        Intake intake = new Intake(1, QUEUE);
         Outbox outbox = new StreamOutbox(new FileOutputStream(FileDescriptor.out));
-        Flusher flusher = new Flusher(intake, outbox, clock, new Random(seed()), options.flusherSettings());
+        Flusher flusher = new Flusher(intake, outbox, clock, new Random(seed()), options.flusherSettings(), null);
         Failure failure = new Failure();
         Thread.setDefaultUncaughtExceptionHandler(failure);
         DutyCycle dutyCycle = new DutyCycle(flusher, intake, options.flusher == NodeOptions.Turns.combining,
@@ -77,8 +82,7 @@ public final class CounterNode {
         Runtime.getRuntime().addShutdownHook(new Termination(dutyCycle, flusherThread));
 
         Thread.currentThread().setName("handler");
-        RequestHandler handler = new RequestHandler(
-                new Submitter(intake, intake.lane(0), clock, options.maxWaiting), warnings);
+        RequestHandler handler = new RequestHandler(new Submitter(intake, lane, clock, options.maxWaiting), warnings);
         try {
             new StdinHandler(handler, dutyCycle, options.idle, clock, warnings)
                     .run(new FileInputStream(FileDescriptor.in));

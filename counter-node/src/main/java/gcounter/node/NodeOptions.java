@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 
 /** The node's command line: every setting with its default. Constants of enums are spelled as on the command line. */
 @Command(name = "counter", mixinStandardHelpOptions = true, versionProvider = ProgramVersion.class, sortOptions = false,
-        showDefaultValues = true, usageHelpWidth = 100,
+        showDefaultValues = true,
         description = {
             "A node of a grow-only counter for Maelstrom's g-counter workload. It reads messages from stdin,"
                 + " writes messages to stdout, and stores its total in seq-kv.", ""})
@@ -34,9 +34,9 @@ final class NodeOptions {
     Reads reads = Reads.view;
 
     @Option(names = "--flusher", paramLabel = "combining|thread", description = {
-        "Which thread runs the flusher. combining: the handler that has published a batch, if the flusher is idle,"
-            + " and otherwise the flusher's own thread. thread: only its own thread, at the cost of a hand-over for"
-            + " each batch."})
+        "Which thread runs the flusher. combining: the handler that has published a batch, if the flusher is idle"
+            + " and the batch is below 16 KiB, and otherwise the flusher's own thread. thread: only its own thread, at"
+            + " the cost of a hand-over for each batch."})
     Turns flusher = Turns.combining;
 
     @Option(names = "--idle", paramLabel = "park|yield|spin", description = {

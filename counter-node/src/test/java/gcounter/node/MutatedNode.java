@@ -10,36 +10,50 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.TreeMap;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** Changes the node's source, compiles it, and loads it with the tests beside the original. */
 public final class MutatedNode {
-    private static final Path SOURCES = Path.of("src", "main", "java", "gcounter", "node");
-
     private final Path directory;
-    private final Set<Path> sources = new LinkedHashSet<>();
+    /** The changes of each file, the last in the file first, so that none moves another. */
+    private final Map<Path, TreeMap<Integer, Change>> changes = new HashMap<>();
+
+    private record Change(int end, String code) {}
 
     /** @param directory an empty directory for sources and classes */
     public MutatedNode(Path directory) {
         this.directory = directory;
     }
 
-    /** @param replacements pairs of a text that the source has once, and its replacement */
-    public MutatedNode mutate(String source, String... replacements) throws IOException {
-        Path mutated = directory.resolve(Path.of(source).getFileName());
-        String text = Files.readString(sources.contains(mutated) ? mutated : SOURCES.resolve(source));
-        for (int i = 0; i < replacements.length; i += 2) {
-            assertThat(text.split(Pattern.quote(replacements[i]), -1))
-                    .as("the safeguard '%s' stands in %s once", replacements[i], source).hasSize(2);
-            text = text.replace(replacements[i], replacements[i + 1]);
-        }
-        sources.add(Files.writeString(mutated, text));
+    /** Replaces a method's statements, or a variable's value. {@link SourcePlaces} explains the names. */
+    MutatedNode replace(String name, String code) {
+        SourcePlaces.Place place = SourcePlaces.named(name);
+        return change(place.file(), place.start(), place.end(), code);
+    }
+
+    /** Puts statements before those of a method. */
+    MutatedNode prepend(String name, String statements) {
+        SourcePlaces.Place place = SourcePlaces.named(name);
+        return change(place.file(), place.start(), place.start(), statements);
+    }
+
+    /** Declares a field beside a method. */
+    MutatedNode declare(String name, String field) {
+        SourcePlaces.Place place = SourcePlaces.named(name);
+        return change(place.file(), place.end() + 1, place.end() + 1, field);
+    }
+
+    private MutatedNode change(Path file, int start, int end, String code) {
+        changes.computeIfAbsent(file, any -> new TreeMap<>(Comparator.reverseOrder()))
+                .put(start, new Change(end, code));
         return this;
     }
 
@@ -47,13 +61,19 @@ public final class MutatedNode {
      * Makes the node use another slot as soon as one add waits, and return to its main slot after 1 ms without a
      * commit. These rules affect speed alone, and so an exploration needs few adds and timers.
      */
-    public MutatedNode eager() throws IOException {
-        return mutate("store/Slots.java", "waiting > most && ", "", "kv.roundTrip() < LONG_ROUND_TRIP", "false",
-                "CALM * kv.roundTrip()", "LONG_ROUND_TRIP");
+    public MutatedNode eager() {
+        return replace("Pacing.pays", "return true;")
+                .replace("Pacing.isTimeToSettle", "return hasPassed(LONG_ROUND_TRIP, now);");
     }
 
     /** Compiles the changed classes. The loader has its own copy of the node and its tests. */
     public URLClassLoader load() throws IOException, URISyntaxException {
+        List<Path> sources = new ArrayList<>();
+        for (Map.Entry<Path, TreeMap<Integer, Change>> file : changes.entrySet()) {
+            StringBuilder text = new StringBuilder(Files.readString(file.getKey()));
+            file.getValue().forEach((start, change) -> text.replace(start, change.end, change.code));
+            sources.add(Files.writeString(directory.resolve(file.getKey().getFileName()), text));
+        }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter output = new StringWriter();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {

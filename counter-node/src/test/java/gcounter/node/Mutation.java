@@ -1,9 +1,9 @@
 package gcounter.node;
 
-import java.io.IOException;
+import gcounter.node.safeguard.Safeguard;
 import java.nio.file.Path;
 
-/** All safeguards of the node, each with the change of its source that removes it. */
+/** The ways to break the node. Each removes a {@link Safeguard}, which it finds by its mark. */
 public enum Mutation {
     TOKEN_IS_THE_NODES_NAME,
     TOKEN_OF_ONE_BIT,
@@ -22,7 +22,7 @@ public enum Mutation {
     MERGE_GOES_DOWN,
     BARRIER_IS_CONSTANT,
     SURVEY_SKIPS_ITS_OWN_SLOT,
-    SURVEY_IGNORES_ITS_OWN_TOTAL,
+    SURVEY_SKIPS_ITS_KEYED_SLOT,
     KEYS_ARE_NOT_COMPARED,
     KEYS_IN_A_SECOND_OPERATION,
     NO_FENCE,
@@ -45,111 +45,80 @@ public enum Mutation {
     MAIN_SLOT_KEEPS_ITS_ANNOUNCEMENT,
     SLOTS_USED_BESIDE_EARLIER_VERSIONS;
 
-    /** The simulated store, which also has safeguards that the node relies on. */
-    private static final String STORE = "../../../../test/java/gcounter/node/simulation/StaleStore.java";
-
     /** The node without the safeguard. */
-    public MutatedNode in(Path directory) throws IOException {
+    public MutatedNode in(Path directory) {
         MutatedNode node = new MutatedNode(directory);
         return switch (this) {
-            case TOKEN_IS_THE_NODES_NAME -> node.mutate("flusher/Flusher.java",
-                    "new Slots(kv, self, token,", "new Slots(kv, self, self,");
-            case TOKEN_OF_ONE_BIT -> node.mutate("flusher/Flusher.java",
-                    "Long.toHexString(random.nextLong())", "Long.toHexString(random.nextLong() & 1)");
-            case IDS_START_AT_ONE -> node.mutate("store/SeqKv.java", "random.nextLong(1, FIRST_ID_BOUND)", "1");
-            case SUM_BEFORE_DRAIN -> node
-                    .mutate("flusher/Flusher.java", "        now = clock.getAsLong();",
-                            "        groupCommit.sumBefore = intake.sum(); now = clock.getAsLong();")
-                    .mutate("flusher/GroupCommit.java", "private long base;", "private long base; long sumBefore;",
-                            "return base + intake.sum();", "return base + sumBefore;");
-            case ACKNOWLEDGED_WHEN_DRAINED ->
-                    node.mutate("flusher/GroupCommit.java", "if (ackLocal) {", "if (ackLocal || !stopped) {");
+            case TOKEN_IS_THE_NODES_NAME -> node.replace("no two processes have one token", "node");
+            case TOKEN_OF_ONE_BIT ->
+                    node.replace("no two processes have one token", "Long.toHexString(random.nextLong() & 1)");
+            case IDS_START_AT_ONE -> node.replace("no answer to a predecessor matches", "1");
+            case SUM_BEFORE_DRAIN -> node.replace("the sum is read after the drain", "return base + before;")
+                    .declare("the sum is read after the drain", "long before;")
+                    .prepend("Flusher.doWork", "if (replica != null) replica.groupCommit.before = intake.sum();");
+            case ACKNOWLEDGED_WHEN_DRAINED -> node.replace("an add waits for its commit", "false");
             case ACKNOWLEDGED_BEFORE_THE_COMMIT ->
-                    node.mutate("flusher/GroupCommit.java", "acknowledge(groups.removeFirst().end);",
-                            "groups.clear(); acknowledge(end());");
-            case TOTALS_ARE_RELATIVE -> node.mutate("store/Slot.java",
-                    "if (found.covers(target)) {", "if (found.total() < 0) {",
-                    "                commit(target, keys);",
-                    "                commit(new SlotValue(found.total() + target.total() - committed, 0, 0), keys);");
-            case FAILED_CAS_IS_BELIEVED -> node.mutate("store/Slot.java",
-                    "            doubt(aimed);\n        } else {\n            findOut(aimed, aimedKeys);",
-                    "            doubt(aimed);\n        } else {\n            committed(aimed);");
-            case DOUBT_IS_BELIEVED -> node.mutate("store/Slot.java",
-                    "            doubt(aimed);", "            committed(aimed);");
-            case CLAIM_WITHOUT_READING -> node.mutate("store/Claim.java",
-                    "        } else {\n            look();", "        } else {\n"
-                            + "            listener.onClaimed(aimed, inherited);");
-            case CLAIM_BELIEVES_WHAT_IS_OLDER -> node.mutate("store/Claim.java",
-                    "there.total() < found", "there.total() < 0");
-            case RESTART_SKIPS_THE_PEERS ->
-                    node.mutate("flusher/Flusher.java", "survey.readSlots(this::open);", "open();");
-            case NEW_NAME_SKIPS_THE_SLOTS ->
-                    node.mutate("flusher/Flusher.java", "inherited || settings.listsSlots()", "inherited");
-            case DEPARTED_NODES_DO_NOT_COUNT -> node.mutate("flusher/Flusher.java",
-                    "new GCounter(init.nodeIds(), settings.listsSlots())", "new GCounter(init.nodeIds())");
-            case MERGE_GOES_DOWN -> node.mutate("crdt/GCounter.java",
-                    "total <= totals[known]", "total == totals[known]");
-            case BARRIER_IS_CONSTANT -> node.mutate("store/Survey.java", "rounds++", "rounds");
+                    node.prepend("a commit acknowledges its own adds", "ticket = adds.ticket();");
+            case TOTALS_ARE_RELATIVE -> node.declare("totals are absolute", "long delta;")
+                    .prepend("a failed CAS is in doubt", "delta = target.total() - held.total();")
+                    .prepend("totals are absolute", "target = new SlotValue(found.total() + delta, 0);");
+            case FAILED_CAS_IS_BELIEVED -> node.replace("a read ends the doubt", "finish();");
+            case DOUBT_IS_BELIEVED -> node.replace("a failed CAS is in doubt", "finish();");
+            case CLAIM_WITHOUT_READING ->
+                    node.replace("a read follows a failed claim", "listener.onClaimed(target, false);");
+            case CLAIM_BELIEVES_WHAT_IS_OLDER -> node.replace("a claim ignores older states", "false");
+            case RESTART_SKIPS_THE_PEERS -> node.replace("no read falls below a predecessor's", "false");
+            case NEW_NAME_SKIPS_THE_SLOTS -> node.replace("no read falls below a predecessor's", "main.isInherited()");
+            case DEPARTED_NODES_DO_NOT_COUNT -> node.replace("departed nodes count", "false");
+            case MERGE_GOES_DOWN -> node.replace("totals only grow", "known != null && total != totals[known]");
+            case BARRIER_IS_CONSTANT -> node.replace("each barrier is unique", "owner.token()");
             case SURVEY_SKIPS_ITS_OWN_SLOT ->
-                    node.mutate("store/Survey.java",
-                            "own.confirm(total -> round.onRead(self, total));", "round.onRead(self, -1);");
-            case SURVEY_IGNORES_ITS_OWN_TOTAL -> node.mutate("store/Survey.java",
-                    "round.onRead(self, total)", "round.onRead(self, -1)");
-            case KEYS_ARE_NOT_COMPARED -> node.mutate(STORE, "if (!knownKeys.isEmpty()) {", "if (false) {");
-            case KEYS_IN_A_SECOND_OPERATION -> node.mutate("store/Slot.java",
-                    "        SeqKv.Call call = kv.cas(key, from, target.text(ownerText), creates, keys, this);\n"
-                            + "        keyed = keys.isEmpty() ? null : call;",
-                    "        kv.cas(key, from, target.text(ownerText), creates, reply -> {\n"
-                            + "            if (reply.succeeded()) { kv.cas(key, target.text(ownerText),"
-                            + " target.text(ownerText), false, keys, this); } else { accept(reply); } });");
-            case NO_FENCE -> node.mutate("store/Slot.java",
-                    "            raiseFence(aimed, answer.value());", "            refused(held, answer.value());");
-            case REPEATS_ACKNOWLEDGED_BEFORE_THE_FENCE -> node.mutate("store/Slot.java",
-                    "        SlotValue raised = new", "        listener.onKeysKnown(held.total(), known);\n"
-                            + "        SlotValue raised = new",
-                    "        hold(value);\n        listener.onKeysKnown(value.total(), known);",
-                    "        hold(value);");
-            case REPEATS_ACKNOWLEDGED_UNSEEN -> node.mutate("flusher/Flusher.java",
-                    "survey.readSlots(() -> keyedAdds.acknowledgeRepeats(repeats));",
-                    "keyedAdds.acknowledgeRepeats(repeats);");
-            case SAME_KEY_TWICE_IN_A_GROUP -> node.mutate("flusher/KeyedAdds.java",
-                    " && !keys.containsKey(waiting.peekFirst().key())", "");
-            case DOUBT_WITH_KEYS -> node.mutate("store/Slot.java",
-                    "} else if (aimedKeys.isEmpty() && !inDoubt && !creates) {", "} else if (!inDoubt && !creates) {");
-            case VALUES_RECUR -> node.mutate("store/Slot.java",
-                    "new SlotValue(held.total(), refused.fence() + 1,",
-                    "new SlotValue(held.total(), 1 - refused.fence(),");
-            case OTHER_SLOTS_ARE_NOT_CLAIMED -> node.mutate("store/Slots.java",
-                    "unclaimed = Math.max(0, main.announced() - 1);", "unclaimed = 0; open();");
-            case SLOTS_USED_BEFORE_THEY_ARE_ANNOUNCED -> node.mutate("store/Slots.java",
-                    "open = Math.max(1, Math.min(most, main.announced()));", "open = most;");
-            case SLOTS_USED_WHILE_THE_MAIN_SLOT_TAKES_OVER ->
-                    node.mutate("store/Slots.java", "        open = 1; // from", "        // from");
-            case COMMITS_BESIDE_KEYS -> node.mutate("store/Slots.java", "keyed ? null : next(", "next(");
-            case MAIN_SLOT_STAYS_BEHIND -> node.mutate("store/Slots.java",
-                    "total > committed || isTimeToSettle(total, now) ?", "total > committed ?");
-            case SURVEY_READS_MAIN_SLOTS_ALONE -> node.mutate("store/Survey.java",
-                    "slot < to;", "slot < 0;");
-            case CLAIM_FORGETS_THE_OTHER_SLOTS -> node.mutate("store/Claim.java",
-                    "Math.max(there.slots(), initial.slots())", "initial.slots()");
-            case ANSWERS_BEFORE_ALL_SLOTS_ARE_CLAIMED -> node.mutate("store/Slots.java",
-                    "            if (unclaimed == 0) {\n                listener.onClaimed(total, inherited);",
-                    "            if (total >= 0) {\n                listener.onClaimed(total, inherited);",
-                    "                listener.onClaimed(committed, true);", "");
-            case OTHER_SLOTS_ARE_READ_AND_NOT_FENCED -> node.mutate("store/Slots.java",
-                    "                add(new InheritedListener());", "                Slot.Listener read = new"
-                            + " InheritedListener();\n                kv.read(gcounter.node.wire.Outbox.quote("
-                            + "Slot.name(nodeId, i)),"
-                            + " reply -> read.onClaimed(SlotValue.totalOf(reply.value()), true));");
+                    node.replace("a fresh read confirms the main slot", "round.missing--;");
+            case SURVEY_SKIPS_ITS_KEYED_SLOT -> node.replace("every other entry is read",
+                    "counter.entriesBesides(owner.node()); others.remove(owner.node() + \"+keys\")");
+            case KEYS_ARE_NOT_COMPARED -> node.replace("the store compares keys", "return JSON.createObjectNode();");
+            case KEYS_IN_A_SECOND_OPERATION -> node.replace("keys and total are one transaction", """
+                    return owner.kv().call(bodyStart, answer -> {
+                        String same = SeqKv.cas(key, text(target), text(target), false);
+                        if (answer.succeeded()) cas = owner.kv().call(same + keys, this::onAnswer);
+                        else onAnswer(answer);
+                    });""");
+            case NO_FENCE -> node.prepend("a refused commit is fenced off",
+                    "if (!cancelled) { refuse(held, known); return; }");
+            case REPEATS_ACKNOWLEDGED_BEFORE_THE_FENCE ->
+                    node.prepend("a refused commit is fenced off", "listener.onRefused(known);");
+            case REPEATS_ACKNOWLEDGED_UNSEEN ->
+                    node.replace("reads include an acknowledged repeat", "repeats.acknowledge(ticket);");
+            case SAME_KEY_TWICE_IN_A_GROUP -> node.replace("a group has each key once", "return false;");
+            case DOUBT_WITH_KEYS -> node.replace("a read follows a failed CAS with keys",
+                    "held = target; target = null;");
+            case VALUES_RECUR -> node.replace("no value recurs", "new Value(held.total, 1 - target.fence)");
+            case COMMITS_BESIDE_KEYS -> node.replace("one commit with keys at a time",
+                    "return target == null || cas != null;")
+                    .prepend("KeyedSlot.commit", "if (cas != null) owner.kv().forget(cas);");
+            case OTHER_SLOTS_ARE_NOT_CLAIMED -> node.replace("all announced slots are claimed", "done.run();");
+            case ANSWERS_BEFORE_ALL_SLOTS_ARE_CLAIMED ->
+                    node.replace("all announced slots are claimed", "done.run(); claimUpTo(announcement, () -> { });")
+                    .replace("the largest total is the node's", "return main.total();");
+            case OTHER_SLOTS_ARE_READ_AND_NOT_FENCED -> node.replace("all announced slots are claimed", """
+                    owner.kv().read(SlotKeys.key(owner.node(), 1), answer -> {
+                        read = SlotValue.totalOf(answer.value());
+                        done.run();
+                    });""").declare("all announced slots are claimed", "long read;")
+                    .replace("the largest total is the node's", "return Math.max(main.total(), read);");
             case OTHER_SLOTS_TAKEN_FROM_A_SUCCESSOR ->
-                    node.mutate("store/Slots.java", "slot.claim(main);", "slot.claim();");
-            case SLOTS_ANNOUNCED_IN_THE_OLD_FORM -> node.mutate("store/SlotValue.java",
-                    "(slots > 1 ? \",\\\"atLeast\\\":\" : \",\\\"total\\\":\")", "\",\\\"total\\\":\"");
-            case MAIN_SLOT_KEEPS_ITS_ANNOUNCEMENT -> node.mutate("store/Slots.java",
-                    "main.holds(total, single)", "main.holds(total, main.announced())",
-                    "        main.announce(single);\n", "");
-            case SLOTS_USED_BESIDE_EARLIER_VERSIONS ->
-                    node.mutate("store/Slots.java", "allRead = all;", "allRead = true;");
+                    node.replace("the main slot confirms each further claim", "ours.run();");
+            case SLOTS_USED_BEFORE_THEY_ARE_ANNOUNCED -> node.replace("only announced slots are used", "most");
+            case SLOTS_USED_WHILE_THE_MAIN_SLOT_TAKES_OVER ->
+                    node.replace("an announcement ends when its end is sent", "announced");
+            case MAIN_SLOT_STAYS_BEHIND -> node.replace("the main slot takes the newest total", "return null;");
+            case MAIN_SLOT_KEEPS_ITS_ANNOUNCEMENT ->
+                    node.replace("the main slot takes the newest total", "return main;")
+                    .replace("a settled node announces no others", "return main.holds(total, main.announced());");
+            case SURVEY_READS_MAIN_SLOTS_ALONE -> node.replace("announced slots are read", "");
+            case CLAIM_FORGETS_THE_OTHER_SLOTS -> node.replace("a claim keeps the announcement", "leastSlots");
+            case SLOTS_ANNOUNCED_IN_THE_OLD_FORM -> node.replace("readers of one slot reject several", "TOTAL");
+            case SLOTS_USED_BESIDE_EARLIER_VERSIONS -> node.prepend("one slot beside earlier versions", "all = true;");
         };
     }
 }

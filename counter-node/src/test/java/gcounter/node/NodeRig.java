@@ -2,6 +2,7 @@ package gcounter.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.handler.RequestHandler;
@@ -65,19 +66,26 @@ public final class NodeRig {
     /** Makes a node with these random numbers. */
     public NodeRig(LongSupplier clock, LongSupplier flusherClock, Random random, FlusherSettings settings,
             int maxHeldAdds, int handlerCount) {
-        this(clock, flusherClock, random, settings, maxHeldAdds, handlerCount, null);
+        this(clock, flusherClock, random, settings, maxHeldAdds, handlerCount, null, null);
     }
 
     /** Makes a node that writes to {@code stdout}. */
     public NodeRig(LongSupplier clock, FlusherSettings settings, OutputStream stdout) {
-        this(clock, clock, new Random(1), settings, 1 << 20, 1, stdout);
+        this(clock, clock, new Random(1), settings, 1 << 20, 1, stdout, null);
+    }
+
+    /** Makes a node that takes adds with keys, unless the extension is null. */
+    public NodeRig(LongSupplier clock, LongSupplier flusherClock, long seed, FlusherSettings settings,
+            Extension extension) {
+        this(clock, flusherClock, new Random(seed), settings, 1 << 20, 1, null, extension);
     }
 
     private NodeRig(LongSupplier clock, LongSupplier flusherClock, Random random, FlusherSettings settings,
-            int maxHeldAdds, int handlerCount, OutputStream stdout) {
+            int maxHeldAdds, int handlerCount, OutputStream stdout, Extension extension) {
         this.clock = clock;
         intake = new Intake(handlerCount, 1 << 8);
-        flusher = new Flusher(intake, new StreamOutbox(stdout == null ? out : stdout), flusherClock, random, settings);
+        flusher = new Flusher(intake, new StreamOutbox(stdout == null ? out : stdout), flusherClock, random, settings,
+                extension);
         Warnings warnings = new Warnings(new PrintStream(err, true, StandardCharsets.UTF_8), clock);
         for (int i = 0; i < handlerCount; i++) {
             Submitter submitter = new Submitter(intake, intake.lane(i), clock, maxHeldAdds);
@@ -146,6 +154,10 @@ public final class NodeRig {
     public List<JsonNode> exchange(String line) {
         read(line);
         return turn();
+    }
+
+    public Submitter submitter(int handler) {
+        return submitters.get(handler);
     }
 
     public Intake intake() {

@@ -7,24 +7,36 @@ import gcounter.node.wire.Client;
  * Two sets of columns that take turns: handlers fill one while the flusher empties the other. The caller holds a lock
  * for {@link #put} and {@link #exchange}.
  */
-final class DoubleBuffer {
+public final class DoubleBuffer {
     private static final class Columns {
-        final Client[] clients = new Client[AddPath.CAPACITY];
-        final long[] messageIds = new long[AddPath.CAPACITY];
-        final long[] readAts = new long[AddPath.CAPACITY];
-        final long[] deltas = new long[AddPath.CAPACITY];
+        final Client[] clients;
+        final long[] messageIds;
+        final long[] readAts;
+        final long[] deltas;
         int length;
+
+        Columns(int capacity) {
+            clients = new Client[capacity];
+            messageIds = new long[capacity];
+            readAts = new long[capacity];
+            deltas = new long[capacity];
+        }
     }
 
-    private Columns filling = new Columns();
-    private Columns taken = new Columns();
+    private Columns filling;
+    private Columns taken;
     private long total;
 
+    public DoubleBuffer(int capacity) {
+        filling = new Columns(capacity);
+        taken = new Columns(capacity);
+    }
+
     /** Puts an add; false when there is no room. Holds the lock. */
-    boolean put(Client client, long messageId, long readAt, long delta) {
+    public boolean put(Client client, long messageId, long readAt, long delta) {
         Columns columns = filling;
         int place = columns.length;
-        if (place == AddPath.CAPACITY) {
+        if (place == columns.clients.length) {
             return false;
         }
         if (columns.clients[place] != client) {
@@ -39,7 +51,7 @@ final class DoubleBuffer {
     }
 
     /** Exchanges the two sets of columns, and returns the sum of all adds so far. Flusher, with the lock. */
-    long exchange() {
+    public long exchange() {
         Columns emptied = taken;
         taken = filling;
         filling = emptied;
@@ -47,7 +59,7 @@ final class DoubleBuffer {
     }
 
     /** Drains the columns that the last exchange has taken. Flusher, without the lock. */
-    void drain(Lane.Sink sink) {
+    public void drain(Lane.Sink sink) {
         Columns columns = taken;
         for (int i = 0; i < columns.length; i++) {
             sink.onRequest(columns.clients[i], columns.messageIds[i], columns.readAts[i], columns.deltas[i]);

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class LockedAddPath implements AddPath {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition room = lock.newCondition();
-    private final DoubleBuffer adds = new DoubleBuffer();
+    private final DoubleBuffer adds = new DoubleBuffer(CAPACITY);
 
     @Override
     public void put(int handler, Client client, long messageId, long delta, int burst) {

@@ -26,7 +26,7 @@ final class NodeAddPath implements AddPath {
     public long drain(Lane.Sink sink) {
         intake.drain(event -> { }, sink, GROUP);
         long sum = intake.sum();
-        intake.release(0);
+        intake.release();
         return sum;
     }
 }

@@ -5,7 +5,7 @@ import gcounter.node.wire.Client;
 
 /** The same as {@link LockedAddPath}, with {@code synchronized}. */
 final class SynchronizedAddPath implements AddPath {
-    private final DoubleBuffer adds = new DoubleBuffer();
+    private final DoubleBuffer adds = new DoubleBuffer(CAPACITY);
 
     @Override
     public void put(int handler, Client client, long messageId, long delta, int burst) {

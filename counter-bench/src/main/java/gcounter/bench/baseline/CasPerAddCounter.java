@@ -2,6 +2,7 @@ package gcounter.bench.baseline;
 
 import gcounter.node.intake.Event;
 import gcounter.node.store.SeqKv;
+import gcounter.node.wire.ByteBuilder;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
@@ -22,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  * second one fails. If the reply to the second one arrives first, the node tries the add again. The number does not say
  * who wrote it, so the node can't find out.
  */
-final class CasPerAddCounter extends LockedCounter {
+final class CasPerAddCounter extends GuardedCounter {
     private static final String KEY = "\"g-counter\"";
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(1);
     private static final long REFRESH_INTERVAL = TimeUnit.MILLISECONDS.toNanos(300);
@@ -128,8 +129,7 @@ final class CasPerAddCounter extends LockedCounter {
         after = before + request.delta;
         cas = nextCas++;
         casAt = now;
-        outbox.call("{\"type\":\"cas\",\"key\":" + KEY + ",\"from\":" + before + ",\"to\":" + after
-                + ",\"create_if_not_exists\":true", cas);
+        outbox.call(ByteBuilder.utf8(SeqKv.cas(KEY, Long.toString(before), Long.toString(after), true)), cas);
     }
 
     private void onSwapped(Event.Answer answer) {
@@ -169,7 +169,7 @@ final class CasPerAddCounter extends LockedCounter {
     }
 
     private boolean isTooOld(Request request) {
-        return replies.untilGivenUp(request.readAt) <= 0;
+        return replies.untilExpiry(request.readAt) <= 0;
     }
 
     /** Reads the adds of other nodes. It first writes a unique value, because a read alone could be stale for ever. */
@@ -185,7 +185,7 @@ final class CasPerAddCounter extends LockedCounter {
     @Override
     long untilNextTimer() {
         long first = cas != NONE ? PATIENCE - (now - casAt)
-                : underWay ? replies.untilGivenUp(waiting.peek().readAt) : Long.MAX_VALUE;
+                : underWay ? replies.untilExpiry(waiting.peek().readAt) : Long.MAX_VALUE;
         long refresh = nextRefresh == Long.MAX_VALUE ? nextRefresh : nextRefresh - now;
         return Math.min(first, Math.min(refresh, kv.untilLate()));
     }

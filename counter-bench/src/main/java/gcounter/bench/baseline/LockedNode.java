@@ -1,108 +1,15 @@
 package gcounter.bench.baseline;
 
-import gcounter.node.wire.Outbox;
-import gcounter.node.wire.StreamOutbox;
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import gcounter.node.CounterNode;
 
-/**
- * A node under one mutex, built to win. The handler takes the lock once for all lines that arrive at once, does
- * everything under it, and writes its output once. So nothing is queued or handed over, and the lock is hardly ever
- * contended: the only other thread checks the timers.
- */
-public final class LockedNode implements Runnable {
-    private static final long LONGEST_SLEEP = TimeUnit.MINUTES.toNanos(1);
+/** The node with a {@link LockedHandOver}. It differs in nothing else, so it shows what the lock-free path gains. */
+public final class LockedNode {
+    private LockedNode() {}
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition earlier = lock.newCondition();
-    private final LockedCounter counter;
-    private long timerWakes = Long.MAX_VALUE;
-    private boolean ended;
-
-    private LockedNode(LockedCounter counter) {
-        this.counter = counter;
-    }
-
-    /** @param args {@code mutex} for group commit; {@code cas-per-add} */
-    public static void main(String[] args) throws IOException {
-        String name = args[0] + "-node";
-        if (VersionFlag.answer(name, args, System.out)) {
-            return;
-        }
-        Outbox outbox = new StreamOutbox(new FileOutputStream(FileDescriptor.out));
-        LockedCounter counter = args[0].equals("mutex") ? new MutexCounter(outbox) : new CasPerAddCounter(outbox);
-        String failure = new LockedNode(counter).serve(new FileInputStream(FileDescriptor.in));
-        if (failure != null) {
-            System.err.println(name + ": " + failure);
-            Runtime.getRuntime().halt(1);
-        }
-    }
-
-    /**
-     * Serves the input to its end, and then answers all waiting requests.
-     *
-     * @return why the node could not go on; null when its input has ended
-     */
-    private String serve(InputStream in) throws IOException {
-        Thread timers = new Thread(this, "timers");
-        timers.setDaemon(true);
-        timers.start();
-        RequestLines lines = new RequestLines(in, counter);
-        String failure = null;
-        while (failure == null && lines.await()) {
-            lock.lock();
-            try {
-                counter.at(System.nanoTime());
-                lines.pass();
-                counter.turn();
-                if (System.nanoTime() + untilNextTimer() < timerWakes) {
-                    earlier.signal();
-                }
-                failure = counter.failure();
-            } finally {
-                lock.unlock();
-            }
-        }
-        lock.lock();
-        try {
-            ended = true;
-            earlier.signal();
-            counter.abandon(failure == null ? "this node has ended before seq-kv confirmed the add" : failure);
-        } finally {
-            lock.unlock();
-        }
-        return failure;
-    }
-
-    private long untilNextTimer() {
-        return Math.min(LONGEST_SLEEP, counter.untilNextTimer());
-    }
-
-    /** Watches the timers. */
-    @Override
-    public void run() {
-        lock.lock();
-        try {
-            while (!ended) {
-                long now = System.nanoTime();
-                counter.at(now);
-                counter.turn();
-                long wait = untilNextTimer();
-                timerWakes = now + wait;
-                earlier.awaitNanos(wait);
-            }
-        } catch (IOException e) {
-            ended = true; // nobody reads what this node writes: its input will end as well
-        } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts the timers", e);
-        } finally {
-            lock.unlock();
+    public static void main(String[] args) {
+        if (!VersionFlag.answer("locked-node", args, System.out)) {
+            LockedHandOver handOver = new LockedHandOver();
+            CounterNode.run(args, handOver, handOver);
         }
     }
 }

@@ -1,6 +1,5 @@
 package gcounter.bench.baseline;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import gcounter.node.SystemClock;
 import gcounter.node.handler.RequestHandler;
 import gcounter.node.handler.Warnings;
@@ -38,7 +37,7 @@ final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Si
     private final Sink sink;
     private final RequestScanner scanner = new RequestScanner(new ClientTable(null));
     private final Intake parsed = new Intake(1, 2);
-    // Its lane has no headroom, so adds arrive as events and are in no local delta.
+    // Nobody lowers the gate's flag, so adds arrive as events and are in no local delta.
     private final RequestHandler handler = new RequestHandler(
             new Submitter(parsed, parsed.lane(0), CLOCK, Integer.MAX_VALUE),
             new Warnings(System.err, CLOCK));
@@ -67,30 +66,25 @@ final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Si
             handler.line(bytes, offset, length);
             handler.endBatch();
             parsed.drain(this, this, 1);
-            parsed.release(0);
+            parsed.release();
             return;
         }
         switch (scanner.type()) {
             case ADD -> sink.add(scanner.source(), scanner.messageId(), scanner.delta());
             case READ -> sink.read(scanner.source(), scanner.messageId());
-            case CAS_OK -> sink.event(new Event.Answer(scanner.source().name(), scanner.inReplyTo(),
-                    Event.Answer.NO_ERROR, MissingNode.getInstance()));
+            case CAS_OK -> sink.event(Event.Answer.done(scanner.source().name(), scanner.inReplyTo()));
         }
     }
 
     @Override
     public void onRequest(Client client, long messageId, long readAt, long delta) {
-        if (delta == Lane.READ) {
-            sink.read(client, messageId);
-        } else {
-            sink.add(client, messageId, delta); // an add of 0, which needs no headroom
-        }
+        sink.read(client, messageId); // adds arrive as events
     }
 
     @Override
     public void accept(Event event) {
-        if (event instanceof Event.LargeAdd add) {
-            add.lane().answer();
+        if (event instanceof Event.DeferredAdd add) {
+            parsed.gate().onDecided();
             sink.add(add.client(), add.messageId(), add.delta());
             return;
         }

@@ -4,7 +4,7 @@ import gcounter.node.ProgramVersion;
 import java.io.PrintStream;
 import java.util.List;
 
-/** What baselines do with {@code --version}, their only option. Stateless. */
+/** Answers {@code --version} for the baselines. */
 final class VersionFlag {
     private VersionFlag() {}
 

@@ -41,7 +41,7 @@ public class PlacesUsedAgain {
     public void drain(J_Result result) {
         while (count < REQUESTS) {
             intake.drain(event -> { }, this::take, 1);
-            intake.release(0);
+            intake.release();
         }
         result.r1 = seen;
     }

@@ -61,12 +61,12 @@ public class PublishedDuringRelease {
 
     private void publish() {
         Lane lane = intake.lane(0);
-        lane.read(CLIENT, 0, 0);
+        lane.put(CLIENT, 0, 0, Lane.READ);
         lane.publish();
     }
 
     private void turn() {
         intake.drain(event -> { }, (client, messageId, readAt, delta) -> drained++, 4);
-        intake.release(0);
+        intake.release();
     }
 }

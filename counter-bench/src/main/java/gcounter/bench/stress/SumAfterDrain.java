@@ -56,6 +56,6 @@ public class SumAfterDrain {
 
     private void drain() {
         intake.drain(event -> { }, (client, messageId, readAt, delta) -> drained += delta, 8);
-        intake.release(0);
+        intake.release();
     }
 }

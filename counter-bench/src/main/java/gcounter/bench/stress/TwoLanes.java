@@ -63,6 +63,6 @@ public class TwoLanes {
 
     private void drain() {
         intake.drain(event -> { }, (client, messageId, readAt, delta) -> drained += delta, 8);
-        intake.release(0);
+        intake.release();
     }
 }

@@ -11,10 +11,14 @@ import java.util.List;
 public enum NodeKind {
     /** The node of this repository. */
     counter("maelstrom/counter"),
+    /** The same flusher with a locked hand-over. */
+    locked("counter-bench/locked-node"),
     /** Group commit under one mutex. */
     mutex("counter-bench/mutex-node"),
     /** One CAS for each add, and one add at a time. */
     cas_per_add("counter-bench/cas-per-add-node"),
+    /** The least that keeps the promise: it stores each add before it acknowledges it. */
+    commit("counter-bench/commit-node"),
     /** Answers from memory alone: what reading and writing cost by themselves. */
     floor("counter-bench/floor-node");
 

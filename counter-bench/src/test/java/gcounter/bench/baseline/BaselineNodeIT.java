@@ -29,11 +29,12 @@ class BaselineNodeIT {
     /** One CAS per add does not stand doubled messages: {@link CasPerAddCounter} tells why. */
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "mutex-node;partition,kill,loss,duplicate", "cas-per-add-node;partition,kill,loss"})
-    void countsThroughFaults(String node, String faults) throws Exception {
+        "locked-node;3;partition,kill,loss,duplicate", "mutex-node;3;partition,kill,loss,duplicate",
+        "cas-per-add-node;3;partition,kill,loss", "commit-node;1;pause"})
+    void countsThroughFaults(String node, String n, String faults) throws Exception {
         List<String> command = new ArrayList<>(List.of(java(), "-XX:+UseSerialGC", "-jar", WORKBENCH.toString()));
         String seed = Long.toString(new Random().nextLong());
-        command.addAll(List.of("test", "--bin", HOME.resolve("counter-bench/" + node).toString(), "--node-count", "3",
+        command.addAll(List.of("test", "--bin", HOME.resolve("counter-bench/" + node).toString(), "--node-count", n,
                 "--rate", "200", "--concurrency", "2n", "--time-limit", "4", "--recovery-time", "5", "--latency", "2",
                 "--nemesis", faults, "--nemesis-interval", "0.5", "--deltas", "large", "--seed", seed));
         Path log = directory.resolve("log");
@@ -45,7 +46,7 @@ class BaselineNodeIT {
     @Test
     void launchersSayWhatIsMissing() throws Exception {
         Path bench = Files.createDirectories(directory.resolve("a house/counter-bench"));
-        for (String node : List.of("mutex-node", "cas-per-add-node", "floor-node")) {
+        for (String node : List.of("locked-node", "mutex-node", "cas-per-add-node", "commit-node", "floor-node")) {
             // If this JVM wrote the file, a process that another test starts might hold it open, and it could not run.
             assertThat(new ProcessBuilder("cp", HOME.resolve("counter-bench/" + node).toString(), bench.toString())
                     .inheritIO().start().waitFor()).isZero();
@@ -58,7 +59,7 @@ class BaselineNodeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mutex-node", "cas-per-add-node", "floor-node"})
+    @ValueSource(strings = {"locked-node", "mutex-node", "cas-per-add-node", "commit-node", "floor-node"})
     void saysItsVersion(String node) throws Exception {
         Process process = new ProcessBuilder(HOME.resolve("counter-bench").resolve(node).toString(), "--version")
                 .redirectErrorStream(true).start();

@@ -1,5 +1,6 @@
 package gcounter.node.crdt;
 
+import gcounter.node.safeguard.Safeguard;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -14,7 +15,7 @@ import java.util.Map;
  */
 public final class GCounter {
     private final List<String> nodes;
-    private final boolean open;
+    private final boolean countsAll;
     private final Map<String, Integer> indexes = new LinkedHashMap<>();
     private long[] totals;
     private long value;
@@ -27,12 +28,12 @@ public final class GCounter {
     /**
      * Makes a counter whose value is 0.
      *
-     * @param nodes the cluster's nodes
-     * @param open  whether nodes that have left or joined later count too
+     * @param nodes     the cluster's nodes
+     * @param countsAll whether nodes that have left or joined later count too
      */
-    public GCounter(List<String> nodes, boolean open) {
+    public GCounter(List<String> nodes, boolean countsAll) {
         this.nodes = List.copyOf(new LinkedHashSet<>(nodes));
-        this.open = open;
+        this.countsAll = countsAll;
         for (String node : this.nodes) {
             indexes.put(node, indexes.size());
         }
@@ -49,6 +50,13 @@ public final class GCounter {
         List<String> peers = new ArrayList<>(nodes);
         peers.remove(node);
         return peers;
+    }
+
+    /** A list of its own for the caller: the names of all entries but this one. */
+    public List<String> entriesBesides(String node) {
+        List<String> others = new ArrayList<>(indexes.keySet());
+        others.remove(node);
+        return others;
     }
 
     /** The node's total; 0 for a node that has no entry. */
@@ -71,10 +79,12 @@ public final class GCounter {
      */
     public boolean merge(String node, long total) {
         Integer known = indexes.get(node);
-        if (known == null ? !open || total <= 0 : total <= totals[known]) {
+        @Safeguard("totals only grow")
+        boolean isNews = known == null ? countsAll && total > 0 : total > totals[known];
+        if (!isNews) {
             return false;
         }
-        int index = known == null ? add(node) : known;
+        int index = known == null ? addEntry(node) : known;
         totals[index] = total;
         long sum = 0;
         for (long each : totals) {
@@ -84,7 +94,8 @@ public final class GCounter {
         return true;
     }
 
-    private int add(String node) {
+    /** Adds an entry that is none of the cluster's nodes, and returns its index. */
+    public int addEntry(String node) {
         int index = totals.length;
         indexes.put(node, index);
         totals = Arrays.copyOf(totals, index + 1);

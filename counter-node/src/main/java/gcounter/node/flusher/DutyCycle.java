@@ -1,8 +1,8 @@
 package gcounter.node.flusher;
 
 import gcounter.node.intake.Doorbell;
+import gcounter.node.intake.HandOver;
 import gcounter.node.intake.IdleStrategy;
-import gcounter.node.intake.Intake;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,7 +33,7 @@ public final class DutyCycle implements Runnable {
     }
 
     private final Flusher flusher;
-    private final Intake intake;
+    private final HandOver intake;
     private final Doorbell doorbell;
     private final boolean combining;
     private final IdleStrategy strategy;
@@ -61,7 +61,7 @@ public final class DutyCycle implements Runnable {
      * @param combining whether handlers run turns
      * @param onFailure is called with the reason, as the last act, when the node can't go on
      */
-    public DutyCycle(Flusher flusher, Intake intake, boolean combining, IdleStrategy strategy, StatsLine statsLine,
+    public DutyCycle(Flusher flusher, HandOver intake, boolean combining, IdleStrategy strategy, StatsLine statsLine,
             Consumer<String> onFailure) {
         this.flusher = flusher;
         this.intake = intake;
@@ -103,7 +103,7 @@ public final class DutyCycle implements Runnable {
 
     /** Asks the flusher to end; any thread. */
     public void end(End how) {
-        intake.close();
+        intake.gate().close();
         end = how;
         doorbell.ring();
     }

@@ -29,7 +29,12 @@ public final class TurnPlan {
 
     /** Whether the timers have to be checked in this turn. Every turn looks for late calls to the store. */
     public boolean isCheckDue(long now) {
-        return now - nextCheck >= 0 || kv.isLate();
+        return now - nextCheck >= 0 || kv.isLate(now);
+    }
+
+    /** Whether a whole turn is needed, whatever has arrived. */
+    boolean isTurnDue(long now) {
+        return now - nextTurn >= 0 || isCheckDue(now);
     }
 
     /** The timers have been checked, and the next one is due after {@code wait}. */

@@ -15,6 +15,8 @@ import java.util.function.LongSupplier;
 public final class StdinHandler {
     /** Polling is bounded, because only {@code read()} detects the end of the stream. */
     private static final long LONGEST_POLL = TimeUnit.MILLISECONDS.toNanos(10);
+    /** After a read of so many bytes, more is waiting. The handler parses on, and the flusher's thread takes over. */
+    private static final int MUCH_INPUT = 1 << 14;
 
     private final RequestHandler handler;
     private final DutyCycle dutyCycle;
@@ -38,7 +40,11 @@ public final class StdinHandler {
             handler.startBatch();
             batch(framer);
             handler.endBatch();
-            dutyCycle.serve();
+            if (framer.lastRead() < MUCH_INPUT) {
+                dutyCycle.serve();
+            } else {
+                dutyCycle.wake();
+            }
             await(in);
         }
     }

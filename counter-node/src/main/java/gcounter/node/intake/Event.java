@@ -1,7 +1,9 @@
 package gcounter.node.intake;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import gcounter.node.wire.Client;
+import gcounter.node.wire.ErrorCode;
 import java.util.List;
 
 /**
@@ -16,7 +18,7 @@ public sealed interface Event permits Lane, Event.Init, Event.Answer, Event.Requ
     /**
      * The reply of a service to a call.
      *
-     * @param error a {@link gcounter.node.wire.ErrorCode}, or {@link #NO_ERROR} when the call succeeded
+     * @param error an {@link ErrorCode}, or {@link #NO_ERROR} when the call succeeded
      * @param value the value that was read, or the recorded keys; a missing node when the reply has neither
      */
     record Answer(String source, long inReplyTo, int error, JsonNode value) implements Event {
@@ -29,8 +31,19 @@ public sealed interface Event permits Lane, Event.Init, Event.Answer, Event.Requ
                     failed ? body.path("code").asInt(0) : NO_ERROR, body.path("value"));
         }
 
+        /** The plain confirmation of a call, such as {@code cas_ok}. */
+        public static Answer done(String source, long inReplyTo) {
+            return new Answer(source, inReplyTo, NO_ERROR, MissingNode.getInstance());
+        }
+
         public boolean succeeded() {
             return error == NO_ERROR;
+        }
+
+        /** Whether it tells what became of the operation. After other errors, it may or may not have been executed. */
+        public boolean isConclusive() {
+            return error == NO_ERROR || error == ErrorCode.KEY_DOES_NOT_EXIST || error == ErrorCode.PRECONDITION_FAILED
+                    || error == ErrorCode.KEYS_KNOWN;
         }
     }
 
@@ -47,18 +60,11 @@ public sealed interface Event permits Lane, Event.Init, Event.Answer, Event.Requ
     /** The totals in a peer's gossip, unchecked. */
     record PeerTotals(String source, JsonNode totals) implements Event {}
 
-    /**
-     * An add that exceeds the headroom of its lane. The local delta does not cover it yet. The flusher adds it if the
-     * counter has room.
-     *
-     * @param lane      the handler's lane, which has no headroom until the flusher has decided
-     * @param submitted the sum of the lane's adds so far
-     */
-    record LargeAdd(Lane lane, long submitted, Client client, long messageId, long readAt, long delta)
-            implements Request {}
+    /** An add that its handler may not accept by itself. The flusher accepts it if the counter has room. */
+    record DeferredAdd(Client client, long messageId, long readAt, long delta) implements Request {}
 
     /**
-     * An add that is safe to repeat. The local delta covers it only after its commit.
+     * An add that is safe to repeat. The flusher passes it on to its extension.
      *
      * @param key identifies the add: all attempts at it have this key, and no other add has it
      */

@@ -6,7 +6,7 @@ import org.jctools.queues.atomic.MpscAtomicArrayQueue;
 import org.jctools.util.Pow2;
 
 /**
- * Where handlers and flusher meet, without a lock: one JCTools queue for all work, and a {@code LongAdder} for the
+ * Hands requests to the flusher without a lock: one JCTools queue for all work, and a {@code LongAdder} for the
  * local delta. Requests wait in the {@link Lane} of their handler, and the lane waits in the queue. The flusher keeps a
  * lane until several turns have found it empty. So idle handlers cost nothing, and busy ones need no queue.
  *
@@ -16,19 +16,14 @@ import org.jctools.util.Pow2;
  *
  * intake.drain(onEvent, onRequest, 4096);                    // flusher
  * commit(intake.sum());
- * intake.release(waitingAdds);
+ * intake.release();
  * }</pre>
  *
- * <p><b>Assumptions.</b> Each lane has one handler. One flusher at a time calls {@link #drain}, then {@link #sum}, then
- * {@link #release}.
- *
- * <p><b>Guarantee.</b> The sum covers every add that was drained before, because a handler adds to the local delta
- * before it publishes. It may also cover adds that are not drained yet. All of them were requested, and the sum never
- * falls, because no delta is negative.
+ * <p>The sum covers every drained add, because a handler adds to the local delta before it publishes.
  *
  * <p><b>Progress.</b> The flusher is wait-free. A handler waits when its lane or the queue is full.
  */
-public final class Intake {
+public final class Intake extends HandOver {
     private static final int EVENTS = 1 << 10;
 
     /** The sum of all adds. Never reset. */
@@ -39,9 +34,6 @@ public final class Intake {
     /** The lanes that the flusher holds, in the first {@code holds} places. Flusher. */
     private final Lane[] held;
     private volatile int holds;
-    private final Doorbell doorbell = new Doorbell();
-    private volatile boolean closing;
-    private volatile long waitingAdds;
 
     /**
      * @param handlers how many handlers there are
@@ -55,7 +47,8 @@ public final class Intake {
         }
     }
 
-    public int lanes() {
+    @Override
+    public int handlers() {
         return lanes.length;
     }
 
@@ -64,26 +57,7 @@ public final class Intake {
         return lanes[handler];
     }
 
-    /** Wakes the flusher. */
-    public Doorbell doorbell() {
-        return doorbell;
-    }
-
-    /** Makes handlers reject adds, because the node is about to end. Any thread. */
-    public void close() {
-        closing = true;
-    }
-
-    public boolean isClosing() {
-        return closing;
-    }
-
-    /** How many of the drained adds wait for their reply. Any thread. */
-    public long waitingAdds() {
-        return waitingAdds;
-    }
-
-    /** Puts an event into the queue, and waits while the queue is full. Any handler. */
+    @Override
     public void offer(Event event) {
         while (!queue.offer(event)) {
             awaitFlusher();
@@ -92,20 +66,16 @@ public final class Intake {
 
     /** Gives the flusher time to make room. Handler. */
     void awaitFlusher() {
-        doorbell.ring();
+        doorbell().ring();
         Doorbell.pause();
     }
 
-    /** Adds to the local delta. A handler calls this for each batch, the flusher for adds that come by no lane. */
-    public void admit(long delta) {
+    @Override
+    public void addToSum(long delta) {
         localDelta.add(delta);
     }
 
-    /**
-     * Takes up to {@code atMost} events out of the queue, and up to {@code atMost} requests out of each lane. Flusher.
-     *
-     * @return how many events and requests it took
-     */
+    @Override
     public int drain(MessagePassingQueue.Consumer<Event> onEvent, Lane.Sink onRequest, int atMost) {
         int drained = queue.isEmpty() ? 0 : poll(onEvent, atMost); // so a cold node need not compile the poll
         for (int i = 0; i < holds; i++) {
@@ -130,15 +100,9 @@ public final class Intake {
         return events;
     }
 
-    /**
-     * Ends a turn: frees the places of the drained requests, and lets go of the lanes that stay empty. Flusher.
-     *
-     * @param adds how many adds wait for their reply. It is written before the places are freed. So a handler that
-     *             reads first {@link Lane#onTheWay} and then {@link #waitingAdds} may count some of its adds twice, but
-     *             misses none.
-     */
-    public void release(long adds) {
-        waitingAdds = adds;
+    /** {@inheritDoc} It also lets go of the lanes that stay empty. */
+    @Override
+    public void release() {
         int lanesHeld = 0;
         for (int i = 0; i < holds; i++) {
             Lane lane = held[i];
@@ -149,15 +113,12 @@ public final class Intake {
         holds = lanesHeld;
     }
 
-    /** The sum of all drained adds, and perhaps of some that are not drained yet. Flusher. */
+    @Override
     public long sum() {
         return localDelta.sum();
     }
 
-    /**
-     * Whether there is no work for the flusher. Any thread. During a turn, the answer may be wrong, because the lanes
-     * that the flusher holds change. So whoever ends a turn has to ask afterwards.
-     */
+    @Override
     public boolean isEmpty() {
         for (int i = 0; i < holds; i++) {
             if (!held[i].isEmpty()) {

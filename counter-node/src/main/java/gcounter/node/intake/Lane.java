@@ -1,21 +1,11 @@
 package gcounter.node.intake;
 
 import gcounter.node.wire.Client;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The requests of one handler on their way to the flusher: a ring of columns that the handler fills and the flusher
  * drains. A lane with requests is itself an element of the flusher's queue. It enters the queue once, however many
  * requests follow, like the mailbox of an actor.
- *
- * <pre>{@code
- * lane.startBatch();                               // handler
- * lane.add(client, messageId, readAt, delta);      // handler: for each request
- * lane.publish();                                  // handler: after the batch
- *
- * lane.drain(sink, 4096);                          // flusher: when the queue has yielded the lane
- * boolean left = lane.release();                   // flusher: at the end of its turn
- * }</pre>
  *
  * <p><b>Assumptions.</b> One handler puts and publishes. One flusher at a time drains and releases, and only while it
  * holds the lane: from when the queue yields it until {@link #release} returns true.
@@ -36,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p><b>Progress.</b> Both sides are wait-free. A handler waits for the flusher while its lane is full, or more than
  * half full when a batch starts: back-pressure.
  */
-public final class Lane implements Event {
+public final class Lane implements Event, HandOver.Writer {
     /** Receives the drained requests. */
     public interface Sink {
         /**
@@ -78,8 +68,6 @@ public final class Lane implements Event {
     private final Cursor published = new Cursor();
     /** How many requests the flusher has released. */
     private final Cursor released = new Cursor();
-    private volatile long limit;
-    private volatile long answered;
 
     /** @param capacity a power of two, and at least 2 */
     Lane(int capacity, Intake intake) {
@@ -96,37 +84,24 @@ public final class Lane implements Event {
      * Waits until half of the lane is free. Then only a very large batch has to wait between two requests. HotSpot
      * leaves out a branch that was never taken; the loop over a batch takes twice as long with this one. Handler.
      */
+    @Override
     public void startBatch() {
         if (published.bound - published.position < clients.length / 2) {
             awaitRoom();
         }
     }
 
-    /** Puts an add, and waits while the lane is full. Handler. */
+    @Override
     public void add(Client client, long messageId, long readAt, long delta) {
         published.sum += delta;
         put(client, messageId, readAt, delta);
-    }
-
-    /** Puts a read, and waits while the lane is full. Handler. */
-    public void read(Client client, long messageId, long readAt) {
-        put(client, messageId, readAt, READ);
-    }
-
-    /** Puts a fresh read, and waits while the lane is full. Handler. */
-    public void freshRead(Client client, long messageId, long readAt) {
-        put(client, messageId, readAt, FRESH_READ);
-    }
-
-    /** Puts the store's confirmation that it has carried out the call with this id. Handler. */
-    public void done(Client service, long inReplyTo, long readAt) {
-        put(service, inReplyTo, readAt, DONE);
     }
 
     /**
      * Publishes the batch: all requests since the last publication. A batch is not published in parts, because a commit
      * would carry the first part alone, and the clients of the two parts would stay in separate groups. Handler.
      */
+    @Override
     public void publish() {
         Cursor own = published;
         long batch = own.position - own.batchStart;
@@ -135,7 +110,7 @@ public final class Lane implements Event {
         }
         own.batchStart = own.position;
         if (own.sum != own.added) {
-            intake.admit(own.sum - own.added); // before the publication, so that the sum covers every drained add
+            intake.addToSum(own.sum - own.added); // before the publication, so that the sum covers every drained add
             own.added = own.sum;
         }
         long before = own.getAndAdd(2 * batch); // publishes the columns: pairs with the load in drain()
@@ -149,41 +124,13 @@ public final class Lane implements Event {
         intake.offer(this);
     }
 
-    /** How many requests the flusher has not released yet, and how many adds it has not decided on. Handler. */
+    @Override
     public long onTheWay() {
-        return published.position - released.get() + published.asked - answered;
+        return published.position - released.get();
     }
 
-    /** Whether the handler may put an add of this size without asking the flusher. Handler. */
-    public boolean hasHeadroom(long delta) {
-        return published.asked == answered && delta <= limit - published.sum;
-    }
-
-    /**
-     * Makes an event for an add that only the flusher can accept. Until the flusher has decided, this lane has no
-     * headroom. So the flusher knows how much of its share the lane has used. Handler.
-     */
-    public Event.LargeAdd ask(Client client, long messageId, long readAt, long delta) {
-        published.asked++;
-        return new Event.LargeAdd(this, published.sum, client, messageId, readAt, delta);
-    }
-
-    /** The largest sum that the adds of this lane may reach. Flusher. */
-    public long limit() {
-        return limit;
-    }
-
-    public void limit(long sum) {
-        limit = sum;
-    }
-
-    /** Counts a decision on an add. The flusher sets the new limit before. Flusher. */
-    @SuppressWarnings("NonAtomicVolatileUpdate") // the flusher alone writes it
-    public void answer() {
-        answered++;
-    }
-
-    private void put(Client client, long messageId, long readAt, long delta) {
+    @Override
+    public void put(Client client, long messageId, long readAt, long delta) {
         Cursor own = published;
         long position = own.position;
         if (position == own.bound) {
@@ -249,46 +196,5 @@ public final class Lane implements Event {
     /** Whether the flusher has drained and released every published request. Any thread. */
     boolean isEmpty() {
         return published.get() >> 1 == released.get();
-    }
-
-    /**
-     * The state that one side writes: a word that the other side reads, and fields that it does not read. The padding
-     * keeps the fields on another cache line, so that reads of the word do not slow down writes to the fields. HotSpot
-     * lays out fields of the same size in the order of their declaration.
-     */
-    @SuppressWarnings("unused") // the padding is never read
-    private static final class Cursor extends AtomicLong {
-        private static final long serialVersionUID = 1;
-
-        private long a1;
-        private long a2;
-        private long a3;
-        private long a4;
-        private long a5;
-        private long a6;
-        private long a7;
-        private long a8;
-        /** The number of the next request, from 0. */
-        private long position;
-        /** The position at which the handler has to check for room again. */
-        private long bound;
-        /** The position at which the batch starts. */
-        private long batchStart;
-        /** The sum of the handler's adds. */
-        private long sum;
-        /** The part of {@code sum} that is in the local delta. */
-        private long added;
-        /** How many adds the handler has asked the flusher about. */
-        private long asked;
-        /** How many turns in a row have found the lane empty. */
-        private long emptyTurns;
-        private long z1;
-        private long z2;
-        private long z3;
-        private long z4;
-        private long z5;
-        private long z6;
-        private long z7;
-        private long z8;
     }
 }

@@ -16,24 +16,27 @@ import java.util.function.LongSupplier;
  * }</pre>
  */
 public final class Submitter {
-
     /** The longest key, in characters. */
     public static final int MAX_KEY = 255;
 
-    private final Intake intake;
-    private final Lane lane;
+    private final HandOver intake;
+    private final Gate gate;
+    private final HandOver.Writer lane;
     private final LongSupplier clock;
     private final int maxWaitingAdds;
 
     private String nodeId;
     private long now;
+    /** How many small adds this handler may accept before it looks at the gate again. */
+    private int credit;
 
     /**
      * @param lane           the handler's lane
      * @param maxWaitingAdds how many adds may wait for their reply; further ones are rejected
      */
-    public Submitter(Intake intake, Lane lane, LongSupplier clock, int maxWaitingAdds) {
+    public Submitter(HandOver intake, HandOver.Writer lane, LongSupplier clock, int maxWaitingAdds) {
         this.intake = intake;
+        this.gate = intake.gate();
         this.lane = lane;
         this.clock = clock;
         this.maxWaitingAdds = maxWaitingAdds;
@@ -43,6 +46,7 @@ public final class Submitter {
     public void startBatch() {
         now = clock.getAsLong();
         lane.startBatch();
+        renewCredit();
     }
 
     /** Publishes the requests of the batch. */
@@ -66,12 +70,23 @@ public final class Submitter {
 
     /** @param delta 0 or more */
     public void add(Client client, long messageId, long delta) {
-        if (!refused(client, messageId)) {
-            if (lane.hasHeadroom(delta)) {
-                lane.add(client, messageId, now, delta);
-            } else {
-                intake.offer(lane.ask(client, messageId, now, delta));
-            }
+        if (credit > 0 && delta < Gate.LARGE) {
+            credit--;
+            lane.add(client, messageId, now, delta);
+        } else {
+            addWithoutCredit(client, messageId, delta);
+        }
+    }
+
+    private void addWithoutCredit(Client client, long messageId, long delta) {
+        lane.publish(); // so that the flusher knows all that this handler has accepted
+        renewCredit();
+        if (credit > 0 && delta < Gate.LARGE) {
+            add(client, messageId, delta);
+        } else if (!turnAway(client, messageId)) {
+            credit = 0;
+            gate.onDeferred();
+            intake.offer(new Event.DeferredAdd(client, messageId, now, delta));
         }
     }
 
@@ -83,26 +98,26 @@ public final class Submitter {
      * @param key   1 to {@link #MAX_KEY} characters of visible ASCII; adds with other keys are rejected
      */
     public void addOnce(Client client, long messageId, long delta, String key) {
-        String problem = problem(key);
-        if (problem != null) {
-            refuse(client, messageId, ErrorCode.MALFORMED_REQUEST, problem + "; nothing was added");
-        } else if (!refused(client, messageId)) {
+        if (key.length() > MAX_KEY) { // here, so that the queue holds no large objects
+            refuse(client, messageId, ErrorCode.MALFORMED_REQUEST, "the key has " + key.length() + " characters, and "
+                    + MAX_KEY + " are the most; nothing was added");
+        } else if (!turnAway(client, messageId)) {
             intake.offer(new Event.KeyedAdd(client, messageId, now, delta, key));
         }
     }
 
     public void read(Client client, long messageId) {
-        lane.read(client, messageId, now);
+        lane.put(client, messageId, now, Lane.READ);
     }
 
     /** Submits a read that includes every add acknowledged anywhere before it, even with {@code --read view}. */
     public void freshRead(Client client, long messageId) {
-        lane.freshRead(client, messageId, now);
+        lane.put(client, messageId, now, Lane.FRESH_READ);
     }
 
     /** Submits the store's confirmation that it has carried out the call with this id. */
     public void done(Client store, long inReplyTo) {
-        lane.done(store, inReplyTo, now);
+        lane.put(store, inReplyTo, now, Lane.DONE);
     }
 
     /** Rejects an add whose delta is not a number that can be added. */
@@ -126,30 +141,23 @@ public final class Submitter {
         intake.offer(message);
     }
 
-    /** Why the key can't be used; null for a valid one. Stores return only visible ASCII unchanged. */
-    private static String problem(String key) {
-        if (key.isEmpty()) {
-            return "the key is empty: use a different one for each add, or none";
-        }
-        if (key.length() > MAX_KEY) {
-            return "the key has " + key.length() + " characters, and " + MAX_KEY + " are the most";
-        }
-        return key.chars().allMatch(c -> c > ' ' && c <= '~') ? null
-                : "the key \"" + key + "\" has a space or another character that is not visible ASCII";
+    private void renewCredit() {
+        credit = gate.isClear() ? Math.min(room(), Gate.CREDIT) : 0;
     }
 
-    private boolean refused(Client client, long messageId) {
-        boolean isFull = lane.onTheWay() + intake.waitingAdds() >= maxWaitingAdds; // in this order: see Intake.release
-        boolean isRefused = isFull || intake.isClosing();
-        if (isRefused) {
-            turnAway(client, messageId);
-        }
-        return isRefused;
+    /** How many more adds may wait. */
+    private int room() {
+        return maxWaitingAdds - (int) lane.onTheWay() - gate.waiting(); // in this order: see Gate.waiting
     }
 
-    private void turnAway(Client client, long messageId) {
-        refuse(client, messageId, ErrorCode.TEMPORARILY_UNAVAILABLE, intake.isClosing()
+    /** Rejects an add if the node is closing or too many wait, and returns whether it did. */
+    private boolean turnAway(Client client, long messageId) {
+        if (room() > 0 && !gate.isClosing()) {
+            return false;
+        }
+        refuse(client, messageId, ErrorCode.TEMPORARILY_UNAVAILABLE, gate.isClosing()
                 ? "this node is shutting down; nothing was added"
                 : maxWaitingAdds + " adds wait for seq-kv already; nothing was added, try again later");
+        return true;
     }
 }

@@ -1,93 +1,83 @@
 package gcounter.node.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.intake.Event;
+import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.ErrorCode;
-import gcounter.node.wire.Outbox;
 import java.util.function.Consumer;
 
 /**
  * Makes a slot this process's own, by a CAS from the value that it found to the same total with its own token. This
  * fences off earlier processes: their CAS operations name the old owner, so any that are still in flight will fail.
- * Owned by the flusher thread.
  */
-final class Claim implements Consumer<Event.Answer> {
+public final class Claim implements Consumer<Event.Answer> {
     /** No slot ever holds this value, so a CAS from it succeeds only by creating the key. */
-    static final String NOTHING = "null";
+    public static final String NOTHING = "null";
 
-    private final SeqKv kv;
+    private final Owner owner;
     private final String key;
-    private final String owner;
-    private final SlotValue initial;
+    private final int leastSlots;
     private final Listener listener;
     /** The new value of the CAS in flight. */
-    private SlotValue aimed;
-    /** The largest total that the slot was found to hold. */
-    private long found;
-    /** Whether another process has owned the slot. */
-    private boolean inherited;
+    private SlotValue target;
+    /** The largest total that another process was found to hold there. */
+    private long inherited = SlotValue.NO_TOTAL;
 
-    /** Gets the result, by one call of one method. */
-    interface Listener {
-        /** @param inherited whether an earlier process has owned the slot */
-        void onClaimed(SlotValue value, boolean inherited);
-
-        /** The key holds something other than a slot. */
-        void onNoSlot(JsonNode value);
+    /** Learns that the slot is this process's own. */
+    public interface Listener {
+        /** @param isInherited whether an earlier process has owned the slot */
+        void onClaimed(SlotValue value, boolean isInherited);
     }
 
-    /**
-     * Prepares a claim.
-     *
-     * @param key     as JSON
-     * @param owner   the token of this process, as JSON
-     * @param initial the value of a new slot
-     */
-    Claim(SeqKv kv, String key, String owner, SlotValue initial, Listener listener) {
-        this.kv = kv;
-        this.key = key;
+    /** @param leastSlots how many slots the claimed value announces at least */
+    public Claim(Owner owner, String key, int leastSlots, Listener listener) {
         this.owner = owner;
-        this.initial = initial;
+        this.key = key;
+        this.leastSlots = leastSlots;
         this.listener = listener;
     }
 
     /** Tries to create the key first: most often it is new, and the claim takes one round trip. */
-    void start() {
-        cas(NOTHING, initial);
+    public void start() {
+        cas(NOTHING, new SlotValue(0, leastSlots));
     }
 
     private void cas(String from, SlotValue to) {
-        aimed = to;
-        kv.cas(key, from, to.text(owner), from.equals(NOTHING), this);
+        target = to;
+        owner.kv().call(SeqKv.cas(key, from, to.text(owner), from.equals(NOTHING)), this);
     }
 
-    /** The store has answered the CAS in flight. */
+    /** Takes the answer to the CAS in flight. */
     @Override
     public void accept(Event.Answer answer) {
         if (answer.succeeded()) {
-            listener.onClaimed(aimed, inherited);
+            listener.onClaimed(target, inherited >= 0);
         } else {
-            look();
+            read();
         }
     }
 
-    private void look() {
-        kv.read(key, reply -> {
-            JsonNode value = reply.value();
-            SlotValue there = SlotValue.of(value);
-            if (reply.error() == ErrorCode.KEY_DOES_NOT_EXIST) {
-                start();
-            } else if (there.total() < 0) {
-                listener.onNoSlot(value);
-            } else if (there.total() < found) {
-                look(); // a state from before another process claimed this slot and committed to it
-            } else if (Outbox.quote(value.get("owner").textValue()).equals(owner)) {
-                listener.onClaimed(there, inherited); // an earlier transmission of the claim has succeeded
-            } else {
-                found = there.total();
-                inherited = true;
-                cas(value.toString(), new SlotValue(found, 0, Math.max(there.slots(), initial.slots())));
-            }
-        });
+    @Safeguard("a read follows a failed claim")
+    private void read() {
+        owner.kv().read(key, this::onRead);
+    }
+
+    private void onRead(Event.Answer answer) {
+        SlotValue found = SlotValue.of(answer.value());
+        @Safeguard("a claim ignores older states")
+        boolean isOlder = found.total() < inherited;
+        if (answer.error() == ErrorCode.KEY_DOES_NOT_EXIST) {
+            start();
+        } else if (found.total() < 0) {
+            owner.fence("seq-kv holds " + answer.value() + " under " + key + ", which is no slot of this counter");
+        } else if (isOlder) {
+            read(); // a state from before another process claimed this slot and committed to it
+        } else if (owner.hasWritten(answer.value())) {
+            listener.onClaimed(found, inherited >= 0); // an earlier transmission of the claim has succeeded
+        } else {
+            @Safeguard("a claim keeps the announcement")
+            int slots = Math.max(found.slots(), leastSlots);
+            inherited = found.total();
+            cas(answer.value().toString(), new SlotValue(inherited, slots));
+        }
     }
 }

@@ -1,13 +1,21 @@
 package gcounter.node.store;
 
-/** Merges the totals of all slots in the store into the counter. Flusher thread. */
+import java.util.function.Consumer;
+
+/**
+ * Merges the totals in the store into the counter. A {@link Survey} reads the slots one by one, and a
+ * {@link SlotListing} reads all at once where the store can list its keys.
+ */
 public interface SlotReader {
     /**
      * Merges the present or a later total of every slot, then runs {@code done}. If another process has claimed this
      * node's slot, this one is fenced and {@code done} never runs.
      */
-    void start(Runnable done);
+    void readAll(Runnable done);
 
-    /** Does the same for the peers' slots alone. This process must have changed the store just before. */
-    void readSlots(Runnable done);
+    /** Does the same for the other entries of the counter. This process must have changed the store just before. */
+    void readOthers(Runnable done);
+
+    /** Merges what one call brings, however stale, and reports whether it was news. Silent if there are no others. */
+    void lookUp(Consumer<Boolean> onAnswer);
 }

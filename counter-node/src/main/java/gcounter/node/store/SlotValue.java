@@ -1,6 +1,12 @@
 package gcounter.node.store;
 
+import static gcounter.node.wire.ByteBuilder.utf8;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.node.safeguard.Safeguard;
+import gcounter.node.wire.ByteBuilder;
+import gcounter.node.wire.Outbox;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The value of a slot, without its owner. A node that uses one slot has {@code {"owner": token, "total": n}} there.
@@ -8,22 +14,26 @@ import com.fasterxml.jackson.databind.JsonNode;
  * that read one slot reject that value, so they don't continue from a total that lacks what the other slots hold.
  *
  * @param total the sum of all adds that the slot holds
- * @param fence grows when the total stays and the value has to differ from the last; left out when 0
  * @param slots how many slots the node may use; left out when 0, which means one
  */
-record SlotValue(long total, long fence, int slots) {
+public record SlotValue(long total, int slots) {
     /** The total of a value that is not a slot's. */
     static final long NO_TOTAL = -1;
 
+    private static final byte[] TOTAL = utf8(",\"total\":");
+    private static final byte[] AT_LEAST = utf8(",\"atLeast\":");
+    private static final byte[] SLOTS = utf8(",\"slots\":");
+    private static final byte[] END = utf8("}");
+
     static SlotValue of(JsonNode value) {
-        return new SlotValue(totalOf(value), value.path("fence").longValue(), slotsOf(value));
+        return new SlotValue(totalOf(value), slotsOf(value));
     }
 
     /** The total in a slot's value; {@link #NO_TOTAL} when the value is not a slot's. */
     static long totalOf(JsonNode value) {
         JsonNode total = value.has("atLeast") ? value.get("atLeast") : value.path("total");
         boolean isSlot = value.path("owner").isTextual() && total.isIntegralNumber() && total.canConvertToLong()
-                && slotsOf(value) <= Slots.MOST;
+                && slotsOf(value) <= FurtherSlots.MOST;
         return isSlot ? Math.max(total.longValue(), NO_TOTAL) : NO_TOTAL;
     }
 
@@ -32,15 +42,26 @@ record SlotValue(long total, long fence, int slots) {
         return value.path("slots").intValue();
     }
 
-    /** Whether a slot with this value has had the other value before: totals and fences only grow. */
+    /** Whether a slot with this value has had the other value before: totals only grow. */
     boolean covers(SlotValue other) {
-        boolean isLater = total > other.total || fence > other.fence;
-        return total >= other.total && fence >= other.fence && (isLater || slots == other.slots);
+        return total > other.total || total == other.total && slots == other.slots;
     }
 
     /** The value with its owner, as JSON. */
-    String text(String owner) {
-        return "{\"owner\":" + owner + (slots > 1 ? ",\"atLeast\":" : ",\"total\":") + total
-                + (fence == 0 ? "" : ",\"fence\":" + fence) + (slots == 0 ? "" : ",\"slots\":" + slots) + '}';
+    String text(Owner owner) {
+        return new String(appendRest(new ByteBuilder(64).append(utf8(start(owner)))).take(), StandardCharsets.UTF_8);
+    }
+
+    /** The JSON that all values of this owner start with. */
+    static String start(Owner owner) {
+        return "{\"owner\":" + Outbox.quote(owner.token());
+    }
+
+    /** Appends the JSON that follows the {@link #start}. */
+    ByteBuilder appendRest(ByteBuilder json) {
+        @Safeguard("readers of one slot reject several")
+        byte[] field = slots > 1 ? AT_LEAST : TOTAL;
+        json.append(field).append(total);
+        return (slots == 0 ? json : json.append(SLOTS).append(slots)).append(END);
     }
 }

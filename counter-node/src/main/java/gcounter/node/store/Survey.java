@@ -2,57 +2,74 @@ package gcounter.node.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.crdt.GCounter;
+import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.Outbox;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 
 /**
  * Reads the newest total of every slot. seq-kv may answer a plain read from an old state. But an operation that changes
  * the store runs on its newest state, and the process that sent it never sees an older one again. So a round first
  * writes a value that was never written before, and reads the slots once that write has succeeded. (A constant would
- * change nothing, so it would not be a barrier.) Owned by the flusher thread.
+ * change nothing, so it would not be a barrier.)
  */
 public final class Survey implements SlotReader {
-    private final SeqKv kv;
+    private final Owner owner;
     private final GCounter counter;
-    private final String self;
+    private final Slot main;
+    /** The other entries of the counter, in the random order of their look-ups. */
     private final List<String> peers;
     /** How many slots each peer announced when last read. */
     private final int[] slots;
-    private final String token;
-    private final Slot own;
     private long rounds;
+    private int nextLookUp;
 
-    /** @param token no other process ever uses it; makes the barrier's values unique */
-    public Survey(SeqKv kv, GCounter counter, String self, String token, Slot own) {
-        this.kv = kv;
+    public Survey(Owner owner, GCounter counter, Slot main, Random random) {
+        @Safeguard("every other entry is read")
+        List<String> others = counter.entriesBesides(owner.node());
+        Collections.shuffle(others, random);
+        this.owner = owner;
         this.counter = counter;
-        this.self = self;
-        this.peers = counter.peersOf(self);
+        this.main = main;
+        this.peers = others;
         this.slots = new int[peers.size()];
-        this.token = token;
-        this.own = own;
     }
 
-    /**
-     * {@inheritDoc} This node's slot is read too, because it may hold a commit whose answer has not arrived. Another
-     * node may have acknowledged a repeat of an add in it.
-     */
     @Override
-    public void start(Runnable done) {
-        String unique = Outbox.quote(token + '/' + rounds++);
-        kv.write(Outbox.quote(Slot.name(self, 0) + "/barrier"), unique, barrier -> {
+    public void readAll(Runnable done) {
+        @Safeguard("each barrier is unique")
+        String unique = owner.token() + '/' + rounds++;
+        owner.kv().write(Outbox.quote(SlotKeys.name(owner.node(), 0) + "/barrier"), Outbox.quote(unique), barrier -> {
             Round round = new Round(done);
-            own.confirm(total -> round.onRead(self, total));
+            readOwn(round);
             round.readPeers();
         });
     }
 
+    /** This process may have been replaced while it was paused, and its successor may have acknowledged adds. */
+    @Safeguard("a fresh read confirms the main slot")
+    private void readOwn(Round round) {
+        main.confirm(total -> round.onRead(owner.node(), total));
+    }
+
     @Override
-    public void readSlots(Runnable done) {
+    public void readOthers(Runnable done) {
         Round round = new Round(done);
         round.readPeers();
-        round.onRead(self, 0);
+        round.onRead(owner.node(), 0);
+    }
+
+    /** {@inheritDoc} It reads one main slot, because each takes its node's newest total before long. */
+    @Override
+    public void lookUp(Consumer<Boolean> onAnswer) {
+        if (!peers.isEmpty()) {
+            String peer = peers.get(nextLookUp);
+            nextLookUp = (nextLookUp + 1) % peers.size();
+            owner.kv().read(SlotKeys.key(peer, 0),
+                    answer -> onAnswer.accept(counter.merge(peer, SlotValue.totalOf(answer.value()))));
+        }
     }
 
     /** One round of reads. */
@@ -68,7 +85,7 @@ public final class Survey implements SlotReader {
             for (int peer = 0; peer < peers.size(); peer++) {
                 int known = Math.max(1, slots[peer]);
                 readMain(peer, known);
-                readOthers(peer, 1, known);
+                readFurther(peer, 1, known);
             }
         }
 
@@ -76,11 +93,12 @@ public final class Survey implements SlotReader {
         private void readMain(int peer, int known) {
             read(peer, 0, value -> {
                 slots[peer] = SlotValue.slotsOf(value);
-                readOthers(peer, known, slots[peer]);
+                readFurther(peer, known, slots[peer]);
             });
         }
 
-        private void readOthers(int peer, int from, int to) {
+        @Safeguard("announced slots are read")
+        private void readFurther(int peer, int from, int to) {
             for (int slot = from; slot < to; slot++) {
                 read(peer, slot, value -> { });
             }
@@ -89,9 +107,9 @@ public final class Survey implements SlotReader {
         private void read(int peer, int slot, Consumer<JsonNode> then) {
             missing++;
             String node = peers.get(peer);
-            kv.read(Outbox.quote(Slot.name(node, slot)), reply -> {
-                then.accept(reply.value());
-                onRead(node, SlotValue.totalOf(reply.value()));
+            owner.kv().read(SlotKeys.key(node, slot), answer -> {
+                then.accept(answer.value());
+                onRead(node, SlotValue.totalOf(answer.value()));
             });
         }
 

@@ -16,6 +16,8 @@ public final class LineFramer {
     public static final int MAX_LINE = 1 << 20;
 
     private static final int INITIAL_BUFFER = 1 << 16;
+    /** The JDK reads up to this many bytes through its stack, and allocates memory for each larger read. */
+    private static final int SMALL_READ = 1 << 13;
 
     private final InputStream in;
     private final int maxLine;
@@ -28,6 +30,9 @@ public final class LineFramer {
     private long skipped;
     private boolean skipping;
     private boolean ended;
+    /** Reads stay small until one of them is full. */
+    private int readLimit = SMALL_READ;
+    private int lastRead;
 
     public LineFramer(InputStream in) {
         this(in, MAX_LINE);
@@ -90,6 +95,11 @@ public final class LineFramer {
         return skipped;
     }
 
+    /** How many bytes the last read of the stream has returned. */
+    public int lastRead() {
+        return lastRead;
+    }
+
     private int indexOfLineEnd() {
         byte[] bytes = buffer;
         for (int i = scanned; i < limit; i++) {
@@ -117,7 +127,11 @@ public final class LineFramer {
         if (limit == buffer.length) {
             buffer = Arrays.copyOf(buffer, Math.min(buffer.length * 2, maxLine + 1));
         }
-        int read = in.read(buffer, limit, buffer.length - limit);
+        int read = in.read(buffer, limit, Math.min(readLimit, buffer.length - limit));
+        lastRead = read;
+        if (read == SMALL_READ) {
+            readLimit = Integer.MAX_VALUE;
+        }
         if (read < 0) {
             ended = true;
         } else {

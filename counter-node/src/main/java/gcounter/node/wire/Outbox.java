@@ -17,8 +17,8 @@ public interface Outbox {
     /** An error reply with one of Maelstrom's codes. */
     void error(Client client, long inReplyTo, int code, String text);
 
-    /** @param openBody JSON text that lacks the message id and the closing brace */
-    void call(String openBody, long messageId);
+    /** Sends a call to seq-kv. The start of its body is JSON that lacks the message id and the closing brace. */
+    void call(byte[] bodyStart, long messageId);
 
     /** @param body JSON text */
     void send(String dest, String body);

@@ -1,11 +1,12 @@
 package gcounter.node.exploration;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import gcounter.node.flusher.WaitingRequests;
 import gcounter.node.handler.SlowPath;
 import gcounter.node.handler.Warnings;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Lane;
+import gcounter.node.reply.WaitingRequests;
+import gcounter.node.wire.ByteBuilder;
 import gcounter.node.wire.ClientTable;
 import gcounter.node.wire.RequestScanner;
 import gcounter.node.wire.StreamOutbox;
@@ -32,18 +33,18 @@ import java.util.function.LongSupplier;
  * A digest of a node's state. Two nodes with the same digest respond alike to every input. It visits all objects that
  * the node holds, and adds each field to the digest, so it needs to know little about the node. A call's callback is a
  * lambda; its class and the variables that it has captured are included. Four things are not: absolute times (they
- * count from now), caches and buffers that are empty between turns, the headroom of lanes, which a few small adds never
- * use up, and statistics. The test fails on any type that this class does not know.
+ * count from now), caches and buffers that are empty between turns, a handler's credit, which each batch
+ * renews, and statistics. The test fails on any type that this class does not know.
  */
 final class Fingerprint {
     /** Clocks start here, so that times differ from all other numbers. */
     static final long START = 1L << 61;
     private static final long TIMES = 1L << 50;
     private static final Set<Class<?>> STATELESS = Set.of(StreamOutbox.class, Warnings.class, SlowPath.class,
-            RequestScanner.class, ClientTable.class, Lane.class);
+            RequestScanner.class, ClientTable.class, Lane.class, ByteBuilder.class);
     private static final Set<String> STATISTICS =
-            Set.of("Flusher.reads", "GroupCommit.commits", "SeqKv.sent", "SeqKv.resent");
-    private static final String HEADROOM = "Headroom.left";
+            Set.of("Reads.count", "GroupCommit.commits", "SeqKv.sent", "SeqKv.resent");
+    private static final String CREDIT = "Submitter.credit";
     private static final Map<Class<?>, Field[]> FIELDS = new ConcurrentHashMap<>();
 
     private final long now;
@@ -81,6 +82,8 @@ final class Fingerprint {
         } else if (object instanceof String || object instanceof Boolean || object instanceof Enum<?>
                 || object instanceof JsonNode) {
             text.append('"').append(object).append('"');
+        } else if (object instanceof byte[] bytes) {
+            text.append(new String(bytes, StandardCharsets.ISO_8859_1));
         } else if (object instanceof Intake intake) {
             if (!intake.isEmpty()) {
                 throw new AssertionError("the queue is not empty after a turn");
@@ -121,6 +124,7 @@ final class Fingerprint {
 
     /** Visits the places of the ring that are in use, from the first on. */
     private void waiting(WaitingRequests requests) {
+        text.append(requests.ticket());
         int first = (int) value(requests, "first");
         for (String column : List.of("clients", "messageIds", "readAts")) {
             Object ring = value(requests, column);
@@ -166,7 +170,7 @@ final class Fingerprint {
             for (Field field : c.getDeclaredFields()) {
                 String name = c.getSimpleName() + '.' + field.getName();
                 if (!Modifier.isStatic(field.getModifiers()) && !STATISTICS.contains(name)
-                        && !name.equals(HEADROOM)) {
+                        && !name.equals(CREDIT)) {
                     field.setAccessible(true);
                     fields.add(field);
                 }

@@ -28,7 +28,8 @@ class AllocationTest {
     private final Tail out = new Tail();
     private final Intake intake = new Intake(1, 1 << 14);
     private final Flusher flusher = new Flusher(intake, new StreamOutbox(out), System::nanoTime, new Random(1),
-            new FlusherSettings(false, false, GROUP, GROUP, TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1)));
+            new FlusherSettings(false, false, GROUP, GROUP, TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1)),
+            null);
     private final RequestHandler handler = new RequestHandler(
             new Submitter(intake, intake.lane(0), System::nanoTime, 1 << 20),
             new Warnings(System.err, System::nanoTime));

@@ -198,7 +198,7 @@ class DutyTurnsTest {
     @Test
     void rejectsAddsOnceItEnds() {
         dutyCycle.end(DutyCycle.End.FINISH);
-        assertThat(intake.isClosing()).isTrue();
+        assertThat(intake.gate().isClosing()).isTrue();
     }
 
     @Test

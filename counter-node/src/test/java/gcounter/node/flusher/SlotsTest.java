@@ -61,7 +61,7 @@ class SlotsTest extends ProtocolTest {
     void commitsTheNewestTotalToTheMainSlotAtOnceWhenTheNodeEnds() {
         JsonNode main = mainUnderWay();
         reply(call(OTHER, claimedOther(main)), ok());
-        node.intake().close();
+        node.intake().gate().close();
         reply(call(MAIN, reply(main, ok())), ok());
         assertThat(node.flusher().isSettled()).isTrue();
     }

@@ -27,7 +27,7 @@ class LaneInQueueTest {
         intake.offer(new Event.Task(this::publish));
         intake.drain(event -> ((Event.Task) event).run().run(), this::take, MANY);
         assertThat(drained).containsExactly(1L, 2L);
-        intake.release(0);
+        intake.release();
         assertThat(intake.isEmpty()).isTrue();
     }
 
@@ -48,7 +48,7 @@ class LaneInQueueTest {
         publish();
         intake.drain(event -> { }, this::take, MANY);
         publish();
-        intake.release(0);
+        intake.release();
         assertThat(intake.isEmpty()).as("the flusher holds the lane").isFalse();
         turn(MANY);
         assertThat(drained).containsExactly(1L, 2L);
@@ -98,7 +98,7 @@ class LaneInQueueTest {
         for (int i = 0; i < 16; i++) {
             publish();
         }
-        intake.lane(1).read(client, 17, 0);
+        intake.lane(1).put(client, 17, 0, Lane.READ);
         intake.lane(1).publish();
         turn(MANY);
         assertThat(drained).hasSize(17).doesNotHaveDuplicates();
@@ -128,7 +128,7 @@ class LaneInQueueTest {
 
     private void turn(int atMost) {
         intake.drain(event -> { }, this::take, atMost);
-        intake.release(0);
+        intake.release();
     }
 
     private void take(Client from, long id, long readAt, long delta) {

@@ -33,7 +33,7 @@ class LaneTest {
                     if (id % 3 == 0) {
                         lane.add(names[(int) (id % 3)], id, -id, id % 7);
                     } else {
-                        lane.read(names[(int) (id % 3)], id, -id);
+                        lane.put(names[(int) (id % 3)], id, -id, Lane.READ);
                     }
                     if (bursts.nextInt(5) == 0) {
                         lane.publish();
@@ -56,7 +56,7 @@ class LaneTest {
                 drained[1]++;
             }, 5);
             assertThat(intake.sum()).isGreaterThanOrEqualTo(drained[0]);
-            intake.release(0);
+            intake.release();
         }
         for (Thread thread : threads) {
             thread.join();
@@ -84,7 +84,7 @@ class LaneTest {
         handler.join(50);
         assertThat(handler.isAlive()).as("the handler waits with its last add").isTrue();
         assertThat(lane.onTheWay()).isEqualTo(SMALL);
-        intake.release(0);
+        intake.release();
         handler.join();
         assertThat(intake.drain(event -> { }, (from, id, readAt, delta) -> { }, SMALL)).isOne();
         assertThat(intake.sum()).isEqualTo(SMALL + 1);
@@ -104,7 +104,7 @@ class LaneTest {
         handler.join(50);
         assertThat(handler.isAlive()).as("the handler waits").isTrue();
         intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 1);
-        intake.release(0);
+        intake.release();
         handler.join();
         lane.startBatch();
         assertThat(lane.onTheWay()).isEqualTo(SMALL / 2);
@@ -127,18 +127,13 @@ class LaneTest {
         Intake intake = new Intake(1, SMALL);
         Lane lane = intake.lane(0);
         lane.add(client, 1, 0, 1);
-        lane.read(client, 2, 0);
+        lane.put(client, 2, 0, Lane.READ);
         assertThat(lane.onTheWay()).isEqualTo(2);
-        lane.ask(client, 3, 0, 1);
-        lane.ask(client, 4, 0, 1);
-        assertThat(lane.onTheWay()).isEqualTo(4);
         lane.publish();
         intake.drain(event -> { }, (from, id, readAt, delta) -> { }, SMALL);
-        assertThat(lane.onTheWay()).isEqualTo(4);
-        intake.release(0);
         assertThat(lane.onTheWay()).isEqualTo(2);
-        lane.answer();
-        assertThat(lane.onTheWay()).isEqualTo(1);
+        intake.release();
+        assertThat(lane.onTheWay()).isZero();
     }
 
     @Test
@@ -174,7 +169,7 @@ class LaneTest {
         handler.start();
         sleeper.join();
         intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 1024);
-        intake.release(0);
+        intake.release();
         handler.join();
     }
 
@@ -185,7 +180,7 @@ class LaneTest {
         assertThat(intake.isEmpty()).isFalse();
         assertThat(intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 8)).isEqualTo(1);
         assertThat(intake.isEmpty()).isTrue();
-        intake.lane(1).read(client, 1, 0);
+        intake.lane(1).put(client, 1, 0, Lane.READ);
         intake.lane(1).publish();
         assertThat(intake.isEmpty()).isFalse();
     }
@@ -207,7 +202,7 @@ class LaneTest {
         while (drained < rounds) {
             doorbell.sleep(TimeUnit.HOURS.toNanos(1), () -> !intake.isEmpty()); // a lost wake-up would take that long
             drained += intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 1024);
-            intake.release(0);
+            intake.release();
         }
         handler.join();
         assertThat(intake.sum()).isEqualTo(rounds);

@@ -1,5 +1,6 @@
 package gcounter.node.simulation;
 
+import gcounter.node.store.Call;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -24,7 +25,7 @@ final class HeldObjects {
 
     /** The node's calls to seq-kv that have no answer yet. */
     static long calls(Object node) {
-        return reachable(node).stream().filter(held -> held.getClass().getName().endsWith("SeqKv$Call")).count();
+        return reachable(node).stream().filter(Call.class::isInstance).count();
     }
 
     private static Set<Object> reachable(Object root) {

@@ -22,8 +22,8 @@ class OutageTest {
     private static final double READS = 0.5;
     /** A waiting request, with all that belongs to it. */
     private static final int OBJECTS_PER_REQUEST = 2;
-    /** The call itself, and 32 transmissions with their ids. */
-    private static final int OBJECTS_PER_CALL = 32 * 3 + 8;
+    /** The call itself, its transmissions, and the slot that it may be the first call of. */
+    private static final int OBJECTS_PER_CALL = 24;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private enum Outage {

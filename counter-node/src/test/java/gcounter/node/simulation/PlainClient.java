@@ -38,7 +38,11 @@ final class PlainClient implements SimulatedCluster.Receiver {
         mustSeeAnywhere = simulation.acknowledgedSum;
         String asked = "\"read\"";
         if (adding) {
-            delta = simulation.random.nextInt(8) == 0 ? 0 : simulation.random.nextLong(1L << 40);
+            delta = switch (simulation.random.nextInt(8)) {
+                case 0 -> 0;
+                case 1 -> simulation.random.nextLong(1L << 40); // the flusher decides on nearly all of these
+                default -> simulation.random.nextLong(1L << 32);
+            };
             simulation.invokedSum += delta;
             asked = "\"add\",\"delta\":" + delta;
         }

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * <ul>
  * <li>{@code lost}, {@code doubled}: a node's final total is not the sum of its acknowledged adds and some of those
  *     without a reply. Deltas are large and random, so few sums agree by chance.
+ * <li>{@code unrecorded}: the slot for adds with keys does not hold the sum of the keys that the store recorded.
  * <li>{@code below-own}, {@code down}, {@code above}: a read is below the adds that its node acknowledged, below an
  *     earlier read of that node, or above all requested adds.
  * <li>{@code stale}: a fresh read misses an add that was acknowledged before.
@@ -48,12 +49,15 @@ final class SimulatedCluster {
     final List<String> nodeIds = new ArrayList<>();
     /** Whether the cluster's nodes include one of a version that reads main slots alone. */
     boolean hasEarlierVersion;
+    /** How many clients send adds with keys. Without any, the nodes have no extension for them. */
+    final int keyedClients;
     /** Whether faults and requests have ended. */
     boolean calm;
     long invokedSum;
     long acknowledgedSum;
     private final long seed;
     private final Consumer<Supplier<String>> trace;
+    private final boolean keysAlone;
     private final Faults faults;
     private final Network network;
 
@@ -75,10 +79,10 @@ final class SimulatedCluster {
     }
 
     /** The first violation with one of these seeds, or null. */
-    static Violation firstViolation(long firstSeed, int count, FlusherSettings settings) {
+    static Violation firstViolation(long firstSeed, int count, Scenario scenario) {
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
             try {
-                new SimulatedCluster(seed, settings, NO_TRACE).run();
+                new SimulatedCluster(seed, scenario, NO_TRACE).run();
             } catch (Violation e) {
                 return e;
             }
@@ -87,26 +91,29 @@ final class SimulatedCluster {
     }
 
     /** Every event with this seed, one line each, up to the violation if there is one. */
-    static List<String> trace(long seed, FlusherSettings settings) {
+    static List<String> trace(long seed, Scenario scenario) {
         List<String> lines = new ArrayList<>();
         try {
-            new SimulatedCluster(seed, settings, event -> lines.add(event.get())).run();
+            new SimulatedCluster(seed, scenario, event -> lines.add(event.get())).run();
         } catch (Violation e) {
             lines.add(e.getMessage());
         }
         return lines;
     }
 
-    private SimulatedCluster(long seed, FlusherSettings settings, Consumer<Supplier<String>> trace) {
+    private SimulatedCluster(long seed, Scenario scenario, Consumer<Supplier<String>> trace) {
         this.seed = seed;
         this.trace = trace;
         this.random = new Random(seed);
-        this.faults = Faults.random(random);
-        this.settings = settings.withSlots(1 + random.nextInt(4));
-        long retention = random.nextBoolean() ? Keys.FOR_LONG : random.nextInt(200) * Agenda.MILLI;
+        this.keysAlone = scenario == Scenario.EXPIRING_KEYS;
+        this.faults = keysAlone ? new Faults(0, 0.9, false, false, false, false) : Faults.random(random);
+        this.settings = scenario.settings.withSlots(1 + random.nextInt(4));
+        long retention = keysAlone ? random.nextInt(40) * Agenda.MILLI
+                : random.nextBoolean() ? Keys.FOR_LONG : random.nextInt(200) * Agenda.MILLI;
         // A process of another name does not fence off what is under way: the store has to know its keys.
         this.keys = new Keys(this, settings.listsSlots() ? Keys.FOR_LONG : retention);
         this.store = new StaleStore(settings.listsSlots(), random, agenda, keys.retention, keys::onCounted);
+        this.keyedClients = keysAlone ? 3 : Math.max(0, random.nextInt(5) - 1);
         int count = 1 + random.nextInt(5);
         for (int i = 0; i < count; i++) {
             nodeIds.add("n" + i);
@@ -124,12 +131,12 @@ final class SimulatedCluster {
         }
         nodes.forEach(SimulatedNode::start);
         for (SimulatedNode node : nodes) {
-            for (int i = random.nextInt(random.nextBoolean() ? 3 : 8); i >= 0; i--) {
+            for (int i = random.nextInt(random.nextBoolean() ? 3 : 8); i >= 0 && !keysAlone; i--) {
                 PlainClient client = new PlainClient(this, node, "c" + node.id + i);
                 agenda.in(random.nextInt(50), client::invoke);
             }
         }
-        for (int i = random.nextInt(4); i > 0; i--) {
+        for (int i = keyedClients; i > 0; i--) {
             agenda.in(random.nextInt(50), new KeyedClient(this, "k" + i)::invoke);
         }
         agenda.in(random.nextInt(random.nextBoolean() ? 1000 : 15), this::fault);

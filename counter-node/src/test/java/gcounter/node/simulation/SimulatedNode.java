@@ -2,6 +2,7 @@ package gcounter.node.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
+import gcounter.node.keyed.KeyedAdds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -71,7 +72,8 @@ final class SimulatedNode {
         if (simulation.hasEarlierVersion) {
             cluster.add(SimulatedCluster.DEPARTED);
         }
-        rig = new NodeRig(agenda, this::preempt, simulation.random.nextLong(), simulation.settings, 1 << 20, 1);
+        rig = new NodeRig(agenda, this::preempt, simulation.random.nextLong(), simulation.settings,
+                simulation.keyedClients > 0 ? new KeyedAdds() : null);
         turnAt = Long.MAX_VALUE;
         deliver("c-init", "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"" + name() + "\",\"node_ids\":[\""
                 + String.join("\",\"", cluster) + "\"]}");
@@ -255,7 +257,11 @@ final class SimulatedNode {
 
     /** The sum of the totals of all its names. */
     long slotTotal() {
-        return names.stream().mapToLong(name -> simulation.store.total(name)).sum();
+        return names.stream().mapToLong(name -> simulation.store.total(name)).sum() + keyedTotal();
+    }
+
+    private long keyedTotal() {
+        return names.stream().mapToLong(name -> simulation.store.total(name + KeyedAdds.SUFFIX)).sum();
     }
 
     void checkTotal() {
@@ -264,6 +270,9 @@ final class SimulatedNode {
                 throw simulation.violation("unsettled", "the main slot of " + name + " holds "
                         + simulation.store.mainTotal(name) + " of " + simulation.store.total(name));
             }
+        }
+        if (keyedTotal() != keyed) {
+            throw simulation.violation("unrecorded", id + " counted " + keyed + " by keys, and holds " + keyedTotal());
         }
         long surplus = slotTotal() - acknowledged - keyed;
         if (surplus < 0) {

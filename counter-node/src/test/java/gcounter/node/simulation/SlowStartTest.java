@@ -36,7 +36,7 @@ class SlowStartTest {
             nodes.add(new NodeRig(agenda, i, NodeRig.DURABLE));
             hear(i, "c0", "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"n" + i + "\",\"node_ids\":[" + ids + "]}");
         }
-        while (!nodes.stream().allMatch(node -> node.flusher().isOpen())) {
+        while (!nodes.stream().allMatch(node -> node.flusher().isReady())) {
             agenda.pass(Agenda.SECOND);
         }
         assertThat(calls).as("messages to the store").isLessThanOrEqualTo(MOST_FOR_A_NODE * count);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.node.safeguard.Safeguard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -142,6 +143,7 @@ final class StaleStore {
         };
     }
 
+    @Safeguard("the store compares keys")
     private ObjectNode known(JsonNode keys, int index) {
         ObjectNode result = JSON.createObjectNode();
         keys.fieldNames().forEachRemaining(key -> {

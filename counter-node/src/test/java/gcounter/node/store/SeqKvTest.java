@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import gcounter.node.FakeClock;
 import gcounter.node.crdt.GCounter;
+import gcounter.node.crdt.Gossip;
 import gcounter.node.intake.Event;
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
@@ -31,6 +32,7 @@ class SeqKvTest {
     private final Outbox outbox = new StreamOutbox(out);
     private final SeqKv kv = new SeqKv(outbox, clock, new Random(1));
     private final GCounter counter = new GCounter(List.of("n0", "n1", "n2"));
+    private final Gossip gossip = new Gossip(counter, "n0", outbox, new Random(1), 1_000 * MS, clock.getAsLong());
     private final List<String> events = new ArrayList<>();
 
     @BeforeEach
@@ -105,9 +107,18 @@ class SeqKvTest {
     }
 
     @Test
+    void appliesANewTimeoutToCallsInFlight() throws IOException {
+        kv.read("\"a\"", this::note);
+        kv.read("\"b\"", this::note);
+        assertThat(kv.untilLate()).isEqualTo(500 * MS);
+        answer(sent().get(1));
+        assertThat(kv.untilLate()).isEqualTo(20 * MS);
+    }
+
+    @Test
     void encodesEveryOperation() throws IOException {
-        kv.cas("\"k\"", "1", "2", true, this::note);
-        kv.cas("\"k\"", "1", "2", false, this::note);
+        kv.call(SeqKv.cas("\"k\"", "1", "2", true), this::note);
+        kv.call(SeqKv.cas("\"k\"", "1", "2", false), this::note);
         kv.write("\"k\"", "3", this::note);
         List<JsonNode> bodies = sent();
         assertThat(bodies.get(0).get("create_if_not_exists").booleanValue()).isTrue();
@@ -124,9 +135,9 @@ class SeqKvTest {
         }
         assertThat(keys.subList(0, 2)).containsExactlyInAnyOrder("g-counter/n1", "g-counter/n2");
         assertThat(keys.subList(2, 4)).isEqualTo(keys.subList(0, 2));
-        assertThat(events).isEmpty();
+        assertThat(gossip.untilNextRound(clock.getAsLong())).isPositive();
         lookup(lookups, 800, "{\"owner\":\"x\",\"total\":5}");
-        assertThat(events).containsExactly("news");
+        assertThat(gossip.untilNextRound(clock.getAsLong())).as("news are gossiped").isZero();
         assertThat(counter.value()).isEqualTo(5);
         lookup(lookups, 800, "{}");
         lookup(lookups, 100, "{}");
@@ -139,7 +150,7 @@ class SeqKvTest {
         Set<String> first = new TreeSet<>();
         Random random = new Random(1);
         for (int i = 0; i < 20; i++) {
-            Lookups lookups = new Lookups(kv, counter, "n0", random, 0, clock.getAsLong(), () -> { });
+            Lookups lookups = new Lookups(survey(counter, random), gossip, 0, clock);
             lookups.tick(clock.getAsLong());
             first.add(sent().get(0).get("key").textValue());
         }
@@ -159,25 +170,26 @@ class SeqKvTest {
     }
 
     @Test
-    void startsNoLookupsWithoutPeers() {
+    void startsNoLookupsWithoutPeers() throws IOException {
         GCounter own = new GCounter(List.of("n0"));
-        Lookups alone = new Lookups(kv, own, "n0", new Random(1), 100 * MS, clock.getAsLong(), () -> { });
+        Lookups alone = new Lookups(survey(own, new Random(1)), gossip, 100 * MS, clock);
         clock.advanceMillis(10_000);
-        assertThat(alone.tick(clock.getAsLong())).isZero();
+        alone.tick(clock.getAsLong());
+        assertThat(sent()).isEmpty();
         assertThat(alone.untilNext(clock.getAsLong())).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
     void finishesASurveyWithoutPeersAtOnce() throws IOException {
         GCounter own = new GCounter(List.of("n0"));
-        new Survey(kv, own, "n0", "t", null).readSlots(() -> events.add("done"));
+        survey(own, new Random(1)).readOthers(() -> events.add("done"));
         assertThat(events).containsExactly("done");
         assertThat(sent()).isEmpty();
     }
 
     @Test
     void finishesASurveyWhenEveryPeerHasBeenRead() throws IOException {
-        new Survey(kv, counter, "n0", "t", null).readSlots(() -> events.add("done"));
+        survey(counter, new Random(1)).readOthers(() -> events.add("done"));
         List<JsonNode> reads = sent();
         assertThat(reads).hasSize(2);
         answer(reads.get(1));
@@ -187,7 +199,11 @@ class SeqKvTest {
     }
 
     private Lookups lookups() {
-        return new Lookups(kv, counter, "n0", new Random(1), 100 * MS, clock.getAsLong(), () -> events.add("news"));
+        return new Lookups(survey(counter, new Random(1)), gossip, 100 * MS, clock);
+    }
+
+    private Survey survey(GCounter entries, Random random) {
+        return new Survey(new Owner(kv, "n0", random), entries, null, random);
     }
 
     /** The look-up that is due after so many milliseconds and not before, answered at once. */

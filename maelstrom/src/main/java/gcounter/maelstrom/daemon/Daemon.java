@@ -17,6 +17,7 @@ import gcounter.node.intake.Event;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
+import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.wire.Client;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -72,6 +73,7 @@ public final class Daemon {
     private final DaemonOptions options;
     private final Log log;
     private final Intake intake;
+    private final KeyedAdds keyedAdds = new KeyedAdds();
     private final Flusher flusher;
     private final NetworkOutbox outbox;
     private final DutyCycle dutyCycle;
@@ -105,7 +107,7 @@ public final class Daemon {
                 new FlusherSettings(false, false, FlusherSettings.DRAIN_LIMIT, limits.maxWaiting(),
                         TimeUnit.MILLISECONDS.toNanos(FlusherSettings.GOSSIP_MILLIS),
                         TimeUnit.MILLISECONDS.toNanos(FlusherSettings.LOOKUP_MILLIS)).listingSlots()
-                        .withSlots(options.slots()));
+                        .withSlots(options.slots()), keyedAdds);
         dutyCycle = new DutyCycle(flusher, intake, true, IdleStrategy.park,
                 new StatsLine(System.err, 0, System::nanoTime), onFailure);
         flusherThread = threads("flusher", onFailure).newThread(dutyCycle);
@@ -196,7 +198,7 @@ public final class Daemon {
     }
 
     private Figures figures() {
-        return Figures.of(options, flusher, outbox, store, draining, limits, peers);
+        return Figures.of(options, flusher, keyedAdds, outbox, store, draining, limits, peers);
     }
 
     /** Gives the flusher a turn. */

@@ -1,8 +1,10 @@
 package gcounter.maelstrom.daemon;
 
 import gcounter.maelstrom.etcd.StoreSize;
+import gcounter.node.crdt.GCounter;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherStats;
+import gcounter.node.keyed.KeyedAdds;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -30,14 +32,16 @@ public record Figures(String node, String store, boolean draining, boolean open,
                       Map<String, Long> lineOutcomes, int clients, long memoryUsed, long memoryLimit,
                       Map<String, Boolean> peers) {
     /** Flusher thread. */
-    static Figures of(DaemonOptions options, Flusher flusher, NetworkOutbox outbox, StoreLink store, boolean draining,
-                      ClientLimits limits, Map<String, PeerLink> peers) {
-        Map<String, Long> totals = new TreeMap<>(flusher.totals());
+    static Figures of(DaemonOptions options, Flusher flusher, KeyedAdds keyedAdds, NetworkOutbox outbox,
+                      StoreLink store, boolean draining, ClientLimits limits, Map<String, PeerLink> peers) {
+        Map<String, Long> totals = new TreeMap<>();
+        flusher.totals().forEach((entry, total) ->
+                totals.merge(KeyedAdds.nodeOf(entry), total, GCounter::saturatedSum));
         options.nodes().forEach(node -> totals.putIfAbsent(node, 0L));
         Map<String, Boolean> up = new TreeMap<>();
         peers.forEach((name, link) -> up.put(name, link.isUp()));
-        return new Figures(options.node(), options.store(), draining, flusher.isOpen(), flusher.storeWaited(),
-                flusher.storeErrors(), store.size(), totals, flusher.stats(), flusher.repeatedAdds(),
+        return new Figures(options.node(), options.store(), draining, flusher.isReady(), flusher.store().waited(),
+                flusher.store().errors(), store.size(), totals, flusher.stats(), keyedAdds.repeated(),
                 outbox.lineOutcomes(), limits.connectedClients(), limits.budget().used(), limits.budget().limit(), up);
     }
 }

@@ -5,6 +5,7 @@ import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,8 +73,8 @@ final class NetworkOutbox implements Outbox {
     }
 
     @Override
-    public void call(String openBody, long messageId) {
-        store.call(openBody, messageId);
+    public void call(byte[] bodyStart, long messageId) {
+        store.call(new String(bodyStart, StandardCharsets.UTF_8), messageId);
     }
 
     @Override

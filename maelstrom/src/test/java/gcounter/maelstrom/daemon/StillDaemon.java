@@ -6,6 +6,7 @@ import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.Event;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
+import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.wire.Client;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ImmediateEventExecutor;
@@ -24,6 +25,7 @@ public final class StillDaemon {
     public static final int MOST_WAITING = 64;
 
     private final Intake intake = new Intake(1, 1 << 10);
+    private final KeyedAdds keyedAdds = new KeyedAdds();
     private final Flusher flusher;
     private final LoopHandler handler;
     private final DaemonOptions options;
@@ -43,7 +45,7 @@ public final class StillDaemon {
         outbox = new NetworkOutbox(store, Map.of());
         flusher = new Flusher(intake, outbox, () -> now, new Random(1), new FlusherSettings(false, false,
                 MOST_WAITING, MOST_WAITING, TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1))
-                .listingSlots());
+                .listingSlots(), keyedAdds);
         Submitter submitter = new Submitter(intake, intake.lane(0), () -> now, MOST_WAITING);
         submitter.identify("n0");
         limits = new ClientLimits(options, 512 << 20, 1);
@@ -72,7 +74,7 @@ public final class StillDaemon {
     }
 
     public Figures figures() {
-        return Figures.of(options, flusher, outbox, store, handler.isDraining(), limits, Map.of());
+        return Figures.of(options, flusher, keyedAdds, outbox, store, handler.isDraining(), limits, Map.of());
     }
 
     /** Others take all the places that there are for clients. */
@@ -107,7 +109,7 @@ public final class StillDaemon {
     /** Takes no adds any more. */
     public void close() {
         handler.drain();
-        intake.close();
+        intake.gate().close();
     }
 
     /** Gives up all that waits. */

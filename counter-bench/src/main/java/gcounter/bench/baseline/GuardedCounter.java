@@ -1,23 +1,23 @@
 package gcounter.bench.baseline;
 
 import gcounter.node.CounterNode;
-import gcounter.node.flusher.Replies;
+import gcounter.node.reply.Replies;
 import gcounter.node.store.SeqKv;
 import gcounter.node.store.TurnClock;
 import gcounter.node.wire.Outbox;
 import java.io.IOException;
 import java.util.Random;
 
-/** The part of a {@link LockedNode} that its lock guards. The caller holds the lock. All times are nanoseconds. */
-abstract class LockedCounter implements RequestLines.Sink {
-    private final TurnClock clock = new TurnClock();
+/** The part of a {@link MutexNode} that its lock guards. The caller holds the lock. All times are nanoseconds. */
+abstract class GuardedCounter implements RequestLines.Sink {
+    final TurnClock clock = new TurnClock();
     final Outbox outbox;
     final Replies replies;
     final Random random = new Random(CounterNode.seed());
     final SeqKv kv;
     long now;
 
-    LockedCounter(Outbox outbox) {
+    GuardedCounter(Outbox outbox) {
         this.outbox = outbox;
         this.replies = new Replies(outbox, clock);
         this.kv = new SeqKv(outbox, clock, random);

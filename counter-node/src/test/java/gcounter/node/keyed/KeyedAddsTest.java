@@ -1,4 +1,4 @@
-package gcounter.node.flusher;
+package gcounter.node.keyed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,34 +8,63 @@ import gcounter.node.ProtocolTest;
 import gcounter.node.intake.Submitter;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Adds that are safe to repeat, message by message. */
 class KeyedAddsTest extends ProtocolTest {
+    private static final String KEYED = "g-counter/n0+keys";
+
+    private final KeyedAdds keyedAdds = new KeyedAdds();
+    private JsonNode mainValue;
+
+    @BeforeEach
+    void extend() {
+        node = new NodeRig(clock, clock, 1, NodeRig.DURABLE, keyedAdds);
+    }
+
+    @Override
+    protected void claim() {
+        claimed(call(init()));
+    }
+
+    /** The node claims its main slot and the one for keys, and finds that the main slot is still its own. */
+    private List<JsonNode> claimed(JsonNode claim) {
+        mainValue = claim.get("to");
+        return reply(call(reply(call(KEYED, reply(claim, ok())), ok())), found(mainValue));
+    }
+
     private static String known(String keys) {
         return error(1000) + ",\"value\":{" + keys + "}";
     }
 
     /** The peer's slot, which is read before a repeat is acknowledged, holds this total. */
     private List<JsonNode> surveyed(List<JsonNode> output, long total) {
-        return reply(call("g-counter/n1", output), found("p", total));
+        reply(allTo("seq-kv", output).stream().filter(call -> type(call).equals("read"))
+                .filter(read -> read.get("key").asText().equals(KEYED)).findFirst().orElseThrow(), error(20));
+        reply(call("g-counter/n1", output), error(20));
+        return reply(call("g-counter/n1+keys", output), found("p", total));
+    }
+
+    private static JsonNode cas(List<JsonNode> output) {
+        return allTo("seq-kv", output).stream().filter(call -> type(call).equals("cas")).findFirst().orElseThrow();
     }
 
     @Test
-    void commitsKeysWithTheOtherAdds() {
+    void commitsKeysBesideTheOtherAdds() {
         claim();
-        JsonNode first = call(add(1, 5));
-        assertThat(first.has("keys")).isFalse();
-        addOnce(2, 3, "a");
-        addOnce(3, 4, "b");
-        add(4, 10);
+        JsonNode plain = call("g-counter/n0", add(1, 5));
+        assertThat(plain.has("keys")).isFalse();
+        JsonNode first = call(KEYED, addOnce(2, 10, "first"));
+        addOnce(3, 3, "a");
+        addOnce(4, 4, "b");
         JsonNode second = call(reply(first, ok()));
-        assertThat(total(second)).isEqualTo(22);
+        assertThat(total(second)).isEqualTo(17);
         assertThat(second.get("keys").toString()).isEqualTo("{\"a\":3,\"b\":4}");
-        assertThat(value()).isEqualTo(5);
-        assertThat(acknowledged(reply(second, ok()))).containsExactly(2L, 3L, 4L);
+        assertThat(acknowledged(reply(second, ok()))).containsExactly(3L, 4L);
+        assertThat(acknowledged(reply(plain, ok()))).containsExactly(1L);
         assertThat(value()).isEqualTo(22);
         assertThat(node.flusher().isSettled()).isTrue();
         assertThat(node.flusher().stats().adds()).isEqualTo(4);
@@ -43,7 +72,7 @@ class KeyedAddsTest extends ProtocolTest {
 
     @Test
     void waitsForTheCommitOfAKeyEvenWithLocalAcknowledgement() {
-        node = new NodeRig(clock, 1, NodeRig.LOCAL);
+        node = new NodeRig(clock, clock, 1, NodeRig.LOCAL, keyedAdds);
         claim();
         List<JsonNode> output = addOnce(1, 5, "a");
         assertThat(acknowledged(output)).isEmpty();
@@ -55,7 +84,7 @@ class KeyedAddsTest extends ProtocolTest {
     @Test
     void acknowledgesARepeatAfterTheFenceAndCommitsTheRest() {
         claim();
-        JsonNode busy = call(add(1, 1));
+        JsonNode busy = call(addOnce(1, 1, "first"));
         addOnce(2, 3, "a");
         addOnce(3, 4, "b");
         addOnce(4, 5, "c");
@@ -73,7 +102,7 @@ class KeyedAddsTest extends ProtocolTest {
         assertThat(conflict.get("in_reply_to").longValue()).isEqualTo(3);
         assertThat(code(conflict)).isEqualTo(22);
         assertThat(conflict.get("text").textValue()).contains("\"b\"").contains("an add of 9").contains("nothing");
-        JsonNode rest = call("g-counter/n0", output);
+        JsonNode rest = cas(output);
         assertThat(rest.get("from")).isEqualTo(fence.get("to"));
         assertThat(rest.get("to").toString()).contains("\"total\":6,\"fence\":1");
         assertThat(rest.get("keys").toString()).isEqualTo("{\"c\":5}");
@@ -81,7 +110,7 @@ class KeyedAddsTest extends ProtocolTest {
         assertThat(value()).isEqualTo(6);
         assertThat(acknowledged(surveyed(output, 3))).as("reads show it from here on").containsExactly(2L);
         assertThat(value()).isEqualTo(9);
-        assertThat(node.flusher().repeatedAdds()).isEqualTo(1);
+        assertThat(keyedAdds.repeated()).isEqualTo(1);
     }
 
     @Test
@@ -99,15 +128,15 @@ class KeyedAddsTest extends ProtocolTest {
     @Test
     void commitsTheRestOfARefusedGroupBeforeNewRepeats() {
         claim();
-        JsonNode busy = call(add(1, 1));
+        JsonNode busy = call(addOnce(1, 1, "first"));
         addOnce(2, 3, "a");
         addOnce(3, 4, "b");
         JsonNode group = call(reply(busy, ok()));
         addOnce(4, 5, "c");
         JsonNode fence = call(reply(group, known("\"a\":3")));
-        JsonNode rest = call("g-counter/n0", reply(fence, ok()));
+        JsonNode rest = cas(reply(fence, ok()));
         assertThat(rest.get("keys").toString()).isEqualTo("{\"b\":4}");
-        assertThat(call("g-counter/n0", reply(rest, ok())).get("keys").toString()).isEqualTo("{\"c\":5}");
+        assertThat(call(KEYED, reply(rest, ok())).get("keys").toString()).isEqualTo("{\"c\":5}");
     }
 
     @Test
@@ -137,7 +166,6 @@ class KeyedAddsTest extends ProtocolTest {
     void repeatsAFailedCommitWithTheSameKeys() {
         claim();
         JsonNode group = call(addOnce(1, 3, "a"));
-        add(2, 5);
         addOnce(3, 7, "b");
         JsonNode read = call(reply(group, error(22)));
         assertThat(type(read)).isEqualTo("read");
@@ -149,18 +177,31 @@ class KeyedAddsTest extends ProtocolTest {
     }
 
     @Test
-    void commitsAGroupAfterACommitInDoubt() {
+    void stopsWhenItTookTheSlotFromItsSuccessor() {
+        JsonNode confirmation = call(reply(call(KEYED, reply(call(init()), ok())), ok()));
+        addOnce(1, 3, "a");
+        assertThat(reply(confirmation, found("successor", 0))).isEmpty();
+        assertThat(node.flusher().failure()).contains("another process has claimed the slot");
+    }
+
+    @Test
+    void sendsNoKeyThatExpiredDuringARead() {
         claim();
-        JsonNode doubtful = call(add(1, 5));
-        addOnce(2, 3, "a");
-        JsonNode group = call(reply(doubtful, error(22)));
-        assertThat(group.get("from")).isEqualTo(doubtful.get("to"));
-        JsonNode fence = call(reply(group, known("\"a\":3")));
-        assertThat(fence.get("from")).as("what the store has found").isEqualTo(doubtful.get("to"));
-        List<JsonNode> output = reply(fence, ok());
-        assertThat(acknowledged(output)).containsExactly(1L);
-        assertThat(acknowledged(surveyed(output, 3))).containsExactly(2L);
-        assertThat(value()).isEqualTo(8);
+        JsonNode group = call(addOnce(1, 3, "a"));
+        JsonNode read = call(reply(group, error(22)));
+        clock.advanceMillis(4_000);
+        node.turn();
+        assertThat(cas(reply(read, found(group.get("from")))).has("keys")).isFalse();
+    }
+
+    @Test
+    void keepsRoomForAGroupUntilItIsRefused() {
+        claim();
+        long half = 1L << 62;
+        JsonNode group = call(addOnce(1, half, "a"));
+        assertThat(code(answer(add(2, half)))).isEqualTo(12);
+        reply(call(reply(group, known("\"a\":3"))), ok());
+        assertThat(total(call(add(3, half)))).isEqualTo(half);
     }
 
     @Test
@@ -187,7 +228,7 @@ class KeyedAddsTest extends ProtocolTest {
     @Test
     void putsASecondAddWithTheSameKeyIntoTheNextGroup() {
         claim();
-        JsonNode busy = call(add(1, 1));
+        JsonNode busy = call(addOnce(1, 1, "first"));
         addOnce(2, 3, "a");
         addOnce(3, 3, "a");
         addOnce(4, 4, "b");
@@ -195,13 +236,13 @@ class KeyedAddsTest extends ProtocolTest {
         assertThat(group.get("keys").toString()).isEqualTo("{\"a\":3}");
         List<JsonNode> output = reply(group, ok());
         assertThat(acknowledged(output)).containsExactly(2L);
-        assertThat(call("g-counter/n0", output).get("keys").toString()).isEqualTo("{\"a\":3,\"b\":4}");
+        assertThat(call(KEYED, output).get("keys").toString()).isEqualTo("{\"a\":3,\"b\":4}");
     }
 
     @Test
     void commitsAtMostAHundredKeysAtOnce() {
         claim();
-        JsonNode busy = call(add(1, 1));
+        JsonNode busy = call(addOnce(1, 1, "first"));
         for (int i = 0; i < 130; i++) {
             addOnce(10 + i, 1, "k" + i);
         }
@@ -209,7 +250,7 @@ class KeyedAddsTest extends ProtocolTest {
         assertThat(group.get("keys")).hasSize(100);
         List<JsonNode> output = reply(group, ok());
         assertThat(acknowledged(output)).hasSize(100);
-        assertThat(call("g-counter/n0", output).get("keys")).hasSize(30);
+        assertThat(call(KEYED, output).get("keys")).hasSize(30);
     }
 
     @Test
@@ -225,7 +266,7 @@ class KeyedAddsTest extends ProtocolTest {
             assertThat(code(message)).isZero();
             assertThat(message.get("text").textValue()).contains("same key");
         });
-        JsonNode fence = call("g-counter/n0", output);
+        JsonNode fence = call(KEYED, output);
         assertThat(fence.get("from")).isEqualTo(group.get("from"));
         assertThat(fence.get("to").toString()).contains("\"total\":0,\"fence\":1");
         JsonNode next = call(reply(fence, ok()));
@@ -239,7 +280,7 @@ class KeyedAddsTest extends ProtocolTest {
         claim();
         JsonNode group = call(addOnce(1, 3, "a"));
         clock.advanceMillis(4_000);
-        JsonNode fence = call("g-counter/n0", node.turn());
+        JsonNode fence = call(KEYED, node.turn());
         assertThat(reply(group, ok())).as("too late to be believed").isEmpty();
         JsonNode read = call(reply(fence, error(22)));
         assertThat(reply(read, found(group.get("to")))).isEmpty();
@@ -251,7 +292,7 @@ class KeyedAddsTest extends ProtocolTest {
     void servesEarlyRequestsAfterTheClaim() {
         JsonNode claim = call(init());
         assertThat(addOnce(1, 5, "a")).isEmpty();
-        JsonNode group = call(reply(claim, ok()));
+        JsonNode group = call(claimed(claim));
         assertThat(acknowledged(reply(group, ok()))).containsExactly(1L);
     }
 
@@ -289,8 +330,10 @@ class KeyedAddsTest extends ProtocolTest {
         claim();
         JsonNode group = call(addOnce(1, 3, "a")); // happens; its answer is late, and another node sees the key
         List<JsonNode> survey = reply(call(freshRead(2)), "\"type\":\"write_ok\"");
+        reply(call("g-counter/n0", survey), found(mainValue));
         reply(call("g-counter/n1", survey), error(20));
-        List<JsonNode> output = reply(call("g-counter/n0", survey), found(group.get("to")));
+        reply(call("g-counter/n1+keys", survey), error(20));
+        List<JsonNode> output = reply(call(KEYED, survey), found(group.get("to")));
         assertThat(answer(output).get("value").longValue()).isEqualTo(3);
         assertThat(value()).isEqualTo(3);
         assertThat(acknowledged(reply(group, ok()))).containsExactly(1L);
@@ -301,6 +344,6 @@ class KeyedAddsTest extends ProtocolTest {
     void answersAnEarlyFreshReadAfterTheClaim() {
         JsonNode claim = call(init());
         assertThat(freshRead(2)).isEmpty();
-        assertThat(call(reply(claim, ok())).get("key").textValue()).isEqualTo("g-counter/n0/barrier");
+        assertThat(call(claimed(claim)).get("key").textValue()).isEqualTo("g-counter/n0/barrier");
     }
 }

@@ -1,0 +1,95 @@
+package gcounter.node.flusher;
+
+import gcounter.node.crdt.GCounter;
+import gcounter.node.intake.Event;
+import gcounter.node.intake.Gate;
+import gcounter.node.intake.HandOver;
+import gcounter.node.reply.WaitingEvents;
+import gcounter.node.wire.ErrorCode;
+
+/**
+ * Keeps the counter within the range of a {@code long}. An accepted add can't be taken out of the local delta again, so
+ * handlers accept only what is sure to fit: small adds, while the counter is below 2^62. They defer all others to this
+ * class. Until the node is ready, the counter is unknown, and deferred adds wait here.
+ *
+ * <p><b>Why no total overflows.</b> Between two turns, handlers add far less than 2^62. While an add is deferred, the
+ * {@link Gate} gives no new credit. That add's own handler has published all that it has accepted, and each other
+ * handler can still add {@link Gate#UNSEEN}, for which room is kept.
+ */
+public final class Admission {
+    private static final long NEAR_THE_END = 1L << 62;
+
+    private final Replica replica;
+    private final GroupCommit groupCommit;
+    private final HandOver intake;
+    private final WaitingEvents<Event.DeferredAdd> early;
+    /** The room that the extension has taken for adds that the counter does not hold yet. */
+    private long reserved;
+
+    Admission(Replica replica, GroupCommit groupCommit, HandOver intake) {
+        this.replica = replica;
+        this.groupCommit = groupCommit;
+        this.intake = intake;
+        this.early = new WaitingEvents<>(replica.replies(), ErrorCode.TEMPORARILY_UNAVAILABLE, Startup.SILENCE);
+    }
+
+    void onDeferred(Event.DeferredAdd add) {
+        if (replica.isReady()) {
+            decide(add);
+            watch(groupCommit.total());
+        } else {
+            early.queue().addLast(add);
+        }
+        intake.gate().onDecided();
+    }
+
+    void onReady() {
+        while (early.size() > 0) {
+            decide(early.queue().removeFirst());
+        }
+    }
+
+    private void decide(Event.DeferredAdd add) {
+        if (admit(add, add.delta(), intake.handlers() - 1)) {
+            intake.addToSum(add.delta());
+            groupCommit.add(add.client(), add.messageId(), add.readAt());
+        }
+    }
+
+    /** Takes room for an add of the extension. If there is none, it rejects the add and returns false. */
+    public boolean reserve(Event.Request add, long delta) {
+        intake.gate().flusherDecides(true);
+        boolean fits = admit(add, delta, intake.handlers());
+        reserved += fits ? delta : 0;
+        watch(groupCommit.total());
+        return fits;
+    }
+
+    /** Returns reserved room, because the counter holds the adds now, or never will. */
+    public void release(long sum) {
+        reserved -= sum;
+    }
+
+    private boolean admit(Event.Request add, long delta, int handlersWithCredit) {
+        long room = Long.MAX_VALUE - used(groupCommit.total()) - handlersWithCredit * Gate.UNSEEN;
+        boolean fits = delta <= Math.max(0, room);
+        if (!fits) {
+            replica.replies().error(add, ErrorCode.MALFORMED_REQUEST,
+                    "adding " + delta + " would take the counter past " + Long.MAX_VALUE + "; nothing was added");
+        }
+        return fits;
+    }
+
+    /** Raises the gate's flag if the counter, with this total of the node, is near the end of its range. */
+    void watch(long total) {
+        intake.gate().flusherDecides(used(total) >= NEAR_THE_END);
+    }
+
+    private long used(long total) {
+        return GCounter.saturatedSum(replica.valueWith(total), reserved);
+    }
+
+    int waiting() {
+        return early.size();
+    }
+}

@@ -1,0 +1,29 @@
+package gcounter.node.flusher;
+
+import gcounter.node.intake.Event;
+
+/**
+ * A second writer in this process, with an entry of the counter and a slot of its own. The flusher gives it its turns,
+ * and knows nothing of its protocol. The package {@code keyed} has the one for {@code Submitter.addOnce}.
+ */
+public interface Extension {
+    /** Adds its entries to the replica's counter. Called once, at init. */
+    void attach(Replica replica);
+
+    /** Claims its slot, after the node has claimed its own. */
+    void claim(Runnable done);
+
+    void accept(Event.KeyedAdd add);
+
+    /** Starts a commit if one is due, and returns how many it started. Called once the node is ready. */
+    int start();
+
+    /** How many of its adds wait for their reply. */
+    int waiting();
+
+    /** How many adds it has taken. */
+    long adds();
+
+    /** How many commits it has started. */
+    long commits();
+}

@@ -1,0 +1,76 @@
+package gcounter.node.flusher;
+
+import gcounter.node.reply.Replies;
+import gcounter.node.reply.WaitingRequests;
+import gcounter.node.wire.Client;
+import gcounter.node.wire.ErrorCode;
+
+/**
+ * Answers reads. A view read gets the value that this node knows, at once. A fresh read has to include every add that
+ * was acknowledged anywhere, so it waits until all slots have been read. One such round serves all fresh reads that
+ * were waiting when it started.
+ */
+final class Reads {
+    private final Replica replica;
+    private final Replies replies;
+    private final FlusherSettings settings;
+    /** View reads that arrived before the node was ready. */
+    private final WaitingRequests early;
+    private final WaitingRequests fresh;
+    private boolean roundInFlight;
+    private long count;
+
+    Reads(Replica replica, FlusherSettings settings) {
+        this.replica = replica;
+        this.replies = replica.replies();
+        this.settings = settings;
+        this.early = new WaitingRequests(replies, ErrorCode.TEMPORARILY_UNAVAILABLE, Startup.SILENCE);
+        this.fresh = new WaitingRequests(replies, ErrorCode.TIMED_OUT,
+                "seq-kv has not answered the fresh read for 4 s");
+    }
+
+    /** Takes a read, and returns whether it was answered from the view. */
+    boolean read(Client client, long messageId, long readAt, boolean asksForFresh) {
+        boolean isFresh = asksForFresh || settings.readFresh();
+        if (isFresh || !replica.isReady()) {
+            keep(isFresh ? fresh : early, client, messageId, readAt);
+            return false;
+        }
+        count++;
+        replies.readOk(client, messageId, readAt, replica.value());
+        return true;
+    }
+
+    private void keep(WaitingRequests backlog, Client client, long messageId, long readAt) {
+        if (backlog.size() < settings.maxWaitingReads()) {
+            count++;
+            backlog.add(client, messageId, readAt);
+        } else {
+            replies.error(client, messageId, readAt, ErrorCode.TEMPORARILY_UNAVAILABLE,
+                    settings.maxWaitingReads() + " reads wait for seq-kv already; try again later");
+        }
+    }
+
+    void onReady() {
+        early.answer(early.ticket(), replica.value());
+    }
+
+    /** Starts a round if fresh reads wait and none is in flight; returns how many it started. */
+    int start() {
+        if (fresh.size() == 0 || roundInFlight) {
+            return 0;
+        }
+        long ticket = fresh.ticket();
+        roundInFlight = true;
+        replica.reader().readAll(() -> {
+            roundInFlight = false;
+            fresh.answer(ticket, replica.value());
+        });
+        return 1;
+    }
+
+    /** How many reads there were. */
+    long count() {
+        return count;
+    }
+}

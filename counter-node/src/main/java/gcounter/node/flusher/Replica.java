@@ -1,0 +1,159 @@
+package gcounter.node.flusher;
+
+import gcounter.node.crdt.GCounter;
+import gcounter.node.crdt.Gossip;
+import gcounter.node.intake.Event;
+import gcounter.node.intake.HandOver;
+import gcounter.node.reply.Replies;
+import gcounter.node.safeguard.Safeguard;
+import gcounter.node.store.Lookups;
+import gcounter.node.store.Owner;
+import gcounter.node.store.SeqKv;
+import gcounter.node.store.SlotListing;
+import gcounter.node.store.SlotReader;
+import gcounter.node.store.Survey;
+import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.Outbox;
+import java.util.Random;
+import java.util.function.LongSupplier;
+
+/**
+ * This node's copy of the counter, with the parts that change it and read it. It exists from init on, and is
+ * <em>ready</em> when the {@link Startup} has ended. Its public methods are for an {@link Extension}.
+ */
+public final class Replica {
+    final GroupCommit groupCommit;
+    final Reads reads;
+    final Gossip gossip;
+    final Lookups lookups;
+    /** Null if there is none. */
+    final Extension extension;
+    private final Owner owner;
+    private final Replies replies;
+    private final GCounter counter;
+    private final Admission admission;
+    private final SlotReader reader;
+    private final LongSupplier clock;
+    private final boolean ackLocal;
+    private boolean ready;
+
+    /** The parts that exist before init. */
+    record Parts(HandOver intake, Outbox outbox, Replies replies, SeqKv kv, LongSupplier clock, Random random,
+            Extension extension) {}
+
+    Replica(Event.Init init, Parts parts, FlusherSettings settings) {
+        @Safeguard("departed nodes count")
+        boolean countsAll = settings.listsSlots();
+        long now = parts.clock.getAsLong();
+        clock = parts.clock;
+        replies = parts.replies;
+        extension = parts.extension;
+        ackLocal = settings.ackLocal();
+        owner = new Owner(parts.kv, init.nodeId(), parts.random);
+        counter = new GCounter(init.nodeIds(), countsAll);
+        groupCommit = new GroupCommit(this, parts.intake, settings, now);
+        admission = new Admission(this, groupCommit, parts.intake);
+        reads = new Reads(this, settings);
+        if (extension != null) {
+            extension.attach(this);
+        }
+        gossip = new Gossip(counter, init.nodeId(), parts.outbox, parts.random, settings.gossipNanos(), now);
+        reader = settings.listsSlots() ? new SlotListing(owner, counter, groupCommit.further)
+                : new Survey(owner, counter, groupCommit.main, parts.random);
+        lookups = new Lookups(reader, gossip, settings.lookupNanos(), clock);
+    }
+
+    void onReady() {
+        ready = true;
+        groupCommit.begin();
+        admission.onReady();
+        reads.onReady();
+    }
+
+    boolean isReady() {
+        return ready;
+    }
+
+    /** Takes an event that needs the counter. */
+    void accept(Event event) {
+        if (event instanceof Event.PeerTotals message) {
+            gossip.onPeerTotals(message.source(), message.totals(), clock.getAsLong());
+        } else if (event instanceof Event.DeferredAdd add) {
+            admission.onDeferred(add);
+        } else if (event instanceof Event.KeyedAdd add && extension != null) {
+            extension.accept(add);
+        } else if (event instanceof Event.Request add) {
+            replies.error(add, ErrorCode.NOT_SUPPORTED, "adds with keys need a Flusher with KeyedAdds");
+        }
+    }
+
+    /** Starts the calls that the drained requests need, and returns how many commits and rounds those are. */
+    int startCalls(long now) {
+        if (!ready) {
+            return 0;
+        }
+        long total = groupCommit.total();
+        admission.watch(total);
+        return groupCommit.start(total, now) + reads.start() + (extension == null ? 0 : extension.start());
+    }
+
+    long untilNextTimer(long now) {
+        long spreading = Math.min(gossip.untilNextRound(now), lookups.untilNext(now));
+        long calls = Math.min(owner.kv().untilLate(), groupCommit.further.untilNext(now));
+        return Math.min(replies.untilExpiry(), Math.min(spreading, calls));
+    }
+
+    /** Merges a total that this process has committed, and has it gossiped. */
+    public void spread(String entry, long total) {
+        counter.merge(entry, total);
+        gossip.onNews(clock.getAsLong());
+    }
+
+    /** The answer to a read: the committed totals, and with {@code ackLocal} also the adds of this node. */
+    long value() {
+        return ackLocal ? valueWith(groupCommit.total()) : counter.value();
+    }
+
+    /** The counter's value once this total of the node is committed. */
+    long valueWith(long total) {
+        return GCounter.saturatedSum(counter.value(), Math.max(0, total - counter.total(owner.node())));
+    }
+
+    /** How many drained adds wait for their reply. */
+    int waitingAdds() {
+        return (ready ? groupCommit.waiting() : admission.waiting()) + (extension == null ? 0 : extension.waiting());
+    }
+
+    /** Whether the main slot holds every accepted add. */
+    boolean isSettled() {
+        return !ready || groupCommit.further.isSettled(groupCommit.total());
+    }
+
+    FlusherStats stats() {
+        long adds = groupCommit.adds() + (extension == null ? 0 : extension.adds());
+        long commits = groupCommit.commits() + (extension == null ? 0 : extension.commits());
+        SeqKv kv = owner.kv();
+        return new FlusherStats(counter.value(), adds, reads.count(), commits, waitingAdds(), kv.sent(), kv.resent(),
+                kv.roundTrip());
+    }
+
+    public Owner owner() {
+        return owner;
+    }
+
+    public Replies replies() {
+        return replies;
+    }
+
+    public GCounter counter() {
+        return counter;
+    }
+
+    public Admission admission() {
+        return admission;
+    }
+
+    public SlotReader reader() {
+        return reader;
+    }
+}

@@ -1,0 +1,171 @@
+package gcounter.node.keyed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import gcounter.node.intake.Event;
+import gcounter.node.safeguard.Safeguard;
+import gcounter.node.store.Call;
+import gcounter.node.store.Claim;
+import gcounter.node.store.Owner;
+import gcounter.node.store.SeqKv;
+import gcounter.node.store.SlotKeys;
+import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.Outbox;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.LongConsumer;
+
+/**
+ * The slot for a node's adds with keys. The store accepts a commit only if it has recorded none of its keys. In the
+ * same step it changes the slot and records them, so each key counts once, whoever sends it.
+ *
+ * <p>A CAS is repeated with the same keys until its outcome is known, and only a read follows its failure. A CAS with
+ * other keys could succeed on top of it, and would count its adds without recording their keys.
+ *
+ * <p><b>The fence.</b> When the store refuses a commit because it knows a key, an earlier transmission may still be in
+ * flight. That one would succeed once the store has expired the key. So before any add is answered, the slot gets a
+ * value with a higher {@code fence}, and every CAS from the old value fails from then on. If the earlier transmission
+ * came first after all, the next read shows its value, and the commit has happened. This works because no value of the
+ * slot recurs: either the total or the fence grows.
+ */
+final class KeyedSlot {
+    /** Learns the outcome of each commit. */
+    interface Listener {
+        void onCommitted(long total);
+
+        /** The commit will never happen. The store knew these keys, each with the delta that it was used with. */
+        void onRefused(JsonNode known);
+    }
+
+    private record Value(long total, long fence) {
+        static Value of(JsonNode value) {
+            return new Value(value.path("total").longValue(), value.path("fence").longValue());
+        }
+    }
+
+    private final Owner owner;
+    private final String key;
+    private final Listener listener;
+    private Value held;
+    /** The value of the commit in flight; null when there is none. */
+    private Value target;
+    /** Its keys, as a member of the CAS. */
+    private String keys;
+    /** Its CAS, while that has no answer. */
+    private Call cas;
+    private boolean cancelled;
+
+    KeyedSlot(Owner owner, String entry, Listener listener) {
+        this.owner = owner;
+        this.key = SlotKeys.key(entry, 0);
+        this.listener = listener;
+    }
+
+    void claim(LongConsumer onTotal) {
+        new Claim(owner, key, 0, (value, isInherited) -> {
+            held = new Value(value.total(), 0);
+            onTotal.accept(held.total);
+        }).start();
+    }
+
+    @Safeguard("one commit with keys at a time")
+    boolean isIdle() {
+        return target == null;
+    }
+
+    /** Starts to commit adds with these keys and deltas; only while the slot is idle. */
+    void commit(Map<String, Long> deltas, long sum) {
+        StringJoiner members = new StringJoiner(",", ",\"keys\":{", "}");
+        deltas.forEach((name, delta) -> members.add(Outbox.quote(name) + ':' + delta));
+        keys = members.toString();
+        target = new Value(held.total + sum, sum == 0 ? held.fence + 1 : held.fence);
+        cancelled = false;
+        send(text(held));
+    }
+
+    /** Fences the commit off, unless it has happened. Its keys are not sent again: the store may expire them. */
+    void cancel() {
+        cancelled = true;
+        if (cas != null) {
+            owner.kv().forget(cas);
+            cas = null;
+            raiseFence(MissingNode.getInstance());
+        }
+    }
+
+    private void send(String from) {
+        if (cancelled) {
+            raiseFence(MissingNode.getInstance());
+        } else {
+            cas = callWithKeys(SeqKv.cas(key, from, text(target), from.equals(Claim.NOTHING)));
+        }
+    }
+
+    @Safeguard("keys and total are one transaction")
+    private Call callWithKeys(String bodyStart) {
+        return owner.kv().call(bodyStart + keys, this::onAnswer);
+    }
+
+    private void onAnswer(Event.Answer answer) {
+        cas = null;
+        switch (answer.error()) {
+            case Event.Answer.NO_ERROR -> finish();
+            case ErrorCode.KEY_DOES_NOT_EXIST -> send(Claim.NOTHING);
+            case ErrorCode.KEYS_KNOWN -> raiseFence(answer.value());
+            default -> findOut();
+        }
+    }
+
+    @Safeguard("a read follows a failed CAS with keys")
+    private void findOut() {
+        owner.read(key, () -> send(Claim.NOTHING), found -> {
+            if (Value.of(found).equals(target)) {
+                finish();
+            } else {
+                held = Value.of(found);
+                send(text(held));
+            }
+        });
+    }
+
+    /** Prevents the commit from happening later, or finds that it has happened. */
+    @Safeguard("a refused commit is fenced off")
+    private void raiseFence(JsonNode known) {
+        @Safeguard("no value recurs")
+        Value raised = new Value(held.total, target.fence + 1);
+        owner.kv().call(SeqKv.cas(key, text(held), text(raised), true), answer -> {
+            if (answer.succeeded()) {
+                refuse(raised, known);
+            } else {
+                owner.read(key, () -> raiseFence(known), found -> onFenceFailed(Value.of(found), raised, known));
+            }
+        });
+    }
+
+    private void onFenceFailed(Value found, Value raised, JsonNode known) {
+        if (found.equals(target)) {
+            finish();
+        } else if (found.equals(raised)) {
+            refuse(raised, known);
+        } else {
+            raiseFence(known);
+        }
+    }
+
+    private void finish() {
+        held = target;
+        target = null;
+        listener.onCommitted(held.total);
+    }
+
+    private void refuse(Value raised, JsonNode known) {
+        held = raised;
+        target = null;
+        listener.onRefused(known);
+    }
+
+    private String text(Value value) {
+        return "{\"owner\":" + Outbox.quote(owner.token()) + ",\"total\":" + value.total
+                + (value.fence == 0 ? "" : ",\"fence\":" + value.fence) + '}';
+    }
+}

@@ -1,0 +1,104 @@
+package gcounter.node.reply;
+
+import gcounter.node.intake.Event;
+import gcounter.node.wire.Client;
+import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.Outbox;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Replies to requests, in time or not at all. A request in a backlog expires after 4 s and gets an error, because its
+ * client stops listening after 5 s. Later replies are dropped: Maelstrom stops listening to a node that answers a
+ * client that has gone. All times are nanoseconds of the node's clock.
+ */
+public final class Replies {
+    private static final long EXPIRY = TimeUnit.SECONDS.toNanos(4);
+    private static final long TOO_LATE = TimeUnit.SECONDS.toNanos(5);
+
+    private final Outbox outbox;
+    private final LongSupplier clock;
+    private final List<Backlog> backlogs = new ArrayList<>();
+
+    public Replies(Outbox outbox, LongSupplier clock) {
+        this.outbox = outbox;
+        this.clock = clock;
+    }
+
+    public void addOk(Client client, long messageId, long readAt) {
+        if (isInTime(readAt)) {
+            outbox.addOk(client, messageId);
+        }
+    }
+
+    public void readOk(Client client, long messageId, long readAt, long value) {
+        if (isInTime(readAt)) {
+            outbox.readOk(client, messageId, value);
+        }
+    }
+
+    public void error(Client client, long messageId, long readAt, int code, String text) {
+        if (isInTime(readAt)) {
+            outbox.error(client, messageId, code, text);
+        }
+    }
+
+    public void error(Event.Request request, int code, String text) {
+        error(request.client(), request.messageId(), request.readAt(), code, text);
+    }
+
+    public void refuse(Event.Refusal refusal) {
+        outbox.identify(refusal.nodeId());
+        error(refusal, refusal.code(), refusal.text());
+    }
+
+    void watch(Backlog backlog) {
+        backlogs.add(backlog);
+    }
+
+    /** Answers the requests that have expired with an error, and returns how many those were. */
+    public int expire() {
+        int expired = 0;
+        for (Backlog backlog : backlogs) {
+            for (; backlog.size() > 0 && untilExpiry(backlog.oldestReadAt()) <= 0; expired++) {
+                backlog.failOldest(backlog.expiryCode, backlog.expiryText);
+            }
+        }
+        return expired;
+    }
+
+    /** Answers all waiting requests with an error. It is a definite one if their expiry would have been. */
+    public void abandon(String reason) {
+        for (Backlog backlog : backlogs) {
+            int code = backlog.expiryCode == ErrorCode.TIMED_OUT ? ErrorCode.CRASHED : backlog.expiryCode;
+            while (backlog.size() > 0) {
+                backlog.failOldest(code, reason);
+            }
+        }
+    }
+
+    /** Whether any request waits. */
+    public boolean areOwed() {
+        return untilExpiry() != Long.MAX_VALUE;
+    }
+
+    /** Nanoseconds until the oldest request expires; {@code Long.MAX_VALUE} when none waits. */
+    public long untilExpiry() {
+        long wait = Long.MAX_VALUE;
+        for (Backlog backlog : backlogs) {
+            wait = backlog.size() == 0 ? wait : Math.min(wait, untilExpiry(backlog.oldestReadAt()));
+        }
+        return wait;
+    }
+
+    /** Nanoseconds until a request expires that was read at this time. */
+    public long untilExpiry(long readAt) {
+        return EXPIRY - (clock.getAsLong() - readAt);
+    }
+
+    private boolean isInTime(long readAt) {
+        return clock.getAsLong() - readAt < TOO_LATE;
+    }
+}

@@ -1,0 +1,51 @@
+package gcounter.node.store;
+
+import gcounter.node.intake.Event;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/** An operation that seq-kv has not answered yet, with its latest transmissions. Times are nanoseconds. */
+public final class Call {
+    /** Only answers to so many transmissions count, because an outage may last for days. */
+    private static final int REMEMBERED = 32;
+
+    final byte[] bodyStart;
+    final Consumer<Event.Answer> onAnswer;
+    final long calledAt;
+    int transmissions;
+    /** A ring with the message id and the time of each transmission. Most calls need one place. */
+    private long[] sent = new long[2];
+
+    Call(byte[] bodyStart, Consumer<Event.Answer> onAnswer, long calledAt) {
+        this.bodyStart = bodyStart;
+        this.onAnswer = onAnswer;
+        this.calledAt = calledAt;
+    }
+
+    void onSent(long messageId, long now) {
+        if (transmissions == 1) {
+            sent = Arrays.copyOf(sent, 2 * REMEMBERED);
+        }
+        int place = place(++transmissions);
+        sent[place] = messageId;
+        sent[place + 1] = now;
+    }
+
+    /** The number of the transmission with this id, from 1 on; 0 if there is none. */
+    int transmission(long messageId) {
+        for (int number = transmissions; number > 0 && number > transmissions - REMEMBERED; number--) {
+            if (sent[place(number)] == messageId) {
+                return number;
+            }
+        }
+        return 0;
+    }
+
+    long sentAt(int transmission) {
+        return sent[place(transmission) + 1];
+    }
+
+    private static int place(int transmission) {
+        return 2 * ((transmission - 1) % REMEMBERED);
+    }
+}

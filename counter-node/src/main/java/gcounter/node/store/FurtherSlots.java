@@ -1,0 +1,172 @@
+package gcounter.node.store;
+
+import gcounter.node.safeguard.Safeguard;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The slots that a node uses beside its main slot while the store is slow. Each holds a total of the same growing sum,
+ * so the largest is the node's. While one slot has a commit in flight, another can commit a newer total, and an add
+ * need not wait for the answer to the commit before its own.
+ *
+ * <p>The main slot <em>announces</em> the others before they are used, so the next process finds and claims them all.
+ * When adds have stopped, the node <em>settles</em>: the main slot takes the newest total and announces no others.
+ */
+public final class FurtherSlots {
+    /** The most slots that a node may use, the main one included. */
+    public static final int MOST = 64;
+
+    private final Owner owner;
+    private final Slot main;
+    private final Slot.Listener listener;
+    private final Pacing pacing;
+    private final int most;
+    /** What the main slot announces when it is the only one. */
+    private final int alone;
+    /** All slots by their numbers, the main one first; null for one whose claim is in flight. */
+    private final List<Slot> slots = new ArrayList<>();
+    /** What the next commit of the main slot announces. */
+    private int announcement;
+    private boolean readByAll;
+    private boolean inUse;
+
+    /**
+     * @param most      how many slots the node may use; 1 for the main slot alone
+     * @param areListed whether the store lists its keys, so that nodes of other versions may share it. Then the main
+     *                  slot always announces at least 1, as a sign that this node reads all slots of others
+     */
+    public FurtherSlots(Owner owner, Slot main, Slot.Listener listener, int most, boolean areListed, long now) {
+        this.owner = owner;
+        this.main = main;
+        this.listener = listener;
+        this.pacing = new Pacing(owner.kv(), most, now);
+        this.most = most;
+        this.alone = areListed ? 1 : 0;
+        this.announcement = alone;
+        this.readByAll = !areListed;
+        slots.add(main);
+    }
+
+    /** Claims the slots that the main slot announced when it was claimed. */
+    public void claimAnnounced(Runnable done) {
+        announcement = main.announced();
+        inUse = announcement != alone;
+        if (announcement > 1) {
+            claimInherited(done);
+        } else {
+            done.run();
+        }
+    }
+
+    @Safeguard("all announced slots are claimed")
+    private void claimInherited(Runnable done) {
+        claimUpTo(announcement, done);
+    }
+
+    private void claimUpTo(int count, Runnable done) {
+        while (slots.size() < count) {
+            int number = slots.size();
+            Slot slot = new Slot(owner, number, listener);
+            slots.add(null);
+            slot.claim(0, () -> confirmMain(() -> {
+                slots.set(number, slot);
+                if (!slots.contains(null)) {
+                    done.run();
+                }
+            }));
+        }
+    }
+
+    /** A process that has been replaced may just have taken a slot from its successor, and must not use it. */
+    @Safeguard("the main slot confirms each further claim")
+    private void confirmMain(Runnable ours) {
+        main.confirm(total -> ours.run());
+    }
+
+    /** The node's total, once all announced slots are claimed. */
+    @Safeguard("the largest total is the node's")
+    public long claimedTotal() {
+        long total = 0;
+        for (Slot slot : slots) {
+            total = Math.max(total, slot.total());
+        }
+        return total;
+    }
+
+    /** Sets whether every node of the cluster reads all slots. If not, this one uses its main slot alone. */
+    @Safeguard("one slot beside earlier versions")
+    void readByAll(boolean all) {
+        readByAll = all;
+    }
+
+    /** Whether {@link #next} has to choose the slot. If not, the main slot is the only one. */
+    public boolean areNeeded(int waiting) {
+        return inUse || pacing.pays(waiting);
+    }
+
+    /**
+     * Chooses the slot that commits the total now; null if none should.
+     *
+     * @param committed the largest total that a slot is known to hold
+     * @param waiting   how many adds wait
+     * @param closing   whether the node is about to end, and has to settle at once
+     */
+    public Slot next(long total, long committed, int waiting, boolean closing, long now) {
+        boolean allowed = most > 1 && readByAll && !closing;
+        long inFlight = SlotValue.NO_TOTAL;
+        for (Slot slot : slots) {
+            inFlight = slot == null ? inFlight : Math.max(inFlight, slot.inFlight());
+        }
+        inUse = inFlight >= 0 || !isSettled(total);
+        announcement = allowed ? announcement : alone;
+        pacing.cancelTimer();
+        Slot next = null;
+        if (inFlight < 0 && total > committed) {
+            next = main;
+        } else if (inFlight < 0 && inUse && (closing || pacing.isTimeToSettle(now))) {
+            next = settle();
+        } else if (allowed && total > Math.max(committed, inFlight) && pacing.pays(waiting)) {
+            announcement = most;
+            next = pacing.isTimeForAnother(now) ? idle() : null;
+        }
+        if (next != null) {
+            pacing.onCommit(now);
+        }
+        return next;
+    }
+
+    @Safeguard("the main slot takes the newest total")
+    private Slot settle() {
+        announcement = alone;
+        return main;
+    }
+
+    /** An announced slot without a commit in flight. Claims slots that are needed for the first time. */
+    private Slot idle() {
+        @Safeguard("only announced slots are used")
+        int usable = Math.max(1, Math.min(most, main.announced()));
+        claimUpTo(usable, () -> { });
+        for (Slot slot : slots.subList(0, usable)) {
+            if (slot != null && slot.isIdle()) {
+                return slot;
+            }
+        }
+        return null;
+    }
+
+    /** How many slots the next value of this slot has to announce. */
+    public int announcement(Slot slot) {
+        return slot == main ? announcement : 0;
+    }
+
+    /** Whether the main slot holds this total and announces no others. */
+    @Safeguard("a settled node announces no others")
+    public boolean isSettled(long total) {
+        return main.holds(total, alone);
+    }
+
+    /** Nanoseconds until {@link #next} may choose a slot without a further event. */
+    public long untilNext(long now) {
+        return pacing.untilTimer(now);
+    }
+}

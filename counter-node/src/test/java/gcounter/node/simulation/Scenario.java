@@ -1,0 +1,26 @@
+package gcounter.node.simulation;
+
+import gcounter.node.NodeRig;
+import gcounter.node.flusher.FlusherSettings;
+
+/** A family of random schedules: the nodes' settings, and what the clients and the network concentrate on. */
+@SuppressWarnings("ImmutableEnumChecker") // the settings are a record of primitives
+enum Scenario {
+    VIEW(NodeRig.DURABLE, 1),
+    FRESH(NodeRig.FRESH, 1),
+    /** The store lists its keys, and nodes are renamed or have departed. */
+    LISTING(NodeRig.LISTING, 1),
+    HASTY(NodeRig.HASTY, 20),
+    HASTY_LISTING(NodeRig.HASTY.listingSlots(), 20),
+    /** Only adds with keys. Most messages are duplicated and keys expire within milliseconds, so fences matter. */
+    EXPIRING_KEYS(NodeRig.DURABLE, 2);
+
+    final FlusherSettings settings;
+    /** A build runs so many times fewer schedules of this scenario. */
+    final int rarity;
+
+    Scenario(FlusherSettings settings, int rarity) {
+        this.settings = settings;
+        this.rarity = rarity;
+    }
+}
