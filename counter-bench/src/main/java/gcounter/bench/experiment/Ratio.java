@@ -30,7 +30,7 @@ public record Ratio(double value, double low, double high, int rounds) {
     /** With fewer rounds, Yuen's interval is too narrow. */
     private static final int TRIM_FROM = 7;
     // An error grows by this factor, but not beyond 2.4 % or 40 % of the difference, whichever is larger.
-    // These limits lie a fifth above the errors at which a StoppingRule stops.
+    // These limits lie above the errors at which a StoppingRule stops.
     private static final double WIDENING = 1.5;
     private static final double SMALL_ERROR = 0.024;
     private static final double SMALL_SHARE = 0.4;

@@ -11,27 +11,28 @@ import java.util.List;
  * difference of several times the error, which chance hardly ever produces. Immutable.
  *
  * @param leastRounds no comparison ends with fewer rounds
- * @param clear       a difference of this many times its error is clear, and needs no more precision
  * @param widest      the largest error that a clear difference may have
  * @param budget      how long the experiment may take
  */
-public record StoppingRule(int leastRounds, double clear, double widest, Duration budget) {
+public record StoppingRule(int leastRounds, double widest, Duration budget) {
     /** With fewer rounds, the width of an interval is itself a matter of chance. */
     static final int RELIABLE_ROUNDS = 6;
 
     /** An error of 2 % to either side is small enough for any difference. */
     private static final double PRECISION = 0.02;
+    /** A difference of this many times its error is clear, and needs no more precision. */
+    private static final double CLEAR = 4;
     /** Only a difference of this size may end before the reliable number of rounds. */
     private static final double LARGE = Math.log(1.5);
 
     /** Returns the rule that the calibration checks: at least six rounds, until the error is 2 %. */
     public static StoppingRule within(Duration budget) {
-        return new StoppingRule(RELIABLE_ROUNDS, 4, Double.POSITIVE_INFINITY, budget);
+        return new StoppingRule(RELIABLE_ROUNDS, Double.POSITIVE_INFINITY, budget);
     }
 
     /** Returns the rule for many comparisons: a large difference ends after three rounds, if its error is 15 %. */
     public static StoppingRule forMany(Duration budget) {
-        return new StoppingRule(3, 3, Math.log(1.15), budget);
+        return new StoppingRule(3, Math.log(1.15), budget);
     }
 
     /** Returns whether many comparisons share the budget. */
@@ -48,6 +49,6 @@ public record StoppingRule(int leastRounds, double clear, double widest, Duratio
         }
         double difference = Math.abs(Math.log(ratio.value()));
         return ratio.rounds() >= (difference >= LARGE ? leastRounds : RELIABLE_ROUNDS)
-                && ratio.error() <= Math.max(PRECISION, Math.min(widest, difference / clear));
+                && ratio.error() <= Math.max(PRECISION, Math.min(widest, difference / CLEAR));
     }
 }

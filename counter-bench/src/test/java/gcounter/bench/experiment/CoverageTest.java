@@ -19,7 +19,7 @@ class CoverageTest {
     private final SplittableRandom random = new SplittableRandom(SEED);
 
     /** @param rule null for a fixed number of rounds */
-    double coverage(StoppingRule rule, int mostRounds, double truth, double noise) {
+    private double coverage(StoppingRule rule, int mostRounds, double truth, double noise) {
         List<Double> reference = Collections.nCopies(mostRounds, 1.0);
         int covered = 0;
         for (int i = 0; i < EXPERIMENTS; i++) {
@@ -40,7 +40,8 @@ class CoverageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 1, 0.02", "9, 1.05, 0.04", "9, 1, 0.08", "50, 1, 0.04", "9, 1.3, 0.1", "9, 2, 0.1", "9, 2, 0.2"})
+    @CsvSource({"9, 1, 0.02", "9, 1.05, 0.04", "9, 1, 0.08", "50, 1, 0.04", "50, 1.05, 0.08",
+        "9, 1.3, 0.1", "9, 2, 0.1", "9, 2, 0.2"})
     void holdsWhenARuleEndsTheRounds(int mostRounds, double truth, double noise) {
         for (StoppingRule rule : List.of(StoppingRule.within(Duration.ZERO), StoppingRule.forMany(Duration.ZERO))) {
             assertThat(coverage(rule, mostRounds, truth, noise)).as("%s, seed %d", rule, SEED).isGreaterThan(0.94);
