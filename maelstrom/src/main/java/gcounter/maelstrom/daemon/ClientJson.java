@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 /** Parses and quotes the JSON of clients within limits, so that it can't take much memory. Stateless. */
@@ -20,6 +21,15 @@ public final class ClientJson {
         return new ObjectMapper(JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                 .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build()).build())
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    }
+
+    /** Whether a delta is a whole number from 0 to the largest long, such as 3 or 3.0. */
+    public static boolean isCount(JsonNode delta) {
+        try {
+            return delta.isNumber() && delta.decimalValue().longValueExact() >= 0;
+        } catch (ArithmeticException e) {
+            return false;
+        }
     }
 
     /** Names the limit that was exceeded, in a clause. */

@@ -190,8 +190,8 @@ public final class Daemon {
                 });
         var bound = bootstrap.bind(address.getHost(), address.getPort()).awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new IOException("There is no listening at " + address + ": " + bound.cause().getMessage() + ".",
-                    bound.cause());
+            throw new IOException("The daemon can't listen at " + address + ": " + bound.cause().getMessage()
+                    + ".", bound.cause());
         }
         listeners.add(bound.channel());
         log.line("Listening.", "for", what, "address", bound.channel().localAddress());

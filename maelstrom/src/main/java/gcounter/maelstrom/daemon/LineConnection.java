@@ -91,7 +91,7 @@ final class LineConnection extends Connection {
 
     private void parse(byte[] bytes, int offset, int length) {
         JsonNode message = JSON.missingNode();
-        String problem = "this is no message with \"src\" and a \"body\" that has a \"type\"";
+        String problem = "this is not a message with \"src\" and a \"body\" that has a \"type\"";
         try {
             message = JSON.readTree(bytes, offset, length);
         } catch (StreamConstraintsException e) {

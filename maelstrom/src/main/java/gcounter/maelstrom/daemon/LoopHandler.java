@@ -60,7 +60,7 @@ public final class LoopHandler {
 
     /** Submits an add from JSON, with its key if it has one, or refuses it with the reason. */
     public void add(Client client, long messageId, JsonNode delta, JsonNode key) {
-        if (!isWhole(delta)) {
+        if (!ClientJson.isCount(delta)) {
             submitter().refuseDelta(client, messageId, delta.isMissingNode() ? "nothing" : ClientJson.excerpt(delta));
         } else if (key.isMissingNode()) {
             submitter().add(client, messageId, delta.longValue());
@@ -73,15 +73,6 @@ public final class LoopHandler {
                     + "for more keys until older ones expire (--key-retention); nothing was added");
         } else {
             submitter().addOnce(client, messageId, delta.longValue(), key.textValue());
-        }
-    }
-
-    /** Whether a delta is a whole number from 0 to the largest long, such as 3 or 3.0. */
-    private static boolean isWhole(JsonNode delta) {
-        try {
-            return delta.isNumber() && delta.decimalValue().longValueExact() >= 0;
-        } catch (ArithmeticException e) {
-            return false;
         }
     }
 

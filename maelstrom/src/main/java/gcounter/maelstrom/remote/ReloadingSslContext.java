@@ -52,7 +52,7 @@ public final class ReloadingSslContext extends SslContext {
         try {
             return credentials == null ? null : new ReloadingSslContext(credentials, source, log);
         } catch (IOException e) {
-            throw new IOException("TLS can't be had: " + e.getMessage() + ".", e);
+            throw new IOException("TLS can't be set up: " + e.getMessage() + ".", e);
         }
     }
 

@@ -52,7 +52,7 @@ public final class DaemonProcess {
         process.destroyForcibly().waitFor();
     }
 
-    /** Stops it in its tracks for a while. */
+    /** Pauses it with SIGSTOP. */
     public void pause(long millis) throws IOException, InterruptedException {
         signal("STOP");
         Thread.sleep(millis);
@@ -63,7 +63,7 @@ public final class DaemonProcess {
         new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
     }
 
-    /** SIGTERM; answers with which status it ends. */
+    /** Sends SIGTERM, and returns the exit status. */
     public int stop() throws IOException, InterruptedException {
         process.destroy();
         if (!process.waitFor(5, TimeUnit.MINUTES)) {
@@ -100,7 +100,7 @@ public final class DaemonProcess {
         return process != null && process.isAlive();
     }
 
-    /** What it has said so far, in all its lives. */
+    /** Its log, across all restarts. */
     public String log() throws IOException {
         return Files.readString(log);
     }

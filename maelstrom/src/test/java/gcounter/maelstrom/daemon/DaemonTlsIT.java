@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A daemon with TLS: who has no certificate of the authority's gets not a byte of state. */
+/** A daemon with TLS reveals nothing to a client without a trusted certificate. */
 @Execution(ExecutionMode.CONCURRENT)
 class DaemonTlsIT {
     private static final String READ = "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"read\",\"msg_id\":1}}\n";
@@ -134,7 +134,7 @@ class DaemonTlsIT {
         Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** A client that believes whoever it talks to, so that it is up to the daemon. */
+    /** A client that trusts any server, so that only the daemon can refuse. */
     private static SslContext trusting(Credentials... shown) throws IOException {
         SslContextBuilder builder = SslContextBuilder.forClient()
                 .trustManager(InsecureTrustManagerFactory.INSTANCE);
@@ -161,7 +161,7 @@ class DaemonTlsIT {
         return heard(socket(tls));
     }
 
-    /** What is answered to a read; null for nothing. */
+    /** The reply to a read, or null. */
     private static String heard(Socket socket) {
         try (Talker talker = new Talker(socket, "n0")) {
             talker.send(READ);

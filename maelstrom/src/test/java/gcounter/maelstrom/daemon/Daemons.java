@@ -49,7 +49,7 @@ public final class Daemons implements Closeable {
         return this;
     }
 
-    /** A port of loopback that nobody has, no other test will get, and the system gives to nobody who connects. */
+    /** A free port on loopback. It is below the ephemeral range, and no other test gets it. */
     public static HostAndPort freeAddress() {
         while (true) {
             int port = 20_000 + NEXT_PORT.getAndIncrement() % 12_000;

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that leave a cluster, whose adds stay. */
+/** The adds of a node stay when it leaves the cluster. */
 class DepartedNodesIT {
     private static final HostAndPort ANYWHERE = HostAndPort.fromParts("127.0.0.1", 0);
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
-/** What tests of networks have in common. */
+/** Helpers for tests that use the network. */
 public final class Fixtures {
     private Fixtures() {
     }
@@ -24,7 +24,7 @@ public final class Fixtures {
         void run() throws Exception;
     }
 
-    /** Does something beside the test; when it fails, the other side is gone, or the test is over. */
+    /** Runs a task in the background. It fails only when the other side has left or the test is over. */
     public static Thread beside(Task task) {
         Thread thread = new Thread(() -> {
             try {
@@ -58,7 +58,7 @@ public final class Fixtures {
         }
     }
 
-    /** A text with some of its characters gone wrong, each below the limit. */
+    /** Replaces, deletes or cuts off some characters. New characters are below the limit. */
     public static String damaged(String sound, int limit, Random random) {
         StringBuilder text = new StringBuilder(sound);
         for (int i = random.nextInt(1, 6); i > 0 && text.length() > 1; i--) {

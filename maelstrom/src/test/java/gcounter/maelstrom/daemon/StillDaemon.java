@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** A daemon's core on one thread, which does nothing, and for which no time passes, unless the test says so. */
+/** A daemon's core on one thread. The test runs its turns and advances its clock. */
 public final class StillDaemon {
     /** So many adds, and as many reads, may wait for the store. */
     public static final int MOST_WAITING = 64;
@@ -82,7 +82,7 @@ public final class StillDaemon {
         limits.clients().drainPermits();
     }
 
-    /** From here on the store answers nothing, or does again. */
+    /** Makes the store drop its requests, or answer them again. */
     public void silence(boolean silent) {
         this.silent = silent;
     }
@@ -93,14 +93,14 @@ public final class StillDaemon {
         turn();
     }
 
-    /** Lets the flusher do what there is to do. */
+    /** Runs the flusher until it is idle. */
     public void turn() throws IOException {
         while (flusher.doWork() > 0) {
             // There may be more.
         }
     }
 
-    /** Lets time pass, and then the flusher do what there is to do. */
+    /** Advances the clock, and runs the flusher until it is idle. */
     public void pass(long millis) throws IOException {
         now += TimeUnit.MILLISECONDS.toNanos(millis);
         turn();
@@ -118,7 +118,7 @@ public final class StillDaemon {
         flusher.abandon("it has come to an end");
     }
 
-    /** The store in memory, but for what it is asked while it is silent. */
+    /** A store in memory that drops requests while it is silent. */
     private Backend store() {
         Backend memory = new MemoryStore(Duration.ofMinutes(10));
         return (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(), new Class<?>[] {Backend.class},

@@ -41,7 +41,7 @@ public final class Talker implements Closeable {
         return in.readLine();
     }
 
-    /** The body of what is answered to a body without its end. */
+    /** Completes a body with its id, sends it, and returns the body of the reply. */
     JsonNode ask(String src, String openBody) throws IOException {
         long id = IDS.incrementAndGet();
         send("{\"src\":\"" + src + "\",\"dest\":\"" + node + "\",\"body\":" + openBody + ",\"msg_id\":" + id + "}}\n");

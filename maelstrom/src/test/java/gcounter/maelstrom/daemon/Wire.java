@@ -11,10 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * A stretch of network that can be cut: it passes on what comes in at its own address, and swallows it without a word
- * while it is cut, as a network does that drops packets.
- */
+/** A TCP proxy that can be cut. While it is cut, it drops all bytes silently, like a network that loses packets. */
 public final class Wire implements Closeable {
     private final ServerSocket listener = new ServerSocket(0, 1024, InetAddress.getLoopbackAddress());
     private final HostAndPort target;
@@ -51,8 +48,8 @@ public final class Wire implements Closeable {
         return cut;
     }
 
-    /** Mends it. What was connected before hears of it by a reset, as after a long silence. */
-    public void mend() throws IOException {
+    /** Heals it. Earlier connections are reset, as after a long silence. */
+    public void heal() throws IOException {
         for (Socket socket : sockets) {
             socket.close();
         }

@@ -166,7 +166,7 @@ class ChaosIT {
     private static void cut(Wire wire) throws IOException, InterruptedException {
         wire.cut();
         Thread.sleep(800);
-        wire.mend();
+        wire.heal();
     }
 
     private void note(String what, int who) {

@@ -164,6 +164,7 @@ class OperationsIT {
         members = new EtcdMembers(NODES, directory, authority.issue(EtcdOperator.USER), "--bcrypt-cost", "4",
                 "--quota-backend-bytes", QUOTA, "--snapshot-count", SNAPSHOT_COUNT);
         etcd = new EtcdOperator(members, directory.resolve("password"));
+        etcd.addRoot();
         store = members.flag();
         for (URI member : delay == 0 ? List.<URI>of() : members.uris()) {
             Wire wire = new Wire(HostAndPort.fromParts(member.getHost(), member.getPort()), delay);

@@ -38,7 +38,7 @@ final class Asker {
         return await(store, submit(store, client, service, openBody), millis, silence);
     }
 
-    /** Asks without waiting; answers by which id the answer can be waited for. */
+    /** Sends a request without waiting, and returns its id. */
     long submit(Backend store, String client, String service, String openBody) {
         long id = ++lastId;
         String body = openBody + ",\"msg_id\":" + id + "}";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The first of two members fails with each error once; what the store does then is what the error's row says. */
+/** The first of two members fails once with each error, and the store has to react as the error's row says. */
 class EtcdErrorTest {
     private static final TxnResponse DONE = TxnResponse.newBuilder().setSucceeded(true).build();
     private static final String CAS = "{\"type\":\"cas\",\"key\":\"k\",\"from\":1,\"to\":2";

@@ -125,7 +125,7 @@ class EtcdIT {
         return asker.ask(store, "n0", "seq-kv", "{\"type\":\"read_all\"", 300_000).path("value");
     }
 
-    /** A counter by compare-and-swap, as often as it takes; a lost answer is followed by a look. */
+    /** Counts by compare-and-swap, with retries. After a lost reply, it reads the value. */
     @Test
     void nothingIsLostOrDoneTwiceWhenMembersAreKilled() throws Exception {
         try (EtcdMembers members = new EtcdMembers(3, directory);

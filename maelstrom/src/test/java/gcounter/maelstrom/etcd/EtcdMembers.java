@@ -33,13 +33,13 @@ import java.util.stream.Stream;
  * the test that asks for one is skipped, or fails if the environment says {@code ETCD_REQUIRED}.
  */
 public final class EtcdMembers implements Closeable {
-    /** Of operations in a transaction. */
+    /** The most operations in a transaction. */
     static final int MOST_AT_ONCE = 128;
 
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
     private final Path directory;
-    /** By which members and clients know each other; null for plain connections. */
+    /** The credentials of members and clients; null for plain connections. */
     private final Credentials credentials;
     private final List<String> flags;
     private final List<Integer> clientPorts = new ArrayList<>();
@@ -76,7 +76,7 @@ public final class EtcdMembers implements Closeable {
         }
     }
 
-    /** How to use them. */
+    /** The options for a client of these members. */
     EtcdOptions options(String prefix) {
         return options(uris(), prefix);
     }

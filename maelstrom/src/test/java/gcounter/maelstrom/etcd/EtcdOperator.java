@@ -54,10 +54,13 @@ public final class EtcdOperator {
         return passwordFile;
     }
 
-    public void enableAuthentication() throws IOException {
+    public void addRoot() throws IOException {
         ask(AuthGrpc.getUserAddMethod(), AuthUserAddRequest.newBuilder().setName(USER).setPassword(password).build());
         ask(AuthGrpc.getUserGrantRoleMethod(),
                 AuthUserGrantRoleRequest.newBuilder().setUser(USER).setRole("root").build());
+    }
+
+    public void enableAuthentication() throws IOException {
         ask(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance());
     }
 
@@ -174,6 +177,7 @@ public final class EtcdOperator {
         return result.answer();
     }
 
+    /** A new client logs in first, and so waits for a leader. Without one, a change of members hangs for a minute. */
     private <Q, A> EtcdResult<A> result(List<URI> asked, MethodDescriptor<Q, A> method, Q request) {
         EtcdOptions options = new EtcdOptions(asked, "", Duration.ofMinutes(1), false, EtcdOptions.DEFAULT_RETENTION,
                 members.options("").credentials(), USER, () -> password);

@@ -150,7 +150,7 @@ class EtcdSecurityIT {
         }
     }
 
-    /** Whose password is changed, be it to the same one, has to log in again. */
+    /** Setting a password, even the same one, invalidates the user's tokens. */
     private static void forgetTokens(EtcdMembers members) {
         try (EtcdClient client = new EtcdClient(options(members, "secret"), () -> { }, (kind, sentence) -> { })) {
             assertThat(client.ask(AuthGrpc.getUserChangePasswordMethod(), AuthUserChangePasswordRequest.newBuilder()

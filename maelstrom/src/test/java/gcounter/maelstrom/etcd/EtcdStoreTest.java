@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the store makes of answers that a sound etcd seldom gives: members here say what they are told to say. */
+/** Tests the store against fake members, with responses that a healthy etcd seldom gives. */
 class EtcdStoreTest {
     private static final TxnResponse DONE = response(6).setSucceeded(true).build();
 
@@ -59,7 +59,7 @@ class EtcdStoreTest {
         return ask(service, openBody, () -> false);
     }
 
-    /** Asks for something that is answered, or else told about and then not answered any more. */
+    /** Sends a request, and waits for its reply or for a line in the log. */
     private JsonNode askInVain(String openBody) throws InterruptedException {
         int before = told.size();
         return ask("seq-kv", openBody, () -> told.size() > before);

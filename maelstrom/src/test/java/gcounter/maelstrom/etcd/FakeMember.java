@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** A member of etcd that answers transactions as it is told to, and says what it was asked. */
+/** A fake member of etcd that gives scripted responses, and records the requests. */
 final class FakeMember implements Closeable {
     /** No answer, on a connection that stays. */
     static final Object NEVER = "never";

@@ -22,7 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Nodes that share one counter, and that treat some adds badly, in a way that is drawn by lot. */
+/** Fake nodes that share one counter, and mishandle some adds at random. */
 final class FlakyNodes implements Closeable {
     /** What may happen to an add. */
     enum Harm { LOST_BEFORE, LOST_AFTER, CRASHED_BEFORE, CRASHED_AFTER, REFUSED, ANSWERED_TWICE }

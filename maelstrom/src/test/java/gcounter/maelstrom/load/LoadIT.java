@@ -124,7 +124,7 @@ class LoadIT {
                 while (!wire.isCut() && !finding.isDone()) {
                     Thread.sleep(10);
                 }
-                wire.mend();
+                wire.heal();
             }
             Map<String, Object> results = finding.get().results();
             assertThat(finding.get().valid()).as(results::toString).isEqualTo(Verdict.VALID);
@@ -168,7 +168,7 @@ class LoadIT {
             Path none = directory.resolve("none.pem");
             assertThatThrownBy(() -> load(daemons, 1, 1, new Credentials(none, none, none), 1))
                     .isInstanceOf(IOException.class)
-                    .hasMessage("TLS can't be had: there is no file '" + none + "'.");
+                    .hasMessage("TLS can't be set up: there is no file '" + none + "'.");
         }
     }
 

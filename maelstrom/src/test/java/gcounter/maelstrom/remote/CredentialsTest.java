@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is wrong with PEM files is said in a clause, with the file's name. */
+/** PEM files are read in all usual forms, and an error names the file. */
 class CredentialsTest {
     @TempDir
     private Path directory;

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.daemon.http;
 
+import gcounter.maelstrom.daemon.ClientJson;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
@@ -17,7 +18,7 @@ record PendingRequest(Route route, HttpVersion version, boolean isHead, boolean 
         HttpRequest message = request.message();
         return new PendingRequest(request.route(), message.protocolVersion(), message.method().equals(HttpMethod.HEAD),
                 message.decoderResult().isSuccess(),
-                request.delta().canConvertToLong() ? request.delta().longValue() : 0, !request.key().isMissingNode(),
-                System.nanoTime());
+                ClientJson.isCount(request.delta()) ? request.delta().longValue() : 0,
+                !request.key().isMissingNode(), System.nanoTime());
     }
 }

@@ -112,7 +112,7 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
         if (cause instanceof TooLongHttpContentException) {
             return new Problem(Problem.CONTENT_TOO_LARGE, cause.getMessage());
         }
-        return new Problem(HttpResponseStatus.BAD_REQUEST, "this is no HTTP: " + excerpt(cause.getMessage()));
+        return new Problem(HttpResponseStatus.BAD_REQUEST, "this is not HTTP: " + excerpt(cause.getMessage()));
     }
 
     private static Request read(HttpRequest message, String uri) {

@@ -31,7 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A client that speaks HTTP/2, and hears what the other side says of the connection. */
+/** A client for HTTP/2 that also reports GOAWAY. */
 final class Http2Client implements AutoCloseable {
     private final MultiThreadIoEventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final CompletableFuture<Void> goAway = new CompletableFuture<>();

@@ -72,7 +72,7 @@ class HttpIT {
         daemons.close();
     }
 
-    /** Starts it anew with TLS, by which both sides can agree on version 2; answers by what a client is known. */
+    /** Restarts the daemon with TLS, which HTTP/2 needs, and returns a client's credentials. */
     private Credentials withTls() throws Exception {
         TestAuthority authority = new TestAuthority(directory);
         daemons.close();
@@ -217,7 +217,7 @@ class HttpIT {
         assertThat(get(client, "/v1/counter")).as("-Dgarbage.seed=" + seed).isEqualTo("{\"value\":100}");
     }
 
-    /** Requests with some of their bytes gone wrong, of which none adds anything. */
+    /** Damaged requests, none of which is an add. */
     private static String garbage(Random random) {
         List<String> sound = List.of(StillServer.get("/v1/counter") + StillServer.get("/metrics"),
                 "PUT /v1/counter HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n12345\r\n0\r\n\r\n",

@@ -66,7 +66,7 @@ class HttpRequestHandlerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "3", "[{\"delta\":3}]", "{\"delta\":3", "{\"delta\":3}}", "{\"delta\":3.5}",
-        "{\"delta\":1e99}",
+        "{\"delta\":1e99}", "{\"delta\":1e999999999}", "{\"delta\":1e-999999999}",
         "{\"delta\":\"3\"}", "{\"delta\":9223372036854775808}", "{\"delta\":1,\"delta\":2}",
         "{\"delta\":1,\"key\":\"\"}", "{\"delta\":1,\"key\":7}", "{\"delta\":1,\"key\":\"a b\"}",
         "{\"delta\":1,\"key\":null}"})
@@ -107,7 +107,7 @@ class HttpRequestHandlerTest {
         assertThat(answer.body()).contains("Content-Encoding: gzip");
     }
 
-    /** As a script sends it whose variable for the key is not set. */
+    /** A script sends this when its variable for the key is not set. */
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "\"\""})
     void refusesAnEmptyKey(String key) throws IOException {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Holds the server to its OpenAPI document: each answer that it names, of each operation, is brought about. */
+/** Provokes each response of the OpenAPI document, and checks it against its schema. */
 class OpenApiTest {
     private static final String HERE = "https://counterd.test/openapi.json";
     private static final String ONE = "{\"delta\":1}";
@@ -140,7 +140,7 @@ class OpenApiTest {
         }
     }
 
-    /** Takes each answer in the document: what it answers, and where it stands. */
+    /** Passes the name and the JSON pointer of each response in the document. */
     private void eachAnswer(BiConsumer<String, String> to) {
         document.path("paths").properties().forEach(path -> path.getValue().properties().forEach(operation ->
                 operation.getValue().path("responses").properties().forEach(response -> {

@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One connection to a daemon that stands still, in memory: bytes go in, and answers come out. */
+/** An HTTP connection in memory to a {@link StillDaemon}. */
 final class StillServer implements AutoCloseable {
     static final String JSON = "Content-Type: application/json\r\n";
 
@@ -53,7 +53,7 @@ final class StillServer implements AutoCloseable {
         return this;
     }
 
-    /** The flusher does what there is to do, and the loop after it, until there is nothing left. */
+    /** Runs the flusher and the loop until both are idle. */
     StillServer turn() throws IOException {
         for (int i = 0; i < 1000; i++) {
             daemon.turn();
@@ -95,7 +95,7 @@ final class StillServer implements AutoCloseable {
         channel.finishAndReleaseAll();
     }
 
-    /** What came back; null for what did not. */
+    /** A response. Absent headers are null. */
     record Answer(int status, String type, String retryAfter, String allow, String body) {
         JsonNode json() throws IOException {
             return new ObjectMapper().readTree(body);
