@@ -16,7 +16,8 @@ import java.util.Locale;
  */
 public record Advantage(Kind kind, double value, double low, double high) {
     /** Explains a plot of advantages. */
-    public static final String CAPTION = "Ratios with their 95 % confidence intervals. Equal means within 5 %.";
+    public static final String CAPTION =
+            "Ratios with their 95 % confidence intervals (dashed if cut off). Equal means within 5 %.";
 
     /** The result of a comparison. */
     public enum Kind {
@@ -73,7 +74,8 @@ public record Advantage(Kind kind, double value, double low, double high) {
         if (!Double.isFinite(factor())) {
             return "no ratio";
         }
-        return Double.isNaN(low) ? number(value) + ", no interval" : number(shown.low) + " to " + number(shown.high);
+        return Double.isNaN(low) ? number(factor()) + "× " + (value < 1 ? "worse" : "better") + ", no interval"
+                : number(shown.low) + " to " + number(shown.high);
     }
 
     static String number(double ratio) {

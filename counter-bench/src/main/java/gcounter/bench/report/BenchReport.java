@@ -54,20 +54,26 @@ public final class BenchReport {
         String title = hasVariants ? "The experiment" : charts.isEmpty() ? "Benchmarks" : Overview.TITLE;
         page = new Page(title);
         text.append(title).append("\n\n");
-        for (String sentence : sentences) {
-            page.lead(sentence);
-            text.append(sentence).append('\n');
+        sentences.forEach(sentence -> text.append(sentence).append('\n'));
+        boolean isBrief = sentences.size() <= 2; // more would push the picture off the first screen
+        if (isBrief) {
+            sentences.forEach(page::lead);
         }
         if (hasVariants) {
             plot("experiment", variants.ratios(), Advantage.CAPTION);
         } else if (!overview.isEmpty()) {
             page.drawing(overview.plot(), Overview.CAPTION);
         }
+        if (!isBrief) {
+            sentences.forEach(page::paragraph);
+        }
         warnIfBusy();
         explanation.accept(page);
         charts.forEach(this::question);
         variants.details().forEach(this::variants);
-        if (!hasVariants) {
+        if (hasVariants) {
+            command(List.of());
+        } else {
             others(results.scores().stream().filter(score -> charts.stream().noneMatch(chart -> chart.has(score))));
         }
         method();
@@ -114,7 +120,6 @@ public final class BenchReport {
         heading(details.heading());
         page.drawing(details.forks(), FORKS);
         table(details.table());
-        command(List.of());
     }
 
     /** Lists the scores that belong to no question. */

@@ -21,7 +21,7 @@ public final class Overview {
     /** The file name of the plot. */
     public static final String ID = "overview";
     public static final String TITLE = "How fast the counter is";
-    public static final String CAPTION = Advantage.CAPTION + " Arrows lie beyond the scale.";
+    public static final String CAPTION = Advantage.CAPTION + " Arrows are off scale.";
 
     /** A larger factor would squeeze the close comparisons together. */
     private static final double LIMIT = 6;

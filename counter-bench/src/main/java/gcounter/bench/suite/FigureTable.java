@@ -51,7 +51,9 @@ enum FigureTable {
         return switch (this) {
             case ADD_PATH -> List.of("AddPathBenchmark -p burst=1");
             case SPEED, QUESTIONS -> List.of("AddPathBenchmark -p burst=1", "AddPathBenchmark.handlers4 -p burst=64",
-                    "NodeBenchmark -p window=4096", "NodeBenchmark -p window=64 -p mix=adds",
+                    "NodeBenchmark -p window=4096 -p mix=adds",
+                    "NodeBenchmark -p window=4096 -p mix=mixed -p node=counter,mutex,locked",
+                    "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex,locked",
                     "StoreBenchmark -p storeMicros=1000", "OneAddBenchmark", "ColdBenchmark -p requests=3000",
                     "IdleBenchmark");
             case WORKBENCH, DAEMON, CALIBRATION -> List.of();

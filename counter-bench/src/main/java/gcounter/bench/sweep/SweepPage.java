@@ -72,10 +72,11 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             report.coldWarning().ifPresent(page::paragraph);
             if (grid.hasOneRate()) {
                 page.drawing(ratios(), Advantage.CAPTION);
+            } else {
+                report.ratioTables().forEach((head, rows) -> page.table(new DataTable(head, rows)));
+                page.paragraph("Each figure is a ratio, compared round by round, with its 95 % confidence interval.");
             }
             report.answers().explainOn(page);
-            report.ratioTables().forEach((head, rows) -> page.table(new DataTable(head, rows)));
-            page.paragraph("The table divides each figure by that of the reference, round by round.");
         }
     }
 

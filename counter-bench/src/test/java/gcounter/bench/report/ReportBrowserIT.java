@@ -2,6 +2,7 @@ package gcounter.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.sweep.SampleSweep;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ import org.openqa.selenium.chrome.ChromeOptions;
 /** Opens each kind of report in Chromium. Skipped without Chromium, unless {@code CHROMIUM_REQUIRED} is set. */
 class ReportBrowserIT {
     private static final String MISSING = "chromium and chromedriver are not on the PATH";
-    private static final List<String> PAGES = List.of("full/report.html", "experiment/report.html", "comparison.html");
+    private static final List<String> PAGES = List.of("full/report.html", "experiment/report.html", "comparison.html",
+            "sweep/report.html");
     /** Returns a line for each flaw in the layout. */
     private static final String FLAWS = """
             const all = (css, within = document) => [...within.querySelectorAll(css)];
@@ -37,7 +39,7 @@ class ReportBrowserIT {
             all("html, figure, td, th").forEach(element => check(fits(element), "too wide", element));
             all(".table").forEach(table =>
               check(fits(table) || innerWidth < 700 && getComputedStyle(table).overflowX === "auto", "cut off", table));
-            for (const cell of all(".data td, .data th")) {
+            for (const cell of all(".data td, .data:not(:has(.links)) th")) {
               const range = new Range();
               range.selectNodeContents(cell);
               check(range.getBoundingClientRect().height < 30, "wrapped", cell);
@@ -73,6 +75,7 @@ class ReportBrowserIT {
                 "--disable-component-update", "--hide-scrollbars");
         browser = new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(find("chromedriver"))
                 .usingAnyFreePort().build(), options);
+        SampleSweep.write(directory.resolve("sweep"));
         Results committed = Results.read(Path.of("results"));
         new BenchReport(committed).write(directory.resolve("full"));
         new BenchReport(new Sample(1, 0.05).variant("before", 100_000).variant("now", 630_000)

@@ -102,7 +102,7 @@ class ReadmeCommandTest {
         }
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content()
-                .contains("| The contended add path: 4 handlers | can't tell (3.00, no interval)"
+                .contains("| The contended add path: 4 handlers | can't tell (3.00× better, no interval)"
                         + " | `lock` | 60 | 20 | ops/µs |")
                 .contains("""
                         | adds/µs | 4 handlers |

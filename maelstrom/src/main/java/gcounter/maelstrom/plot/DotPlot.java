@@ -67,7 +67,7 @@ public final class DotPlot implements Drawing {
             return Ruler.fromZero(rows().flatMap(row -> Stream.concat(Stream.of(row.value), row.points.stream()))
                     .reduce(0.0, Math::max));
         }
-        // A very wide interval runs off the edge. Otherwise it would squeeze all other rows.
+        // A very wide interval is cut off and dashed. Otherwise it would squeeze all other rows.
         DoubleSummaryStatistics all = rows().flatMapToDouble(row -> DoubleStream.of(row.value,
                 Math.max(row.low, row.value / 2), Math.min(row.high, row.value * 2)))
                 .filter(ratio -> ratio > 0 && Double.isFinite(ratio)).summaryStatistics();
@@ -140,7 +140,8 @@ public final class DotPlot implements Drawing {
                 canvas.point(row.color, x(row.points.get(i)), y + (i % 3 - 1) * 4);
             }
             if (row.low < row.high) {
-                canvas.line(row.color + " thick", x(row.low), y, x(row.high), y);
+                boolean isCut = !ruler.contains(row.low) || !ruler.contains(row.high);
+                canvas.line(row.color + (isCut ? " thick dashed" : " thick"), x(row.low), y, x(row.high), y);
             }
             if (ruler.contains(row.value)) {
                 canvas.dot(row.color, x(row.value), y);
