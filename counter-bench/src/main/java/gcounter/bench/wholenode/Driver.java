@@ -1,6 +1,6 @@
 package gcounter.bench.wholenode;
 
-import gcounter.maelstrom.cluster.net.ByteBuilder;
+import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.cluster.net.MalformedMessageException;
 import gcounter.maelstrom.cluster.net.MessageParser;
 import gcounter.maelstrom.cluster.net.Reply;
@@ -51,7 +51,7 @@ public final class Driver {
     /** Sends the store's replies, because the reader of the node's output must never block on its input. */
     private final ScheduledExecutorService answers = Executors.newSingleThreadScheduledExecutor(Driver::daemon);
     private final Doorbell doorbell = new Doorbell();
-    private final ByteBuilder requests = new ByteBuilder(2 * LARGEST_WRITE);
+    private final JsonBuffer requests = new JsonBuffer(2 * LARGEST_WRITE);
     private long sent;
     private long added;
     private volatile long answered;

@@ -1,8 +1,8 @@
 package gcounter.maelstrom.load;
 
 import gcounter.maelstrom.check.CheckResult;
-import gcounter.maelstrom.cluster.net.ByteBuilder;
 import gcounter.maelstrom.cluster.net.Journal;
+import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
@@ -101,7 +101,7 @@ public final class LoadRun {
     }
 
     /** The buffer for the next request to a node. Its connections take turns. */
-    private ByteBuilder out(int node) {
+    private JsonBuffer out(int node) {
         turns = (turns + 1) % options.connections();
         return connections.get(node + turns * options.nodes().size()).out();
     }

@@ -1,7 +1,7 @@
 package gcounter.maelstrom.load;
 
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.cluster.net.ByteBuilder;
+import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.cluster.net.MalformedMessageException;
 import gcounter.maelstrom.cluster.net.Message;
 import gcounter.maelstrom.cluster.net.MessageParser;
@@ -21,7 +21,7 @@ final class NodeConnection extends NodeLink {
     private final int place;
     private final LoadRun load;
     private final MessageParser parser;
-    private final ByteBuilder out = new ByteBuilder(CAPACITY);
+    private final JsonBuffer out = new JsonBuffer(CAPACITY);
     /** Null while there is none. */
     private Channel channel;
     private boolean ready;
@@ -53,7 +53,7 @@ final class NodeConnection extends NodeLink {
     }
 
     /** The bytes to append to while it is ready; they leave with {@link #flush}. */
-    ByteBuilder out() {
+    JsonBuffer out() {
         return out;
     }
 

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.report;
 
-import gcounter.maelstrom.cluster.net.ByteBuilder;
+import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -26,7 +26,7 @@ public final class HistoryFile {
         if (history.size() > LONGEST) {
             return;
         }
-        ByteBuilder bytes = new ByteBuilder(2 * CHUNK);
+        JsonBuffer bytes = new JsonBuffer(2 * CHUNK);
         try (OutputStream out = Files.newOutputStream(file)) {
             for (int row = 0; row < history.size(); row++) {
                 line(history, nodes, row, bytes);
@@ -39,7 +39,7 @@ public final class HistoryFile {
         }
     }
 
-    private static void line(History history, List<String> nodes, int row, ByteBuilder out) {
+    private static void line(History history, List<String> nodes, int row, JsonBuffer out) {
         Operation operation = history.operation(row);
         Outcome outcome = history.outcome(row);
         out.text("{\"f\":\"").text(operation.label()).text("\",\"client\":\"c").number(history.client(row))
@@ -63,7 +63,7 @@ public final class HistoryFile {
     }
 
     /** Writes an error reply's code as a number, and other errors by name. */
-    private static void error(int code, ByteBuilder out) {
+    private static void error(int code, JsonBuffer out) {
         if (code == History.TIMED_OUT || code == History.KILLED || code == History.MALFORMED) {
             out.text(",\"error\":\"").text(History.errorName(code)).text("\"");
         } else {

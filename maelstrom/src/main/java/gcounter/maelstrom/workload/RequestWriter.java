@@ -1,6 +1,6 @@
 package gcounter.maelstrom.workload;
 
-import gcounter.maelstrom.cluster.net.ByteBuilder;
+import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.cluster.net.Message;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import java.util.List;
@@ -12,19 +12,19 @@ import java.util.function.UnaryOperator;
  * have no latency. Conductor's thread only.
  */
 public final class RequestWriter {
-    private static final byte[] ID = ByteBuilder.utf8("{\"id\":");
-    private static final byte[] SRC = ByteBuilder.utf8(",\"src\":\"c");
-    private static final byte[] MSG_ID = ByteBuilder.utf8(",\"msg_id\":");
-    private static final byte[] KEY = ByteBuilder.utf8(",\"key\":\"");
-    private static final byte[] QUOTE = ByteBuilder.utf8("\"");
-    private static final byte[] END = ByteBuilder.utf8("}}\n");
+    private static final byte[] ID = JsonBuffer.utf8("{\"id\":");
+    private static final byte[] SRC = JsonBuffer.utf8(",\"src\":\"c");
+    private static final byte[] MSG_ID = JsonBuffer.utf8(",\"msg_id\":");
+    private static final byte[] KEY = JsonBuffer.utf8(",\"key\":\"");
+    private static final byte[] QUOTE = JsonBuffer.utf8("\"");
+    private static final byte[] END = JsonBuffer.utf8("}}\n");
 
     private final List<String> nodes;
     private final byte[][] add;
     private final byte[][] read;
     private final byte[][] init;
     private final SimulatedNetwork network;
-    private final IntFunction<ByteBuilder> outgoing;
+    private final IntFunction<JsonBuffer> outgoing;
     /** The offset and the network id of the request that is being written. */
     private int start;
     private long id;
@@ -33,7 +33,7 @@ public final class RequestWriter {
      * @param nodes    the nodes' names, which need no escaping in JSON
      * @param outgoing returns the buffer for a node's index
      */
-    public RequestWriter(List<String> nodes, SimulatedNetwork network, IntFunction<ByteBuilder> outgoing) {
+    public RequestWriter(List<String> nodes, SimulatedNetwork network, IntFunction<JsonBuffer> outgoing) {
         this.nodes = nodes;
         this.network = network;
         this.outgoing = outgoing;
@@ -45,7 +45,7 @@ public final class RequestWriter {
 
     /** @param keyPrefix forms the add's key together with its row; null for no key */
     void add(ClientState client, long delta, byte[] keyPrefix) {
-        ByteBuilder out = begin(client, "add", add).number(delta);
+        JsonBuffer out = begin(client, "add", add).number(delta);
         if (keyPrefix != null) {
             out.raw(KEY).raw(keyPrefix).number(client.row).raw(QUOTE);
         }
@@ -60,18 +60,18 @@ public final class RequestWriter {
         end(client, "init", begin(client, "init", init));
     }
 
-    private ByteBuilder begin(ClientState client, String type, byte[][] templates) {
-        ByteBuilder out = outgoing.apply(client.node);
+    private JsonBuffer begin(ClientState client, String type, byte[][] templates) {
+        JsonBuffer out = outgoing.apply(client.node);
         start = out.length();
         id = network.countRequest(type);
         return out.raw(ID).number(id).raw(SRC).number(client.number).raw(templates[client.node]);
     }
 
-    private void end(ClientState client, String type, ByteBuilder out) {
+    private void end(ClientState client, String type, JsonBuffer out) {
         out.raw(MSG_ID).number(++client.requests).raw(END);
         if (network.isTraced()) {
             String line = out.since(start);
-            byte[] body = ByteBuilder.utf8(line.substring(line.indexOf("\"body\":") + 7, line.length() - 2));
+            byte[] body = JsonBuffer.utf8(line.substring(line.indexOf("\"body\":") + 7, line.length() - 2));
             network.trace(id, new Message("c" + client.number, nodes.get(client.node), type, body));
         }
     }
@@ -79,6 +79,6 @@ public final class RequestWriter {
     /** @param body returns the start of the body for a node's name */
     private byte[][] templates(UnaryOperator<String> body) {
         return nodes.stream().map(node -> "\",\"dest\":\"" + node + "\",\"body\":{" + body.apply(node))
-                .map(ByteBuilder::utf8).toArray(byte[][]::new);
+                .map(JsonBuffer::utf8).toArray(byte[][]::new);
     }
 }

@@ -3,8 +3,8 @@ package gcounter.maelstrom.workload;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.maelstrom.cluster.net.ByteBuilder;
 import gcounter.maelstrom.cluster.net.Journal;
+import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
@@ -22,7 +22,7 @@ final class FakeNodes {
     final List<String> names;
     final Journal journal = new Journal();
     final RequestWriter requests;
-    private final List<ByteBuilder> stdin = new ArrayList<>();
+    private final List<JsonBuffer> stdin = new ArrayList<>();
 
     FakeNodes(int count) {
         this(count, MessageLog.off());
@@ -30,7 +30,7 @@ final class FakeNodes {
 
     FakeNodes(int count, MessageLog log) {
         names = IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
-        names.forEach(name -> stdin.add(new ByteBuilder(16)));
+        names.forEach(name -> stdin.add(new JsonBuffer(16)));
         SimulatedNetwork network = new SimulatedNetwork(new Latency(Latency.Shape.constant, 0),
                 new NetworkFaults(new Random(1)), journal, log, new Random(1));
         requests = new RequestWriter(names, network, stdin::get);

@@ -10,11 +10,11 @@ import java.nio.charset.StandardCharsets;
  * @param reply the parsed body if {@code dest} is a client, otherwise null
  */
 public record Message(String src, String dest, String type, byte[] body, Reply reply) {
-    private static final byte[] ID = ByteBuilder.utf8("{\"id\":");
-    private static final byte[] SRC = ByteBuilder.utf8(",\"src\":\"");
-    private static final byte[] DEST = ByteBuilder.utf8("\",\"dest\":\"");
-    private static final byte[] BODY = ByteBuilder.utf8("\",\"body\":");
-    private static final byte[] END = ByteBuilder.utf8("}\n");
+    private static final byte[] ID = JsonBuffer.utf8("{\"id\":");
+    private static final byte[] SRC = JsonBuffer.utf8(",\"src\":\"");
+    private static final byte[] DEST = JsonBuffer.utf8("\",\"dest\":\"");
+    private static final byte[] BODY = JsonBuffer.utf8("\",\"body\":");
+    private static final byte[] END = JsonBuffer.utf8("}\n");
 
     /** A message to a node or a service. */
     public Message(String src, String dest, String type, byte[] body) {
@@ -37,7 +37,7 @@ public record Message(String src, String dest, String type, byte[] body, Reply r
     }
 
     /** Appends the message as a line for a node's stdin. Only known names get here, so they need no escaping. */
-    public void writeTo(ByteBuilder out, long id) {
+    public void writeTo(JsonBuffer out, long id) {
         out.raw(ID).number(id).raw(SRC).text(src).raw(DEST).text(dest()).raw(BODY).raw(body()).raw(END);
     }
 

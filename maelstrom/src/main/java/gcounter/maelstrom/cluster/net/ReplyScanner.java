@@ -5,10 +5,10 @@ package gcounter.maelstrom.cluster.net;
  * write. {@link MessageParser} handles all other lines.
  */
 final class ReplyScanner {
-    private static final byte[] IN_REPLY_TO = ByteBuilder.utf8("\",\"body\":{\"in_reply_to\":");
-    private static final byte[] ADD_OK = ByteBuilder.utf8(",\"type\":\"add_ok\"}}");
-    private static final byte[] READ_OK = ByteBuilder.utf8(",\"type\":\"read_ok\",\"value\":");
-    private static final byte[] END = ByteBuilder.utf8("}}");
+    private static final byte[] IN_REPLY_TO = JsonBuffer.utf8("\",\"body\":{\"in_reply_to\":");
+    private static final byte[] ADD_OK = JsonBuffer.utf8(",\"type\":\"add_ok\"}}");
+    private static final byte[] READ_OK = JsonBuffer.utf8(",\"type\":\"read_ok\",\"value\":");
+    private static final byte[] END = JsonBuffer.utf8("}}");
     private static final int MOST_CLIENT_DIGITS = 9;
     private static final int MOST_DIGITS = 18;
     private static final long NO_NUMBER = -1;
@@ -20,7 +20,7 @@ final class ReplyScanner {
 
     /** @param node the name of the node that answers, which needs no escaping in JSON */
     ReplyScanner(String node) {
-        header = ByteBuilder.utf8("{\"src\":\"" + node + "\",\"dest\":\"c");
+        header = JsonBuffer.utf8("{\"src\":\"" + node + "\",\"dest\":\"c");
     }
 
     /** The reply in {@code line[from, to)}, or null if the line has another form. */

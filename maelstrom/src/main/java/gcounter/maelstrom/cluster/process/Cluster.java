@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cluster.process;
 
-import gcounter.maelstrom.cluster.net.ByteBuilder;
+import gcounter.maelstrom.cluster.net.JsonBuffer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -132,7 +132,7 @@ public final class Cluster {
     }
 
     /** The buffer to which messages for a node are appended. */
-    public ByteBuilder stdin(int node) {
+    public JsonBuffer stdin(int node) {
         return nodes.get(node).stdin().current();
     }
 

@@ -1,7 +1,7 @@
 package gcounter.maelstrom.cluster.process;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import gcounter.maelstrom.cluster.net.ByteBuilder;
+import gcounter.maelstrom.cluster.net.JsonBuffer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -18,9 +18,9 @@ final class StdinWriter implements Runnable {
     private static final int LARGEST_KEPT = 1 << 20;
 
     private final OutputStream out;
-    private final BlockingQueue<ByteBuilder> full = new ArrayBlockingQueue<>(BUFFERS);
-    private final BlockingQueue<ByteBuilder> empty = new ArrayBlockingQueue<>(BUFFERS);
-    private ByteBuilder current = new ByteBuilder(CAPACITY);
+    private final BlockingQueue<JsonBuffer> full = new ArrayBlockingQueue<>(BUFFERS);
+    private final BlockingQueue<JsonBuffer> empty = new ArrayBlockingQueue<>(BUFFERS);
+    private JsonBuffer current = new JsonBuffer(CAPACITY);
     private volatile boolean closing;
 
     StdinWriter(OutputStream out) {
@@ -28,22 +28,22 @@ final class StdinWriter implements Runnable {
     }
 
     /** The buffer to append messages to. Conductor's thread. */
-    ByteBuilder current() {
+    JsonBuffer current() {
         return current;
     }
 
     /** Queues the current buffer, unless the queue is full. Conductor's thread. */
     void flush() {
         if (current.length() > 0 && full.offer(current)) {
-            ByteBuilder next = empty.poll();
-            current = next == null ? new ByteBuilder(CAPACITY) : next;
+            JsonBuffer next = empty.poll();
+            current = next == null ? new JsonBuffer(CAPACITY) : next;
         }
     }
 
     /** Closes the stream after the queued buffers are written. Any thread. */
     void close() {
         closing = true;
-        full.offer(new ByteBuilder(0)); // wakes the writer if it has nothing to do
+        full.offer(new JsonBuffer(0)); // wakes the writer if it has nothing to do
     }
 
     @Override
@@ -51,7 +51,7 @@ final class StdinWriter implements Runnable {
         try (out) {
             OutputStream to = out;
             while (!closing || !full.isEmpty()) {
-                ByteBuilder buffer = Uninterruptibles.takeUninterruptibly(full);
+                JsonBuffer buffer = Uninterruptibles.takeUninterruptibly(full);
                 try {
                     to.write(buffer.array(), 0, buffer.length());
                     to.flush();

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** A growing byte buffer for writing JSON without a generator. One thread at a time. */
-public final class ByteBuilder {
+public final class JsonBuffer {
     private static final int LONGEST_NUMBER = 20;
     private static final byte[] SMALLEST = utf8("-9223372036854775808");
 
@@ -12,7 +12,7 @@ public final class ByteBuilder {
     private byte[] bytes;
     private int length;
 
-    public ByteBuilder(int capacity) {
+    public JsonBuffer(int capacity) {
         bytes = new byte[capacity];
     }
 
@@ -32,11 +32,11 @@ public final class ByteBuilder {
         length = 0;
     }
 
-    public ByteBuilder raw(byte[] source) {
+    public JsonBuffer raw(byte[] source) {
         return raw(source, 0, source.length);
     }
 
-    private ByteBuilder raw(byte[] source, int from, int count) {
+    private JsonBuffer raw(byte[] source, int from, int count) {
         if (bytes.length - length < count) {
             bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(length, count), bytes.length * 2));
         }
@@ -45,11 +45,11 @@ public final class ByteBuilder {
         return this;
     }
 
-    public ByteBuilder text(String text) {
+    public JsonBuffer text(String text) {
         return raw(utf8(text));
     }
 
-    public ByteBuilder number(long number) {
+    public JsonBuffer number(long number) {
         if (number == Long.MIN_VALUE) {
             return raw(SMALLEST);
         }
