@@ -82,7 +82,8 @@ public final class Admission {
 
     /** Raises the gate's flag if the counter, with this total of the node, is near the end of its range. */
     void watch(long total) {
-        intake.gate().flusherDecides(used(total) >= NEAR_THE_END);
+        boolean isFar = (replica.counter().value() | total | reserved) < NEAR_THE_END / 4; // saves the exact sum
+        intake.gate().flusherDecides(!isFar && used(total) >= NEAR_THE_END);
     }
 
     private long used(long total) {

@@ -164,7 +164,9 @@ public final class Lane implements Event, HandOver.Writer {
         int from = (int) position & mask;
         int to = Math.min(from + count, clients.length);
         drain(sink, from, to);
-        drain(sink, 0, count - (to - from)); // the rest, if the ring wraps round
+        if (to - from < count) {
+            drain(sink, 0, count - (to - from)); // the ring wraps round
+        }
         released.position = position + count;
         return count;
     }

@@ -12,21 +12,23 @@ package gcounter.node.wire;
  *
  * <p>Used by one handler. The accessors return the fields of the last line that {@link #scan} has accepted.
  */
-public final class RequestScanner {
-    private static final int MAX_DIGITS = 18;
+public final class RequestScanner extends TokenScanner {
+    private static final long SRC = word("src");
+    private static final long BODY = word("body");
+    private static final long TYPE = word("type");
+    private static final long MSG_ID = word("msg_id");
+    private static final long DELTA = word("delta");
+    private static final long REPLY_TO = word("reply_to");
+    private static final long KEY = word("key");
+    private static final long FRESH = word("fresh");
+    private static final long ADD = word("add");
+    private static final long READ = word("read");
+    private static final long CAS_OK = word("cas_ok");
 
     /** The messages of the hot path. */
     public enum Type { ADD, READ, CAS_OK }
 
     private final ClientTable clients;
-
-    private byte[] bytes;
-    private int position;
-    private int end;
-
-    private int stringStart;
-    private int stringLength;
-    private long number;
 
     private int sourceStart;
     private int sourceLength;
@@ -41,9 +43,7 @@ public final class RequestScanner {
 
     /** Whether the line is one of these messages, complete and in the accepted form. */
     public boolean scan(byte[] line, int offset, int length) {
-        bytes = line;
-        position = offset;
-        end = offset + length;
+        start(line, offset, length);
         sourceLength = 0;
         type = null;
         messageId = -1;
@@ -82,164 +82,64 @@ public final class RequestScanner {
     private boolean members() {
         boolean inBody = false;
         boolean bodySeen = false;
-        if (!take('{')) {
+        if (next() != '{') {
             return false;
         }
-        while (true) {
-            if (!string()) {
-                return false;
-            }
-            int name = stringStart;
-            int nameLength = stringLength;
-            if (!take(':')) {
-                return false;
-            }
-            skipSpace();
-            byte first = position < end ? bytes[position] : 0;
-            if (first == '{') {
-                if (bodySeen || !isBody(name, nameLength)) {
-                    return false;
-                }
-                position++;
+        while (next() == '"' && string() && next() == ':') {
+            long name = word == REPLY_TO && !isInReplyTo() ? 0 : word;
+            int first = next();
+            if (first == '{' && name == BODY && !bodySeen) {
                 bodySeen = true;
                 inBody = true;
                 continue;
             }
             boolean isString = first == '"';
-            if (!(isString ? string() : integer()) || !member(inBody, name, nameLength, isString)) {
+            boolean isScalar = isString ? string() : integer(first);
+            if (!isScalar || !(inBody ? bodyMember(name, isString) : messageMember(name, isString))) {
                 return false;
             }
-            while (take('}')) {
-                if (!inBody) {
-                    skipSpace();
-                    return position == end;
-                }
+            int after = next();
+            if (after == '}' && inBody) {
                 inBody = false;
+                after = next();
             }
-            if (!take(',')) {
-                return false;
+            if (after != ',') {
+                return after == '}' && next() == END;
             }
         }
+        return false;
     }
 
-    /** Stores a scalar if its name is known. Returns false if the value has the wrong type. */
-    private boolean member(boolean inBody, int name, int length, boolean isString) {
-        if (!inBody) {
-            if (length == 3 && is(name, 's', 'r', 'c')) {
-                sourceStart = stringStart;
-                sourceLength = stringLength;
-                return isString && stringLength <= Client.MAX_NAME;
-            }
-            return !isBody(name, length);
+    /** Checks the start of the only name that is longer than a word. */
+    private boolean isInReplyTo() {
+        return stringLength == 11 && bytes[stringStart] == 'i' && bytes[stringStart + 1] == 'n'
+                && bytes[stringStart + 2] == '_';
+    }
+
+    /** Stores a scalar if its name is known. Returns false if the line is left to Jackson. */
+    private boolean messageMember(long name, boolean isString) {
+        if (name != SRC) {
+            return name != BODY;
         }
-        if (length == 4 && is(name, 't', 'y', 'p') && bytes[name + 3] == 'e') {
-            return isString && knownType();
-        }
-        if (length == 3 && is(name, 'k', 'e', 'y')
-                || length == 5 && is(name, 'f', 'r', 'e') && is(name + 2, 'e', 's', 'h')) {
-            return false; // left to Jackson
-        }
-        if (length == 6 && is(name, 'm', 's', 'g') && is(name + 3, '_', 'i', 'd')) {
+        sourceStart = stringStart;
+        sourceLength = stringLength;
+        return isString && stringLength <= Client.MAX_NAME;
+    }
+
+    /** Does the same within the body. */
+    private boolean bodyMember(long name, boolean isString) {
+        if (name == TYPE) {
+            type = word == ADD ? Type.ADD : word == READ ? Type.READ : word == CAS_OK ? Type.CAS_OK : null;
+            return isString && type != null;
+        } else if (name == MSG_ID) {
             messageId = number;
-            return !isString;
-        }
-        if (length == 5 && is(name, 'd', 'e', 'l') && bytes[name + 3] == 't' && bytes[name + 4] == 'a') {
+        } else if (name == DELTA) {
             delta = number;
-            return !isString;
-        }
-        if (length == 11 && is(name, 'i', 'n', '_') && is(name + 3, 'r', 'e', 'p') && is(name + 6, 'l', 'y', '_')
-                && bytes[name + 9] == 't' && bytes[name + 10] == 'o') {
+        } else if (name == REPLY_TO) {
             inReplyTo = number;
-            return !isString;
+        } else {
+            return name != KEY && name != FRESH;
         }
-        return true;
-    }
-
-    private boolean isBody(int name, int length) {
-        return length == 4 && is(name, 'b', 'o', 'd') && bytes[name + 3] == 'y';
-    }
-
-    private boolean knownType() {
-        if (stringLength == 3 && is(stringStart, 'a', 'd', 'd')) {
-            type = Type.ADD;
-            return true;
-        }
-        if (stringLength == 4 && is(stringStart, 'r', 'e', 'a') && bytes[stringStart + 3] == 'd') {
-            type = Type.READ;
-            return true;
-        }
-        if (stringLength == 6 && is(stringStart, 'c', 'a', 's') && is(stringStart + 3, '_', 'o', 'k')) {
-            type = Type.CAS_OK;
-            return true;
-        }
-        return false;
-    }
-
-    private boolean is(int at, char a, char b, char c) {
-        return bytes[at] == a && bytes[at + 1] == b && bytes[at + 2] == c;
-    }
-
-    private void skipSpace() {
-        while (position < end) {
-            byte b = bytes[position];
-            if (b != ' ' && b != '\t' && b != '\r') {
-                return;
-            }
-            position++;
-        }
-    }
-
-    private boolean take(char expected) {
-        skipSpace();
-        if (position < end && bytes[position] == expected) {
-            position++;
-            return true;
-        }
-        return false;
-    }
-
-    private boolean string() {
-        if (!take('"')) {
-            return false;
-        }
-        byte[] b = bytes;
-        int start = position;
-        for (int i = start; i < end; i++) {
-            byte c = b[i];
-            if (c == '"') {
-                stringStart = start;
-                stringLength = i - start;
-                position = i + 1;
-                return true;
-            }
-            // A negative byte is not ASCII.
-            if (c < ' ' || c == '\\') {
-                return false;
-            }
-        }
-        return false;
-    }
-
-    /** Reads a number without sign, fraction and exponent. The caller checks the byte after it. */
-    private boolean integer() {
-        byte[] b = bytes;
-        int start = position;
-        int i = start;
-        long value = 0;
-        while (i < end) {
-            int digit = b[i] - '0';
-            if (digit < 0 || digit > 9) {
-                break;
-            }
-            value = value * 10 + digit;
-            i++;
-        }
-        int digits = i - start;
-        if (digits == 0 || digits > MAX_DIGITS || digits > 1 && b[start] == '0') {
-            return false;
-        }
-        number = value;
-        position = i;
-        return true;
+        return !isString;
     }
 }
