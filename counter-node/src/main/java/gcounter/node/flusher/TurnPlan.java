@@ -60,7 +60,7 @@ public final class TurnPlan {
         long wait;
         if (busy) {
             checkWithin(now, latest);
-            wait = GRACE + (kv.isReliable() ? nextCheck - now : Math.min(nextCheck - now, kv.untilNextIsLate()));
+            wait = Math.min(nextCheck - now + GRACE, kv.isReliable() ? Long.MAX_VALUE : kv.untilNextIsLate());
         } else {
             wait = nextCheck - now;
         }

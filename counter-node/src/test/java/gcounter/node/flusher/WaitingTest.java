@@ -196,7 +196,7 @@ class WaitingTest extends ProtocolTest {
         clock.advanceMillis(20);
         reply(allTo("seq-kv", node.turn()).get(0), ok());
         add(2, 5);
-        assertThat(node.untilNextTurn()).isBetween(millis(20), millis(22));
+        assertThat(node.untilNextTurn()).isEqualTo(millis(20));
     }
 
     private static long millis(long millis) {

@@ -2,15 +2,21 @@ package gcounter.node.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.node.FakeClock;
+import gcounter.node.NodeRig;
+import gcounter.node.flusher.DutyCycle;
 import gcounter.node.intake.IdleStrategy;
+import gcounter.node.wire.ByteBuilder;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How the handler of stdin waits for input. */
+/** How the handler of stdin waits for input, and when it runs the flusher. */
 class StdinHandlerTest {
     private final Stream in = new Stream();
     private long now;
@@ -36,6 +42,22 @@ class StdinHandlerTest {
     void endsItsPollWithoutInput(IdleStrategy strategy) throws IOException {
         handler(strategy).await(in);
         assertThat(now).isLessThan(TimeUnit.MILLISECONDS.toNanos(11));
+    }
+
+    /** Nothing runs the flusher's thread here, so only turns of the handler write replies. */
+    @ParameterizedTest
+    @CsvSource({"16383, 1", "16384, 0"})
+    void leavesTheTurnToTheFlushersThreadAfterALargeRead(int secondRead, int replies) throws IOException {
+        FakeClock clock = new FakeClock();
+        NodeRig node = new NodeRig(clock, 1, NodeRig.DURABLE);
+        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), true, IdleStrategy.park, null, null);
+        String request = NodeRig.line("c1", "{\"type\":\"read\",\"msg_id\":1}") + "\n";
+        int firstRead = 8192;
+        byte[] input = ByteBuilder.utf8(" ".repeat(firstRead + secondRead - request.length()) + request);
+        new StdinHandler(new RequestHandler(node.submitter(0), null), dutyCycle, IdleStrategy.park, clock, null)
+                .run(new ByteArrayInputStream(input));
+        assertThat(node.takeOutput()).hasSize(replies);
+        assertThat(node.turn()).hasSize(1 - replies);
     }
 
     private StdinHandler handler(IdleStrategy strategy) {

@@ -63,6 +63,8 @@ class RequestScannerTest {
         "{\"src\":\"\",\"body\":{\"type\":\"read\",\"msg_id\":1}}",
         "{\"src\":\"c1\",\"body\":{\"type\":\"read\",\"msg_id\":1,\"fresh\":1}}",
         "{\"src\":\"c1\",\"body\":{\"type\":\"add\",\"delta\":1,\"msg_id\":1,\"key\":\"k\"}}",
+        "{\"src\":\"seq-kv\",\"body\":{\"type\":\"cas_ok\",\"no_reply_to\":1}}",
+        "{\"src\":\"seq-kv\",\"body\":{\"type\":\"no_cas_ok\",\"in_reply_to\":1}}",
     })
     void leavesTheRestToJackson(String line) {
         assertThat(scan(line)).isFalse();
