@@ -4,7 +4,7 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** What {@code --version} prints: the name of the program and the version in the manifest of its jar. */
+/** Provides the text for {@code --version}: the program's name, and the version in the manifest of its jar. */
 public final class ProgramVersion implements IVersionProvider {
     @Spec
     private CommandSpec command;

@@ -66,7 +66,7 @@ abstract class TokenScanner {
 
     /** Takes the rest of a number without sign, fraction and exponent. The caller checks the byte after it. */
     final boolean integer(int first) {
-        long value = first - '0';
+        long value = (long) first - '0';
         int i = position;
         for (; i < end && bytes[i] >= '0' && bytes[i] <= '9'; i++) {
             value = value * 10 + bytes[i] - '0';

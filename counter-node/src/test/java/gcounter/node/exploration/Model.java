@@ -173,7 +173,7 @@ final class Model {
     /** The next step of a network and a store without faults; {@link #NO_STEP} when no message is in flight. */
     private long prompt(World world) {
         for (long packed : world.calls) {
-            Call call = vocabulary.call(number(packed));
+            SentCall call = vocabulary.call(number(packed));
             int newest = world.newest(call.key());
             if ((packed & LATE) == 0 && knows(world, call.process(), call)) {
                 boolean executes = (packed & EXECUTED) == 0 && isChange(call, newest);
@@ -197,7 +197,7 @@ final class Model {
 
     /** Lists the next steps of a message to seq-kv. */
     private void call(World world, int index, Steps steps) {
-        Call call = vocabulary.call(number(world.calls[index]));
+        SentCall call = vocabulary.call(number(world.calls[index]));
         boolean mayExecute = (world.calls[index] & EXECUTED) == 0 || world.repeats > 0;
         if (mayExecute && isChange(call, world.newest(call.key()))) {
             steps.add(Step.of(Step.EXECUTE, call.process(), false, call.number(), 0));
@@ -227,7 +227,7 @@ final class Model {
     }
 
     /** The answer to a call on a state in which the call changes nothing. */
-    private static int unchanged(Call call, int value) {
+    private static int unchanged(SentCall call, int value) {
         return switch (call.kind()) {
             case read -> value == Vocabulary.MISSING ? Vocabulary.NO_SUCH_KEY : value;
             case write -> value == call.to() ? Vocabulary.OK : NOTHING;
@@ -241,7 +241,7 @@ final class Model {
         };
     }
 
-    private static boolean isChange(Call call, int value) {
+    private static boolean isChange(SentCall call, int value) {
         return switch (call.kind()) {
             case read -> false;
             case write -> value != call.to();
@@ -365,7 +365,7 @@ final class Model {
         }
         switch (output.kind()) {
             case CALL -> {
-                Call call = vocabulary.call(number);
+                SentCall call = vocabulary.call(number);
                 world.calls = Arrays.copyOf(world.calls, world.calls.length + 1);
                 world.calls[world.calls.length - 1] =
                         packed(number, world.seen[process * World.KEYS + call.key()], 0);
@@ -432,7 +432,7 @@ final class Model {
     }
 
     private void execute(World world, int number) {
-        Call call = vocabulary.call(number);
+        SentCall call = vocabulary.call(number);
         int key = call.key();
         slots.checkWrite(world, call);
         int[] history = world.histories[key];
@@ -450,7 +450,7 @@ final class Model {
         }
     }
 
-    private boolean knows(World world, int process, Call call) {
+    private boolean knows(World world, int process, SentCall call) {
         int local = world.locals[process];
         return local >= 0 && localSteps.state(local).knows(call.messageId());
     }
@@ -460,11 +460,11 @@ final class Model {
         long[] kept = new long[world.calls.length];
         int count = 0;
         for (long packed : world.calls) {
-            Call call = vocabulary.call(number(packed));
+            SentCall call = vocabulary.call(number(packed));
             boolean isOpen = ChosenRandom.isShared(call.messageId()) || knows(world, call.process(), call);
             if (isOpen) {
                 kept[count++] = packed;
-            } else if (call.kind() == Call.Kind.cas) {
+            } else if (call.kind() == SentCall.Kind.cas) {
                 kept[count++] = packed(call.late(), 0, LATE | (int) (packed & EXECUTED));
             }
         }

@@ -105,7 +105,7 @@ final class ScheduleDiagram {
     }
 
     private String call(int number) {
-        Call call = model.vocabulary().call(number);
+        SentCall call = model.vocabulary().call(number);
         String key = model.vocabulary().key(call.key()).substring("g-counter/".length());
         return (call.messageId() == 0 ? "late " : number(call) + ' ') + switch (call.kind()) {
             case read -> "read " + key;
@@ -114,7 +114,7 @@ final class ScheduleDiagram {
         };
     }
 
-    private static String number(Call call) {
+    private static String number(SentCall call) {
         return "#" + (1 + (call.messageId() & (1 << 20) - 1));
     }
 

@@ -76,7 +76,7 @@ final class SlotInvariants {
     }
 
     /** A call is about to change the store. */
-    void checkWrite(World world, Call call) {
+    void checkWrite(World world, SentCall call) {
         int slot = call.key();
         if (slot >= SLOTS) {
             return;

@@ -23,8 +23,8 @@ final class Vocabulary {
     private final Interner<String> keys = new Interner<>();
     private final Interner<JsonNode> values = new Interner<>();
     private final Interner<String> gossip = new Interner<>();
-    private final List<Call> callsByNumber = new ArrayList<>();
-    private final Map<String, Call> calls = new HashMap<>();
+    private final List<SentCall> callsByNumber = new ArrayList<>();
+    private final Map<String, SentCall> calls = new HashMap<>();
     private final Map<String, Output> outputs = new HashMap<>();
     private final Map<Long, Input> answers = new HashMap<>();
     private final Map<Integer, Input> gossipInputs = new HashMap<>();
@@ -36,7 +36,7 @@ final class Vocabulary {
         }
     }
 
-    Call call(int number) {
+    SentCall call(int number) {
         return callsByNumber.get(number);
     }
 
@@ -71,11 +71,11 @@ final class Vocabulary {
     }
 
     /** seq-kv's answer to a call. */
-    Input answer(Call call, int answer) {
+    Input answer(SentCall call, int answer) {
         return answers.computeIfAbsent((long) call.number() << Integer.SIZE | answer & 0xFFFF_FFFFL, packed -> {
             ObjectNode body = JSON.createObjectNode().put("in_reply_to", call.messageId());
             switch (answer) {
-                case OK -> body.put("type", call.kind() == Call.Kind.cas ? "cas_ok" : "write_ok");
+                case OK -> body.put("type", call.kind() == SentCall.Kind.cas ? "cas_ok" : "write_ok");
                 case NO_SUCH_KEY -> error(body, 20);
                 case PRECONDITION_FAILED -> error(body, 22);
                 default -> body.put("type", "read_ok").set("value", values.get(answer));
@@ -120,8 +120,8 @@ final class Vocabulary {
         };
     }
 
-    private Call call(int process, JsonNode body) {
-        Call known = calls.get(process + body.toString());
+    private SentCall call(int process, JsonNode body) {
+        SentCall known = calls.get(process + body.toString());
         if (known != null) {
             return known;
         }
@@ -129,8 +129,8 @@ final class Vocabulary {
         asked.remove("msg_id");
         int late = asked.equals(body) ? callsByNumber.size() : call(process, asked).number();
         JsonNode to = body.has("to") ? body.get("to") : body.path("value");
-        Call call = new Call(callsByNumber.size(), process, body.path("msg_id").longValue(),
-                Call.Kind.valueOf(body.get("type").textValue()), keys.of(body.get("key").textValue()),
+        SentCall call = new SentCall(callsByNumber.size(), process, body.path("msg_id").longValue(),
+                SentCall.Kind.valueOf(body.get("type").textValue()), keys.of(body.get("key").textValue()),
                 values.of(body.path("from")), values.of(to), body.path("create_if_not_exists").booleanValue(), late);
         callsByNumber.add(call);
         calls.put(process + body.toString(), call);

@@ -13,7 +13,8 @@ package gcounter.node.exploration;
  * @param create    whether a CAS may create the key
  * @param late      the number of the same call without an id, which stands for all such calls that nobody waits for
  */
-record Call(int number, int process, long messageId, Kind kind, int key, int from, int to, boolean create, int late) {
+record SentCall(int number, int process, long messageId, Kind kind, int key, int from, int to, boolean create,
+        int late) {
     /** The operations by their names in messages. */
     enum Kind { read, write, cas }
 }
