@@ -96,6 +96,7 @@ public record Stacks(Map<String, Double> weights) {
     private FlameGraph graph(String title) throws IOException {
         Arguments arguments = new Arguments("-o", "html");
         arguments.title = Html.of("%s", title).text(); // the converter does not escape it
+        arguments.inverted = true; // with the root at the top, the wide frames are on the first screen
         FlameGraph graph = new FlameGraph(arguments);
         graph.parseCollapsed(new StringReader(weights.entrySet().stream()
                 .map(stack -> stack.getKey() + " " + Math.round(stack.getValue())).collect(Collectors.joining("\n"))));

@@ -1,29 +1,33 @@
 package gcounter.bench.wholenode;
 
+import java.util.HashMap;
+import java.util.Map;
+
 /**
- * A minimal seq-kv for one node. Reads and CASes use a single key, and writes are ignored, because they are only
- * barriers. It finds fields by their text, because a JSON parser would warm up slowly and disturb the measurement.
- * One thread.
+ * A minimal seq-kv for one node. It ignores writes, because they are only barriers. It finds fields by their text,
+ * because a JSON parser would warm up slowly and disturb the measurement. One thread.
  */
 final class StubStore {
-    private String held;
+    private final Map<String, String> values = new HashMap<>();
 
     /** The line that answers a call. */
     String answer(String call) {
+        String key = between(call, "\"key\":\"", "\"");
+        String held = values.get(key);
         String body = switch (between(call, "\"type\":\"", "\"")) {
             case "read" -> held == null ? "\"type\":\"error\",\"code\":20" : "\"type\":\"read_ok\",\"value\":" + held;
-            case "cas" -> cas(call) ? "\"type\":\"cas_ok\"" : "\"type\":\"error\",\"code\":22";
+            case "cas" -> cas(call, key, held) ? "\"type\":\"cas_ok\"" : "\"type\":\"error\",\"code\":22";
             default -> "\"type\":\"write_ok\"";
         };
         return "{\"id\":0,\"src\":\"seq-kv\",\"dest\":\"n0\",\"body\":{" + body + ",\"in_reply_to\":"
                 + between(call, ",\"msg_id\":", "}}") + "}}\n";
     }
 
-    private boolean cas(String call) {
+    private boolean cas(String call, String key, String held) {
         boolean creates = call.contains(",\"create_if_not_exists\":true");
         boolean matches = held == null ? creates : held.equals(between(call, "\"from\":", ",\"to\":"));
         if (matches) {
-            held = between(call, ",\"to\":", creates ? ",\"create" : ",\"msg_id\":");
+            values.put(key, between(call, ",\"to\":", creates ? ",\"create" : ",\"msg_id\":"));
         }
         return matches;
     }
