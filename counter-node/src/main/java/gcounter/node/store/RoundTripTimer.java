@@ -17,10 +17,10 @@ final class RoundTripTimer {
     private static final long MAX_AT_START = 4_000_000_000L;
     /** Without loss. */
     private static final long MIN = 20_000_000L;
-    private static final long MIN_LOSSY = 15_000_000L;
+    private static final long MIN_LOSSY = 10_000_000L;
     private static final long MIN_AGAIN = 5_000_000L;
-    /** Messages count as being lost when more than this part of the latest calls has lost one. */
-    private static final double LOSSY = 1 / 16.0;
+    /** Messages count as being lost above this part of the latest calls: from one loss on, for twenty calls. */
+    private static final double LOSSY = 1 / 64.0;
     /** One call that has lost a message weighs more than this until a hundred others have lost none. */
     private static final double RELIABLE = 1 / 1024.0;
     /** How many transmissions of a call then follow each other quickly. */
@@ -50,7 +50,7 @@ final class RoundTripTimer {
         long ninthDecile = sorted[count - 1 - (count + 7) / 10]; // of three and more, not the slowest
         long spread = ninthDecile - median();
         again = Math.max(MIN_AGAIN, ninthDecile * 5 / 4);
-        lossy = Math.max(MIN_LOSSY, again + 2 * spread);
+        lossy = Math.max(MIN_LOSSY, again + spread);
         calm = Math.max(MIN, again + 4 * spread);
     }
 

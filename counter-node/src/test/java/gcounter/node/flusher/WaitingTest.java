@@ -174,7 +174,7 @@ class WaitingTest extends ProtocolTest {
             }
             reply(repeated.get(0), ok());
         }
-        assertThat(waited).as("milliseconds").isEqualTo(15);
+        assertThat(waited).as("milliseconds").isEqualTo(10);
     }
 
     @Test
@@ -196,7 +196,7 @@ class WaitingTest extends ProtocolTest {
         clock.advanceMillis(20);
         reply(allTo("seq-kv", node.turn()).get(0), ok());
         add(2, 5);
-        assertThat(node.untilNextTurn()).isEqualTo(millis(20));
+        assertThat(node.untilNextTurn()).isEqualTo(millis(10));
     }
 
     private static long millis(long millis) {

@@ -13,18 +13,18 @@ class LossyStoreTest {
     private static final ToLongFunction<Random> TWO_MILLIS = LoneNode.exponential(2);
 
     @Test
-    void acknowledges99PercentIn70MillisWithATenthOfTheMessagesLost() {
+    void acknowledges99PercentIn55MillisWithATenthOfTheMessagesLost() {
         Tail tail = Tail.measure(SEEDS, 0.1, TWO_MILLIS, TWO_MILLIS);
-        assertThat(tail.millis(0.99)).isLessThan(70);
-        assertThat(tail.messagesPerAdd()).as("2.04 with mean and variation").isLessThan(2.04 * 1.05);
+        assertThat(tail.millis(0.99)).isLessThan(55);
+        assertThat(tail.messagesPerAdd()).as("2.04 with mean and variation").isLessThan(2.04 * 1.1);
     }
 
     @Test
-    void acknowledges99PercentIn70MillisUnderConstantLatencies() {
+    void acknowledges99PercentIn55MillisUnderConstantLatencies() {
         ToLongFunction<Random> latency = LoneNode.constant(2);
         Tail tail = Tail.measure(SEEDS, 0.1, latency, latency);
-        assertThat(tail.millis(0.99)).isLessThan(70);
-        assertThat(tail.messagesPerAdd()).as("2.08 with mean and variation").isLessThan(2.08 * 1.05);
+        assertThat(tail.millis(0.99)).isLessThan(55);
+        assertThat(tail.messagesPerAdd()).as("2.08 with mean and variation").isLessThan(2.08 * 1.1);
     }
 
     @Test

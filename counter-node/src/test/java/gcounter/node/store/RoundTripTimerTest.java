@@ -80,8 +80,7 @@ class RoundTripTimerTest {
     @Test
     void waitsForLessWhileMessagesAreLost() {
         answered(64, 20 * MS);
-        lost(2);
-        assertThat(timer.timeout(2)).as("too few to be sure").isEqualTo(37_500_000);
+        assertThat(timer.timeout(2)).as("before the first loss").isEqualTo(37_500_000);
         lost(1);
         for (int transmissions = 1; transmissions <= 4; transmissions++) {
             assertThat(timer.timeout(transmissions)).isEqualTo(25 * MS);
@@ -91,12 +90,12 @@ class RoundTripTimerTest {
         answered(64, MS);
         assertThat(timer.timeout(1)).as("after none has been lost for a while").isEqualTo(20 * MS);
         lost(3);
-        assertThat(timer.timeout(1)).isEqualTo(15 * MS);
+        assertThat(timer.timeout(1)).isEqualTo(10 * MS);
         assertThat(timer.timeout(2)).isEqualTo(5 * MS);
     }
 
     @Test
-    void addsHalfTheSpreadWhileMessagesAreLost() {
+    void addsTheSpreadOnceWhileMessagesAreLost() {
         for (int i = 1; i <= 64; i++) {
             answered(1, i * MS);
         }
@@ -104,7 +103,7 @@ class RoundTripTimerTest {
         long again = timer.timeout(2);
         long spread = again * 4 / 5 - timer.median();
         assertThat(spread).isPositive();
-        assertThat(timer.timeout(1)).isEqualTo(again + 2 * spread);
+        assertThat(timer.timeout(1)).isEqualTo(again + spread);
     }
 
     @Test
