@@ -149,6 +149,12 @@
                   <arg value="gcounter.bench.baseline.MutexNode"/>
                   <arg value="mutex"/>
                 </exec>
+                <exec executable="${project.basedir}/../counter-node/src/build/archive-classes">
+                  <arg value="${java.home}"/>
+                  <arg value="${project.build.directory}/counter-bench-app.jar"/>
+                  <arg value="${project.build.directory}/class-data/locked${java.home}"/>
+                  <arg value="gcounter.bench.baseline.LockedNode"/>
+                </exec>
               </target>
             </configuration>
           </execution>

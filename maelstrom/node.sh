@@ -4,6 +4,9 @@
 failure=1
 . "${script%/*}/launcher.sh"
 
+# The directory of the class-data archives, beside the jar.
+archives=class-data
+
 same_time() {
     [ -f "$1" ] && [ -f "$2" ] && [ ! "$1" -nt "$2" ] && [ ! "$1" -ot "$2" ]
 }
@@ -15,7 +18,7 @@ same_time() {
 # process makes one for the next start. The build's archive is not enough: a package runs on a JDK that the build has
 # never seen, and an experiment with --jdk would compare a node that has an archive with one that has none.
 find_archive() {
-    classes=${jar%/*}/class-data$jdk
+    classes=${jar%/*}/$archives$jdk
     archive=$classes/classes.jsa
     if ! { same_time "$jar" "$classes/jar" && same_time "$jdk/lib/modules" "$classes/modules" && [ -f "$archive" ] &&
         IFS= read -r made_from <"$classes/jar" && [ "$made_from" = "$jar" ]; }; then
