@@ -8,6 +8,7 @@ import gcounter.bench.experiment.Ratio;
 import gcounter.bench.experiment.StoppingRule;
 import gcounter.bench.report.Results;
 import gcounter.bench.report.Score;
+import gcounter.bench.wholenode.NodeBenchmark;
 import gcounter.maelstrom.cli.OptionRules;
 import gcounter.maelstrom.cli.TimeSpan;
 import gcounter.maelstrom.plot.TextTable;
@@ -42,8 +43,10 @@ final class CalibrateCommand implements Callable<Integer> {
     private static final int NOT_PASSED = 1;
     private static final int EXPLAINED_PERCENT = 10;
     private static final double PERCENT = 100;
-    private static final String[] BENCHMARK = {"NodeBenchmark", "-p", "node=counter", "-p", "mix=mixed", "-p",
-        "window=4096"};
+    private static final String BENCHMARK = "NodeBenchmark -p node=counter -p mix=mixed -p window=4096"
+            + " -jvmArgsAppend -D" + NodeBenchmark.WARM_ONLY + "=true";
+    /** Half the usual iterations are enough for the larger slowdown. */
+    private static final String SHORT_BENCHMARK = BENCHMARK + " -i 10";
 
     @Option(names = "--same", paramLabel = "N", defaultValue = "20",
             description = "How often to compare the node with itself. Default: ${DEFAULT-VALUE}")
@@ -127,7 +130,8 @@ final class CalibrateCommand implements Callable<Integer> {
             throws IOException, InterruptedException, CommandLineOptionException {
         Path unfinished = Files.createDirectories(place).resolve("unfinished");
         boolean isDone = Files.exists(place.resolve("report.html")) && !Files.exists(unfinished);
-        Experiment experiment = new Experiment(List.of(), List.of(new CommandLineOptions(BENCHMARK)),
+        String[] jmh = (profile == null ? BENCHMARK : SHORT_BENCHMARK).split(" ");
+        Experiment experiment = new Experiment(List.of(), List.of(new CommandLineOptions(jmh)),
                 List.of(variant("a", 0), variant("b", handicap)), profile,
                 StoppingRule.within(isDone ? Duration.ZERO : budget));
         PrintStream silence = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);

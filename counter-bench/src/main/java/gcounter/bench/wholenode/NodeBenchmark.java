@@ -34,6 +34,9 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 10, time = 300, timeUnit = TimeUnit.MILLISECONDS) // the node is compiled after two million adds
 @Measurement(iterations = 20, time = 100, timeUnit = TimeUnit.MILLISECONDS)
 public class NodeBenchmark extends DrivenBenchmark {
+    /** A system property of the fork. If it is true, {@code coldCpu} is not measured, which saves time. */
+    public static final String WARM_ONLY = "bench.warmOnly";
+
     private static final double MICRO = TimeUnit.MICROSECONDS.toNanos(1);
     /** From here on, the node takes so few turns that it does not matter whether their code is compiled. */
     private static final int LARGE_WINDOW = 1000;
@@ -84,6 +87,10 @@ public class NodeBenchmark extends DrivenBenchmark {
 
     @Override
     void rehearse(List<NodeSettings> nodes) throws IOException, InterruptedException {
+        if (Boolean.getBoolean(WARM_ONLY)) {
+            nodes.forEach(each -> coldCpu.add(Double.NaN));
+            return;
+        }
         List<Driver> cold = new ArrayList<>();
         for (NodeSettings settings : nodes) {
             cold.add(start(settings).ready());

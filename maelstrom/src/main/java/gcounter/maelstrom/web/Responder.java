@@ -96,7 +96,8 @@ final class Responder {
     }
 
     void file(Path file) throws IOException {
-        headers.set("Content-Security-Policy", file.getParent().endsWith("profile") ? PROFILE_POLICY : FILE_POLICY);
+        boolean isFlameGraph = file.getParent().endsWith("profile") || file.getParent().endsWith("flame-graphs");
+        headers.set("Content-Security-Policy", isFlameGraph ? PROFILE_POLICY : FILE_POLICY);
         headers.set("Content-Type", StoreFiles.type(file));
         if (isHead()) {
             headers.set("Content-Length", Long.toString(Files.size(file)));
