@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Keeps the daemon from living on half dead. Once a second it sends a probe through each event loop to the flusher.
+ * Ends the daemon when its threads stall. Once a second it sends a probe through each event loop to the flusher.
  * While a probe is overdue, {@code /healthz} fails. After a minute, the daemon ends. It has a thread of its own.
  *
  * <p>It counts its own ticks and reads no clock, so a pause of the whole process is not a stall.

@@ -12,7 +12,7 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * Makes channels to hosts of any name. gRPC rejects names with an underscore, which containers often have, because
+ * Opens channels to etcd's members. gRPC rejects names with an underscore, which containers often have, because
  * {@link URI} does. Such a name goes through this resolver, which looks it up for each new connection. Stateless.
  */
 final class MemberNames extends NameResolverProvider {
