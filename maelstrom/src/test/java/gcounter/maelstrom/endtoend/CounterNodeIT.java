@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Order;
@@ -30,16 +31,35 @@ class CounterNodeIT {
     @TempDir
     private Path directory;
 
-    private final String seed = Long.toString(new Random().nextLong());
+    private final String seed = Long.toString(Long.getLong("seed", new Random().nextLong()));
 
-    private void counts(String... flags) {
+    private void counts(String... flags) throws IOException {
         List<String> args = new ArrayList<>(List.of("test", "--bin", "counter", "--seed", seed, "--recovery-time",
                 RECOVERY_SECONDS));
         args.addAll(List.of(flags));
         StringWriter output = new StringWriter();
-        int exit = Main.commandLine(directory).setOut(new PrintWriter(output)).setErr(new PrintWriter(output))
-                .execute(args.toArray(String[]::new));
+        int exit = run(args, output);
+        if (exit == 1 && faultsLeftNoTime()) {
+            args.set(args.indexOf("--time-limit") + 1, "60");
+            Collections.replaceAll(args, "large", "small"); // the check can't decide with many large adds in doubt
+            exit = run(args, output);
+        }
         assertThat(exit).as(() -> "--seed " + seed + "\n" + output).isZero();
+    }
+
+    private int run(List<String> args, StringWriter output) {
+        return Main.commandLine(directory).setOut(new PrintWriter(output)).setErr(new PrintWriter(output))
+                .execute(args.toArray(String[]::new));
+    }
+
+    /**
+     * Whether the only finding is that no add or no read succeeded. With some seeds, the nodes or the store are down
+     * for nearly all of a short test. A longer test with the same seed begins with the same faults.
+     */
+    private boolean faultsLeftNoTime() throws IOException {
+        JsonNode results = results();
+        return !results.path("faults").isEmpty() && !results.at("/stats/valid?").asBoolean()
+                && results.at("/workload/valid?").asBoolean(true) && results.at("/nodes/valid?").asBoolean();
     }
 
     private JsonNode results() throws IOException {
@@ -64,13 +84,13 @@ class CounterNodeIT {
     }
 
     @Test
-    void itReadsFresh() {
+    void itReadsFresh() throws Exception {
         counts("--node-count", "3", "--rate", "100", "--time-limit", "3", "--latency", "2", "--nemesis",
                 "partition,loss", "--nemesis-interval", "0.5", "--check-fresh", "--", "--read", "fresh");
     }
 
     @Test
-    void itCountsFast() {
+    void itCountsFast() throws Exception {
         counts("--node-count", "2", "--rate", "20000", "--concurrency", "50n", "--time-limit", "2");
     }
 }

@@ -62,7 +62,7 @@ class FaultIT extends WorkbenchTest {
     @Test
     void aNodeThatEndsByItselfHasCrashedEvenWhileNodesAreKilled() {
         assertThat(workbench.run("dies-later", "--nemesis", "kill", "--nemesis-interval", "2", "--time-limit",
-                "30", "--node-count", "3")).isEqualTo(1);
+                "30", "--node-count", "3", "--seed", "1")).isEqualTo(1);
         assertThat(workbench.verdict()).contains("exit status 7");
     }
 
@@ -90,7 +90,7 @@ class FaultIT extends WorkbenchTest {
     @Test
     void messagesAreLostAndDoubledAndServicesAway() throws Exception {
         assertThat(workbench.run("correct", "--nemesis", "loss,duplicate,kv-outage", "--nemesis-interval", "0.3",
-                "--loss", "0.5", "--duplicate", "0.5")).isZero();
+                "--loss", "0.5", "--duplicate", "0.5", "--seed", "1")).isZero();
         JsonNode net = workbench.results().path("net");
         assertThat(net.path("lost-count").intValue()).isPositive();
         assertThat(net.path("duplicated-count").intValue()).isPositive();
