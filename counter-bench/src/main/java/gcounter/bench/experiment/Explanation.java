@@ -5,12 +5,13 @@ import gcounter.maelstrom.plot.Page;
 import gcounter.maelstrom.plot.TextTable;
 import gcounter.maelstrom.profile.Profile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -38,17 +39,13 @@ public record Explanation(Answer answer, List<Change> changes, Path graph) {
         }
     }
 
-    /** Profiles the variants of a group, and explains each answer whose two sides left a flame graph. */
-    public static <V> List<Explanation> of(Group<V> group, Profile profile) throws IOException, InterruptedException {
-        Map<V, Path> graphs = group.profile(profile);
-        List<Explanation> explanations = new ArrayList<>();
-        for (V variant : group.compared()) {
-            Path reference = graphs.get(group.reference(variant));
-            if (reference != null && graphs.containsKey(variant)) {
-                explanations.add(of(group.answer(variant), profile, reference, graphs.get(variant)));
-            }
-        }
-        return explanations;
+    /** Explains an answer, if both sides have left a flame graph under these names in the experiment's directory. */
+    public static Optional<Explanation> find(Answer answer, Profile profile, Path directory, String reference,
+            String variant) throws IOException {
+        Path referenceGraph = directory.resolve(DIRECTORY).resolve(profile.file(reference));
+        Path variantGraph = referenceGraph.resolveSibling(profile.file(variant));
+        return Files.exists(referenceGraph) && Files.exists(variantGraph)
+                ? Optional.of(of(answer, profile, referenceGraph, variantGraph)) : Optional.empty();
     }
 
     static Explanation of(Answer answer, Profile profile, Path referenceGraph, Path variantGraph) throws IOException {

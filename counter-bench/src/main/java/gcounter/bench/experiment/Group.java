@@ -1,10 +1,7 @@
 package gcounter.bench.experiment;
 
-import gcounter.maelstrom.profile.Profile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Variants that run in the same rounds and are compared with each other: the series of a sweep at one rate, or the
@@ -27,9 +24,6 @@ public interface Group<V> {
 
     /** Compares a variant with its reference. Both must have a stored round. */
     Answer answer(V variant);
-
-    /** Runs all variants under the profiler, apart from the rounds, and returns the flame graphs that they left. */
-    Map<V, Path> profile(Profile profile) throws IOException, InterruptedException;
 
     /** Returns whether the comparison of a variant with its reference needs no more rounds. */
     default boolean isDecided(V variant, StoppingRule rule) {

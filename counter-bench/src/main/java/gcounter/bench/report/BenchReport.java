@@ -1,5 +1,6 @@
 package gcounter.bench.report;
 
+import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
 import gcounter.maelstrom.cli.CommandText;
 import gcounter.maelstrom.plot.DataTable;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,24 +33,19 @@ public final class BenchReport {
     private final Page page;
     private final StringBuilder text = new StringBuilder();
     private final Map<String, Drawing> plots = new LinkedHashMap<>();
-    private final List<String> sentences;
     private final Overview overview;
 
-    public BenchReport(Results results) {
-        this(results, List.of(), page -> { });
+    public static void write(Results results, Path directory) throws IOException {
+        new BenchReport(results, results.answers(directory)).writeFiles(directory);
     }
 
-    /**
-     * @param answer      replaces the report's first sentences, unless it is empty
-     * @param explanation adds to the page, below the first picture
-     */
-    public BenchReport(Results results, List<String> answer, Consumer<Page> explanation) {
+    private BenchReport(Results results, ExperimentResult answers) {
         this.results = results;
         boolean hasVariants = !Comparison.variantsOf(results.scores()).isEmpty();
         List<ChartData> charts = hasVariants ? List.of() : ChartData.of(results.scores());
         VariantSection variants = new VariantSection(hasVariants ? results.scores() : List.of());
         overview = new Overview(charts);
-        sentences = !answer.isEmpty() ? answer : hasVariants ? variants.sentences() : overview.sentences();
+        List<String> sentences = hasVariants ? answers.sentences() : overview.sentences();
         String title = hasVariants ? "The experiment" : charts.isEmpty() ? "Benchmarks" : Overview.TITLE;
         page = new Page(title);
         text.append(title).append("\n\n");
@@ -68,7 +63,8 @@ public final class BenchReport {
             sentences.forEach(page::paragraph);
         }
         warnIfBusy();
-        explanation.accept(page);
+        answers.explainOn(page);
+        answers.explanations().forEach(why -> text.append('\n').append(why.text()).append('\n'));
         charts.forEach(this::question);
         variants.details().forEach(this::variants);
         if (hasVariants) {
@@ -79,13 +75,7 @@ public final class BenchReport {
         method();
     }
 
-    /** The answer with which the report begins; empty if the run compares nothing. */
-    public List<String> sentences() {
-        return sentences;
-    }
-
-    /** Writes all files. Call it once. */
-    public void write(Path directory) throws IOException {
+    private void writeFiles(Path directory) throws IOException {
         Path pictures = Files.createDirectories(directory.resolve("plots"));
         for (Map.Entry<String, Drawing> plot : plots.entrySet()) {
             Files.writeString(pictures.resolve(plot.getKey() + ".svg"),

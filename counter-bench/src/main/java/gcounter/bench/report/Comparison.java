@@ -1,5 +1,9 @@
 package gcounter.bench.report;
 
+import gcounter.bench.experiment.Answer;
+import gcounter.bench.experiment.Difference;
+import gcounter.bench.experiment.Phase;
+import gcounter.bench.experiment.Quantity;
 import gcounter.bench.experiment.Variant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,6 +91,29 @@ public record Comparison(String param, List<Score> scores) {
     public String decisive(Score measured) {
         return variantsOf(scores).isEmpty() || measured.values(Score.NODE_CPU) == null ? measured.decisive()
                 : Score.NODE_CPU;
+    }
+
+    /**
+     * Compares two of the scores, given with their results.
+     *
+     * @param isOneOfSeveral whether the run has other comparisons, so that each sentence has to name its benchmark
+     */
+    public Answer answer(Score variant, Score reference, boolean isOneOfSeveral) {
+        String figure = decisive(variant);
+        Quantity cpuTime = variant.quantity(Score.NODE_CPU);
+        Difference warm = variant.against(reference, Score.NODE_CPU, cpuTime, Phase.WARM);
+        Difference cold = variant.against(reference, Score.COLD_CPU, cpuTime, Phase.COLD);
+        Difference decisive = figure.equals(Score.NODE_CPU) ? warm
+                : variant.against(reference, figure, variant.quantity(figure), Phase.UNNAMED);
+        // The profile of a cold node includes its start.
+        Difference profiled = warm.isMeasured() ? warm : variant.against(reference, "started", cpuTime, Phase.COLD);
+        return new Answer(isOneOfSeveral ? first().keyWithout(param) + ": " : "", name(variant), name(reference),
+                decisive, cold, profiled);
+    }
+
+    /** Returns the value that sets a score apart from the others. */
+    public String name(Score score) {
+        return score.param(param).isEmpty() ? "(none)" : score.param(param);
     }
 
     /** Whether one of the headlines is about these scores. */

@@ -1,8 +1,13 @@
 package gcounter.bench.report;
 
+import gcounter.bench.experiment.Answer;
+import gcounter.bench.experiment.ExperimentResult;
+import gcounter.bench.experiment.Explanation;
+import gcounter.maelstrom.profile.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -34,6 +39,31 @@ public record Results(List<Score> scores, Environment environment) {
     public static Results read(Path path) throws IOException {
         Path file = fileOf(path);
         return new Results(JmhFile.read(file), Environment.read(environmentOf(file)));
+    }
+
+    /**
+     * Returns the answers about variants of the node. A report words the comparisons with baselines itself.
+     *
+     * @param directory the report's directory; the flame graphs in it explain the differences
+     */
+    public ExperimentResult answers(Path directory) throws IOException {
+        List<Comparison> comparisons = Comparison.of(scores);
+        List<Answer> answers = new ArrayList<>();
+        List<Explanation> explanations = new ArrayList<>();
+        for (Comparison comparison : comparisons) {
+            for (Score variant : comparison.scores().subList(1, comparison.scores().size())) {
+                Score reference = comparison.reference(variant);
+                Answer answer = comparison.answer(variant, reference, comparisons.size() > 1);
+                if (comparison.hasVariants()) {
+                    answers.add(answer);
+                }
+                for (Profile profile : Profile.values()) {
+                    Explanation.find(answer, profile, directory, reference.fileName(), variant.fileName())
+                            .ifPresent(explanations::add);
+                }
+            }
+        }
+        return new ExperimentResult(answers, explanations);
     }
 
     /** Writes the scores, and the environment beside them. */

@@ -1,5 +1,7 @@
 package gcounter.bench.report;
 
+import gcounter.bench.experiment.Difference;
+import gcounter.bench.experiment.Phase;
 import gcounter.bench.experiment.Quantity;
 import gcounter.maelstrom.plot.Numbers;
 import java.util.List;
@@ -108,6 +110,11 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
         return keyWithout("");
     }
 
+    /** The start of the names of its profiles. The parameters are sorted, because their order varies. */
+    public String fileName() {
+        return (name() + new TreeMap<>(params)).replaceAll("[^A-Za-z0-9.+]+", "-").replaceFirst("-$", "");
+    }
+
     public String keyWithout(String param) {
         StringBuilder key = new StringBuilder(name());
         params.forEach((name, value) -> key.append(name.equals(param) ? "" : " " + name + "=" + value));
@@ -190,5 +197,15 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
      */
     public ForkValues values(String figure) {
         return figures.get(figure);
+    }
+
+    /** Returns one value for each round: NaN if that round's fork lacks the figure. */
+    public List<Double> byRound(String figure) {
+        ForkValues none = new ForkValues();
+        return figures.getOrDefault(figure, none).and(rounds(), none).observations().boxed().toList();
+    }
+
+    Difference against(Score reference, String figure, Quantity quantity, Phase phase) {
+        return new Difference(quantity, phase, reference.in(unit).byRound(figure), byRound(figure));
     }
 }

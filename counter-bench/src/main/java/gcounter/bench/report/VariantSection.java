@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 /** Presents an experiment: each variant of the node against its baseline, in every figure that was measured. */
 final class VariantSection {
     private final String param;
-    private final List<String> sentences = new ArrayList<>();
     private final DotPlot ratios = DotPlot.ofRatios("The variants against their baselines", Double.POSITIVE_INFINITY);
     private final List<Details> details = new ArrayList<>();
 
@@ -37,16 +36,14 @@ final class VariantSection {
                 if (forks == null) {
                     continue;
                 }
+                String name = comparison.name(score);
                 Optional<Pair> pair = pair(comparison, score, figure);
                 pair.ifPresent(one -> ratios.add(one.variant() + " against " + one.baseline() + ": " + heading,
                         one.advantage().row(one.quantity().name())));
                 if (figure.equals(decisive)) {
-                    plot.add("", forks.row(name(score), pair.isPresent() ? "blue" : "slate"));
+                    plot.add("", forks.row(name, pair.isPresent() ? "blue" : "slate"));
                 }
-                if (figure.equals(decisive) || figure.equals(Score.COLD_CPU)) {
-                    pair.ifPresent(one -> sentences.add(heading + ": " + one.sentence()));
-                }
-                rows.add(List.of(first.quantity(figure).name(), name(score), pair.map(Pair::baseline).orElse(""),
+                rows.add(List.of(first.quantity(figure).name(), name, pair.map(Pair::baseline).orElse(""),
                         pair.<Object>map(one -> one.advantage().cell()).orElse(""), Numbers.format(forks.mean()),
                         first.unit(figure), forks, forks.forks(), score.allocation()));
             }
@@ -58,17 +55,8 @@ final class VariantSection {
     private Optional<Pair> pair(Comparison comparison, Score score, String figure) {
         return Optional.of(score).filter(one -> !one.equals(comparison.first())).map(comparison::reference)
                 .filter(baseline -> baseline.values(figure) != null)
-                .map(baseline -> new Pair(name(score), score.in(baseline.unit()).values(figure), name(baseline),
-                        baseline.values(figure), score.quantity(figure)));
-    }
-
-    private String name(Score score) {
-        String name = score.param(param);
-        return name.isEmpty() ? "(none)" : name;
-    }
-
-    List<String> sentences() {
-        return sentences;
+                .map(baseline -> new Pair(comparison.name(score), score.in(baseline.unit()).values(figure),
+                        comparison.name(baseline), baseline.values(figure), score.quantity(figure)));
     }
 
     Drawing ratios() {

@@ -123,7 +123,7 @@ public final class Bench {
                     description = "Where the report goes; beside the results when not given.") Path directory)
             throws Exception {
         Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
-        new BenchReport(Results.read(results)).write(target);
+        BenchReport.write(Results.read(results), target);
         context.out().println("Report: " + target.resolve("report.html"));
         return 0;
     }

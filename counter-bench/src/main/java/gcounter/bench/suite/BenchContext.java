@@ -1,7 +1,8 @@
 package gcounter.bench.suite;
 
 import gcounter.bench.experiment.ExperimentResult;
-import gcounter.bench.report.BenchReport;
+import gcounter.bench.report.ChartData;
+import gcounter.bench.report.Overview;
 import gcounter.bench.report.Results;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,14 +30,14 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed) {
 
     /** Runs an experiment, and prints the path of its report and then its answer. */
     ExperimentResult answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
-        BenchmarkRun run = new BenchmarkRun(experiment, home, directory, err);
-        Results results = run.measure();
+        Results results = new BenchmarkRun(experiment, home, directory, err).measure();
+        ExperimentResult answers = results.answers(directory.path());
         out.println("Report: " + directory.path().resolve("report.html"));
-        if (run.answers().all().isEmpty()) {
-            new BenchReport(results).sentences().forEach(out::println);
+        if (answers.all().isEmpty()) {
+            new Overview(ChartData.of(results.scores())).sentences().forEach(out::println);
         }
-        out.print(run.answers().text());
+        out.print(answers.text());
         out.flush();
-        return run.answers();
+        return answers;
     }
 }

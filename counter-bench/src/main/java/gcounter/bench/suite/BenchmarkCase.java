@@ -110,7 +110,7 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
     }
 
     String fileName() {
-        return resultKey().key().replaceAll("[^A-Za-z0-9.+]+", "-");
+        return resultKey().fileName();
     }
 
     /** Whether a score belongs to this case. */

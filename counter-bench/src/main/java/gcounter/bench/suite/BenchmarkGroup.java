@@ -1,23 +1,16 @@
 package gcounter.bench.suite;
 
 import gcounter.bench.experiment.Answer;
-import gcounter.bench.experiment.Difference;
 import gcounter.bench.experiment.Group;
-import gcounter.bench.experiment.Phase;
-import gcounter.bench.experiment.Quantity;
 import gcounter.bench.experiment.Rounds;
 import gcounter.bench.experiment.StoppingRule;
 import gcounter.bench.report.Comparison;
 import gcounter.bench.report.ForkValues;
 import gcounter.bench.report.Questions;
 import gcounter.bench.report.Score;
-import gcounter.maelstrom.profile.Profile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
 
 /** The cases of one benchmark that are compared with each other. Main thread. */
 final class BenchmarkGroup implements Group<BenchmarkCase> {
@@ -27,17 +20,12 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
     private final Comparison comparison;
     private final List<BenchmarkCase> cases;
     private final Instrument instrument;
-    /** Names the benchmark before each sentence, if the run has other groups. */
-    private final String context;
 
     /** Measures cases, and keeps their scores. */
     interface Instrument {
         List<Score> scores();
 
         void measure(List<BenchmarkCase> cases, int round) throws IOException, InterruptedException;
-
-        Map<BenchmarkCase, Path> profile(List<BenchmarkCase> cases, Profile profile)
-                throws IOException, InterruptedException;
     }
 
     private BenchmarkGroup(Comparison comparison, List<BenchmarkCase> all, Instrument instrument) {
@@ -45,7 +33,6 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         this.cases = comparison.scores().stream()
                 .flatMap(key -> all.stream().filter(one -> one.isOf(key)).limit(1)).toList();
         this.instrument = instrument;
-        this.context = cases.size() == all.size() ? "" : comparison.first().keyWithout(comparison.param()) + ": ";
     }
 
     /** Sorts the cases of a run into groups. */
@@ -75,39 +62,13 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
     }
 
     @Override
-    public Map<BenchmarkCase, Path> profile(Profile profile) throws IOException, InterruptedException {
-        return instrument.profile(cases, profile);
-    }
-
-    @Override
     public boolean isHeadline() {
         return comparison.isHeadline();
     }
 
-    boolean hasVariants() {
-        return comparison.hasVariants();
-    }
-
     @Override
     public Answer answer(BenchmarkCase one) {
-        Score score = score(one).orElseThrow();
-        String figure = comparison.decisive(score);
-        Quantity cpuTime = score.quantity(Score.NODE_CPU);
-        Difference warm = difference(one, Score.NODE_CPU, cpuTime, Phase.WARM);
-        return new Answer(context, name(one), name(reference(one)),
-                figure.equals(Score.NODE_CPU) ? warm : difference(one, figure, score.quantity(figure), Phase.UNNAMED),
-                difference(one, Score.COLD_CPU, cpuTime, Phase.COLD),
-                // The profile of a cold node includes its start.
-                warm.isMeasured() ? warm : difference(one, "started", cpuTime, Phase.COLD));
-    }
-
-    private String name(BenchmarkCase one) {
-        String name = one.resultKey().param(comparison.param());
-        return name.isEmpty() ? "(none)" : name;
-    }
-
-    private Difference difference(BenchmarkCase one, String figure, Quantity quantity, Phase phase) {
-        return new Difference(quantity, phase, values(reference(one), figure), values(one, figure));
+        return comparison.answer(score(one).orElseThrow(), score(reference(one)).orElseThrow(), false);
     }
 
     /** A comparison is decided when all figures of its headlines are. */
@@ -133,7 +94,8 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
     /** Returns the cases that a headline may name: the baselines that can still turn out to be the best. */
     private List<BenchmarkCase> favourites() {
         List<String> names = Questions.baselinesOf(comparison.first()).names();
-        List<BenchmarkCase> baselines = cases.stream().filter(one -> names.contains(name(one))).toList();
+        List<BenchmarkCase> baselines = cases.stream()
+                .filter(one -> names.contains(comparison.name(one.resultKey()))).toList();
         double best = baselines.stream().mapToDouble(this::earlySpeed).max().orElse(0);
         // Each of several headlines may have another best baseline.
         return baselines.isEmpty() ? cases : baselines.stream()
@@ -151,10 +113,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         return instrument.scores().stream().filter(one::isOf).findFirst();
     }
 
-    /** Returns one value for each round: NaN if that round's fork lacks the figure. */
     private List<Double> values(BenchmarkCase one, String figure) {
-        DoubleStream known = score(one).map(score -> score.values(figure)).stream()
-                .flatMapToDouble(ForkValues::observations);
-        return DoubleStream.concat(known, DoubleStream.generate(() -> Double.NaN)).limit(rounds(one)).boxed().toList();
+        return score(one).map(score -> score.byRound(figure)).orElse(List.of());
     }
 }

@@ -1,7 +1,5 @@
 package gcounter.bench.suite;
 
-import gcounter.bench.experiment.ExperimentResult;
-import gcounter.bench.experiment.Explanation;
 import gcounter.bench.experiment.Interruption;
 import gcounter.bench.report.BenchReport;
 import gcounter.bench.report.Environment;
@@ -10,9 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
@@ -32,8 +28,6 @@ final class BenchmarkRun {
     private final Surroundings surroundings;
     /** The time that the run took before it was resumed. */
     private final Duration earlier;
-    private final List<Explanation> explanations = new ArrayList<>();
-    private List<BenchmarkGroup> groups = List.of();
 
     /** @param home the repository */
     BenchmarkRun(Experiment experiment, Path home, RunDirectory directory, PrintStream err) throws IOException {
@@ -68,22 +62,16 @@ final class BenchmarkRun {
 
     private void run(List<BenchmarkCase> cases, Forks forks) throws IOException, InterruptedException {
         forks.profilers().check();
-        groups = BenchmarkGroup.of(cases, forks);
+        List<BenchmarkGroup> groups = BenchmarkGroup.of(cases, forks);
         long start = System.nanoTime();
         experiment.rounds(groups.size()).run(groups, () -> earlier.plusNanos(System.nanoTime() - start),
                 line -> err.println("bench: " + line));
         forks.profilers().announce(cases, err);
         if (experiment.profile() != null) {
             for (BenchmarkGroup group : groups) {
-                explanations.addAll(Explanation.of(group, experiment.profile()));
+                forks.profile(group.variants(), experiment.profile());
             }
         }
-    }
-
-    /** Returns the answers about variants of the node. The report words the comparisons with baselines itself. */
-    ExperimentResult answers() {
-        return new ExperimentResult(groups.stream().filter(BenchmarkGroup::hasVariants)
-                .flatMap(group -> group.answers().stream()).toList(), explanations);
     }
 
     private static void stopForks() {
@@ -112,11 +100,7 @@ final class BenchmarkRun {
         if (results.scores().isEmpty()) {
             return;
         }
-        new BenchReport(Results.read(file), answers().sentences(), answers()::explainOn).write(directory.path());
-        for (Explanation why : explanations) {
-            Files.writeString(directory.path().resolve("report.txt"), "\n" + why.text() + "\n",
-                    StandardOpenOption.APPEND);
-        }
+        BenchReport.write(Results.read(file), directory.path());
         Options jmh = experiment.jmh();
         if (jmh.getResult().hasValue() || jmh.getResultFormat().hasValue()) {
             ResultFormatType type = jmh.getResultFormat().orElse(Defaults.RESULT_FORMAT);

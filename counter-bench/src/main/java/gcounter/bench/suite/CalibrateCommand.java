@@ -137,9 +137,9 @@ final class CalibrateCommand implements Callable<Integer> {
         PrintStream silence = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         Files.writeString(unfinished, "");
         BenchmarkRun run = new BenchmarkRun(experiment, context.home(), new RunDirectory(place, true), silence);
-        run.measure();
+        Results results = run.measure();
         Files.delete(unfinished);
-        return run.answers();
+        return results.answers(place);
     }
 
     private static BuiltVariant variant(String name, int handicap) {

@@ -74,9 +74,7 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
     }
 
     /** Benchmarks of whole nodes profile the node, and the others the fork. A resumed run keeps its graphs. */
-    @Override
-    public Map<BenchmarkCase, Path> profile(List<BenchmarkCase> cases, Profile profile)
-            throws IOException, InterruptedException {
+    void profile(List<BenchmarkCase> cases, Profile profile) throws IOException, InterruptedException {
         Path parent = Files.createDirectories(directory.resolve(Explanation.DIRECTORY));
         Map<BenchmarkCase, Path> graphs = new HashMap<>();
         cases.forEach(one -> graphs.put(one, parent.resolve(profile.file(one.fileName()))));
@@ -86,8 +84,6 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
                 draw(turns, profile, graphs);
             }
         }
-        graphs.values().removeIf(Files::notExists);
-        return graphs;
     }
 
     private void draw(List<BenchmarkCase> turns, Profile profile, Map<BenchmarkCase, Path> graphs)

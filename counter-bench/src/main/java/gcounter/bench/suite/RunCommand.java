@@ -108,7 +108,7 @@ final class RunCommand implements Callable<Integer> {
             built = BuiltVariant.of(wanted, context.home(), context.err()::println);
         } catch (Revision.BuildException e) {
             context.err().println("bench: " + e.getMessage());
-            return bisect ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
+            return bisect && e.isBrokenRevision() ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
         }
         List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
         ExperimentResult answers = context.answer(files, new Experiment(typed, List.of(options), built, profile,

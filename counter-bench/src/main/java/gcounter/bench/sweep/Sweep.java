@@ -12,7 +12,6 @@ import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.profile.Profile;
 import gcounter.maelstrom.program.CpuQuota;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,7 +84,20 @@ final class Sweep {
     /** Profiles every series at every rate, to explain the differences. */
     void explain(Profile profile) throws IOException, InterruptedException {
         for (double rate : grid.rates()) {
-            explanations.addAll(Explanation.of(new AtRate(rate), profile));
+            for (Series series : grid.series()) {
+                Point point = grid.point(series, rate, 0);
+                console.accept("Profiling " + point.title());
+                if (!tests.profile(point, profile)) {
+                    console.accept("There is no flame graph of " + point.label()
+                            + ": only a node on a JVM writes one.");
+                }
+            }
+            AtRate group = new AtRate(rate);
+            for (Series series : group.compared()) {
+                Explanation.find(group.answer(series), profile, tests.store().directory(),
+                        grid.point(group.reference(series), rate, 0).id(), grid.point(series, rate, 0).id())
+                        .ifPresent(explanations::add);
+            }
         }
     }
 
@@ -130,18 +142,6 @@ final class Sweep {
         @Override
         public Answer answer(Series series) {
             return SeriesComparison.of(grid, finished, series, rate).answer();
-        }
-
-        @Override
-        public Map<Series, Path> profile(Profile profile) throws IOException, InterruptedException {
-            Map<Series, Path> graphs = new HashMap<>();
-            for (Series series : grid.series()) {
-                Point point = grid.point(series, rate, 0);
-                console.accept("Profiling " + point.title());
-                tests.profile(point, profile).ifPresentOrElse(graph -> graphs.put(series, graph), () -> console.accept(
-                        "There is no flame graph of " + point.label() + ": only a node on a JVM writes one."));
-            }
-            return graphs;
         }
     }
 

@@ -161,7 +161,7 @@ public final class SweepCommand implements Callable<Integer>, SweepProvider.Chec
             return run(grid, explains, console);
         } catch (Revision.BuildException e) {
             console.line(e.getMessage());
-            return bisect ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
+            return bisect && e.isBrokenRevision() ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
         } catch (ExperimentException e) {
             console.line(e.getMessage());
             return ExitStatus.COULD_NOT_RUN;

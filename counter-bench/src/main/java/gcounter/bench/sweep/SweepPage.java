@@ -85,7 +85,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         report.comparisons().forEach(comparison -> comparison.ratios().forEach((figure, ratio) -> {
             if (ratio.rounds() > 0) {
                 plot.add(comparison.label() + " against " + comparison.first(),
-                        Advantage.of(ratio, figure.quantity().moreIsBetter()).row(figure.quantity().name()));
+                        Advantage.of(ratio, figure.quantity().moreIsBetter()).row(figure.figure().noun()));
             }
         }));
         return plot;

@@ -10,7 +10,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Runs the tests of a sweep, each in a process of its own. Main thread. */
@@ -36,8 +35,8 @@ record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
         }
     }
 
-    /** Runs a test under the profiler, and draws one flame graph of all nodes. Only nodes on a JVM have one. */
-    Optional<Path> profile(Point point, Profile profile) throws IOException, InterruptedException {
+    /** Runs a test under the profiler, and draws one flame graph of all nodes. Returns whether they left any. */
+    boolean profile(Point point, Profile profile) throws IOException, InterruptedException {
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
             int status = run(point, scratch.path(), "--profile=" + profile);
             if (status > LAST_VERDICT) {
@@ -46,11 +45,11 @@ record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
             File[] nodes = scratch.path().resolve("store/latest/profile").toFile()
                     .listFiles((directory, name) -> name.endsWith(".html"));
             if (nodes == null || nodes.length == 0) {
-                return Optional.empty();
+                return false;
             }
             Path graph = store.directory().resolve(Explanation.DIRECTORY).resolve(profile.file(point.id()));
             Stacks.read(Stream.of(nodes).map(File::toPath).toList()).draw(point.title(), graph);
-            return Optional.of(graph);
+            return true;
         }
     }
 

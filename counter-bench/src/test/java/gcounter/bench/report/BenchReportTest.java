@@ -17,7 +17,7 @@ class BenchReportTest {
     }
 
     private String report(Sample sample) throws Exception {
-        new BenchReport(sample.results(file())).write(directory);
+        BenchReport.write(sample.results(file()), directory);
         return Files.readString(directory.resolve("report.txt"));
     }
 
@@ -90,7 +90,7 @@ class BenchReportTest {
     void comparesVariantsWithTheFirst() throws Exception {
         String text = report(new Sample(2, 0.01).variant("before", 100_000).variant("now", 120_000));
         assertThat(text).contains("The experiment")
-                .containsPattern("NodeBenchmark.request node=counter: now is (19|20|21) % faster than before \\(")
+                .containsPattern("\nnow is (19|20|21) % faster than before \\(")
                 .doesNotContain("Requests through a whole node");
         assertThat(directory.resolve("plots/experiment.svg")).content().contains("now against before", "× better");
     }

@@ -61,7 +61,7 @@ class KnownAnswersTest {
     }
 
     private String report(ObjectNode... entries) throws IOException {
-        new BenchReport(read(entries)).write(directory);
+        BenchReport.write(read(entries), directory);
         return Files.readString(directory.resolve("report.txt")).replaceAll(" +", " ");
     }
 

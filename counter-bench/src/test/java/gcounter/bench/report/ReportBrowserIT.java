@@ -77,10 +77,10 @@ class ReportBrowserIT {
                 .usingAnyFreePort().build(), options);
         SampleSweep.write(directory.resolve("sweep"));
         Results committed = Results.read(Path.of("results"));
-        new BenchReport(committed).write(directory.resolve("full"));
-        new BenchReport(new Sample(1, 0.05).variant("before", 100_000).variant("now", 630_000)
-                .variant("--read fresh --flusher thread --idle yield", 9_000).results(directory.resolve("a.json")))
-                .write(directory.resolve("experiment"));
+        BenchReport.write(committed, directory.resolve("full"));
+        BenchReport.write(new Sample(1, 0.05).variant("before", 100_000).variant("now", 630_000)
+                .variant("--read fresh --flusher thread --idle yield", 9_000).results(directory.resolve("a.json")),
+                directory.resolve("experiment"));
         Results faster = new Results(committed.scores().stream().map(score -> new Score(score.benchmark(), score.mode(),
                 score.threads(), score.params(), score.unit().replace("ops/s", "ops/ms"), score.figures())).toList(),
                 null);
@@ -117,6 +117,12 @@ class ReportBrowserIT {
             open(page, width, scheme);
             assertThat(browser.executeScript(FLAWS)).as(page).isEqualTo("");
         }
+    }
+
+    @Test
+    void aSweepsPlotTellsColdFromWarm() {
+        open("sweep/report.html", 1280, "light");
+        assertThat(browser.findElement(By.tagName("figure")).getText()).contains("cold node CPU", "warm node CPU");
     }
 
     @Test

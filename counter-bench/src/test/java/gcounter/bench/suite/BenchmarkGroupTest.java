@@ -9,9 +9,7 @@ import gcounter.bench.experiment.Rounds;
 import gcounter.bench.experiment.StoppingRule;
 import gcounter.bench.report.ForkValues;
 import gcounter.bench.report.Score;
-import gcounter.maelstrom.profile.Profile;
 import gcounter.maelstrom.program.NodeJvm;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,11 +49,6 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         order.addAll(cases);
         cases.forEach(one -> forks.computeIfAbsent(one, unseen -> new ArrayList<>())
                 .add(1e6 * Math.exp(noise.get(one) * random.nextGaussian())));
-    }
-
-    @Override
-    public Map<BenchmarkCase, Path> profile(List<BenchmarkCase> cases, Profile profile) {
-        return Map.of();
     }
 
     /** @param shares the noise of each case, as a share of its speed */

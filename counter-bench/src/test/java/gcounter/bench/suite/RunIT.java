@@ -99,11 +99,19 @@ class RunIT {
     }
 
     @Test
-    void comparesCollectorsAndPrintsTheAnswerWithItsReason() {
+    void comparesCollectorsAndPrintsTheAnswerWithItsReason() throws Exception {
         assertThat(variant("g1=-XX:+UseG1GC", "--bisect", "--profile", "cpu")).as(err::toString).isEqualTo(125);
         assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("Report: ",
                 "Can't tell: the speed of g1", "g1 against now", "everything else", "Differential flame graph: ");
         assertThat(directory.resolve("report.html")).content().contains("differential flame graph");
+        String report = Files.readString(directory.resolve("report.txt"));
+        assertThat(bench("report", directory.toString())).isZero();
+        assertThat(directory.resolve("report.txt")).content().contains("everything else").isEqualTo(report);
+    }
+
+    @Test
+    void aRevisionThatDoesNotExistEndsABisect() {
+        assertThat(variant("g1=-XX:+UseG1GC", "--bisect", "--rev", "mistyped")).isEqualTo(255);
     }
 
     @Test

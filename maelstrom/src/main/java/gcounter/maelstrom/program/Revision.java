@@ -35,8 +35,20 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     public static final class BuildException extends Exception {
         private static final long serialVersionUID = 1;
 
+        private final boolean isBrokenRevision;
+
         BuildException(String sentence) {
+            this(sentence, false);
+        }
+
+        BuildException(String sentence, boolean isBrokenRevision) {
             super(sentence, null, false, false);
+            this.isBrokenRevision = isBrokenRevision;
+        }
+
+        /** Whether the revision's own files are to blame, so that another revision may work. */
+        public boolean isBrokenRevision() {
+            return isBrokenRevision;
         }
     }
 
@@ -70,7 +82,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         }
         Path program = build(name, modules).resolve(repository.toRealPath().relativize(launcher.toRealPath()));
         if (!Files.exists(program)) {
-            throw new BuildException("'" + name + "' has no " + repository.relativize(launcher) + ".");
+            throw new BuildException("'" + name + "' has no " + repository.relativize(launcher) + ".", true);
         }
         return program;
     }
@@ -204,7 +216,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         } catch (Command.Failed e) {
             List<String> lines = e.getMessage().lines().toList();
             throw new BuildException("'" + name + "' can't be built in " + directory + ":\n"
-                    + String.join("\n", lines.subList(0, Math.min(lines.size(), LINES))));
+                    + String.join("\n", lines.subList(0, Math.min(lines.size(), LINES))), true);
         }
     }
 }
