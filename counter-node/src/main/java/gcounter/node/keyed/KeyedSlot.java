@@ -9,6 +9,7 @@ import gcounter.node.store.Claim;
 import gcounter.node.store.Owner;
 import gcounter.node.store.SeqKv;
 import gcounter.node.store.SlotKeys;
+import gcounter.node.store.SlotValue;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import java.util.Map;
@@ -165,7 +166,7 @@ final class KeyedSlot {
     }
 
     private String text(Value value) {
-        return "{\"owner\":" + Outbox.quote(owner.token()) + ",\"total\":" + value.total
+        return SlotValue.start(owner) + ",\"total\":" + value.total
                 + (value.fence == 0 ? "" : ",\"fence\":" + value.fence) + '}';
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 /**
  * Replies to requests, in time or not at all. A request in a backlog expires after 4 s and gets an error, because its
  * client stops listening after 5 s. Later replies are dropped: Maelstrom stops listening to a node that answers a
- * client that has gone. All times are nanoseconds of the node's clock.
+ * client that has gone. A {@link Client.Patient} gets them too. All times are nanoseconds of the node's clock.
  */
 public final class Replies {
     private static final long EXPIRY = TimeUnit.SECONDS.toNanos(4);
@@ -28,19 +28,19 @@ public final class Replies {
     }
 
     public void addOk(Client client, long messageId, long readAt) {
-        if (isInTime(readAt)) {
+        if (isWaiting(client, readAt)) {
             outbox.addOk(client, messageId);
         }
     }
 
     public void readOk(Client client, long messageId, long readAt, long value) {
-        if (isInTime(readAt)) {
+        if (isWaiting(client, readAt)) {
             outbox.readOk(client, messageId, value);
         }
     }
 
     public void error(Client client, long messageId, long readAt, int code, String text) {
-        if (isInTime(readAt)) {
+        if (isWaiting(client, readAt)) {
             outbox.error(client, messageId, code, text);
         }
     }
@@ -98,7 +98,7 @@ public final class Replies {
         return EXPIRY - (clock.getAsLong() - readAt);
     }
 
-    private boolean isInTime(long readAt) {
-        return clock.getAsLong() - readAt < TOO_LATE;
+    private boolean isWaiting(Client client, long readAt) {
+        return clock.getAsLong() - readAt < TOO_LATE || client.origin() instanceof Client.Patient;
     }
 }

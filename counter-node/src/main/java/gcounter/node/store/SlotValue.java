@@ -53,7 +53,7 @@ public record SlotValue(long total, int slots) {
     }
 
     /** The JSON that all values of this owner start with. */
-    static String start(Owner owner) {
+    public static String start(Owner owner) {
         return "{\"owner\":" + Outbox.quote(owner.token());
     }
 

@@ -11,6 +11,9 @@ public final class Client {
     private final byte[] quoted;
     private final Object origin;
 
+    /** Marks an origin that waits for every reply, however late it is. */
+    public interface Patient {}
+
     public Client(String name) {
         this(name, null);
     }

@@ -1,7 +1,9 @@
 package gcounter.maelstrom.daemon;
 
+import gcounter.node.wire.Client;
+
 /** Receives the reply to a single request. The flusher calls it, so it must not block. */
-public interface Exchange {
+public interface Exchange extends Client.Patient {
     void addOk();
 
     void readOk(long value);

@@ -5,7 +5,6 @@ import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +73,7 @@ final class NetworkOutbox implements Outbox {
 
     @Override
     public void call(byte[] bodyStart, long messageId) {
-        store.call(new String(bodyStart, StandardCharsets.UTF_8), messageId);
+        store.call(bodyStart, messageId);
     }
 
     @Override

@@ -2,15 +2,16 @@ package gcounter.maelstrom.daemon;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.primitives.Bytes;
 import gcounter.maelstrom.cluster.net.Message;
 import gcounter.maelstrom.cluster.service.Backend;
 import gcounter.maelstrom.etcd.EtcdStore;
 import gcounter.maelstrom.etcd.StoreSize;
 import gcounter.node.intake.Event;
 import gcounter.node.store.SeqKv;
+import gcounter.node.wire.ByteBuilder;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -42,8 +43,8 @@ final class StoreLink {
     }
 
     /** Asks the store; see {@link gcounter.node.wire.Outbox#call}. Any thread. */
-    void call(String openBody, long messageId) {
-        byte[] body = (openBody + ",\"msg_id\":" + messageId + '}').getBytes(StandardCharsets.UTF_8);
+    void call(byte[] bodyStart, long messageId) {
+        byte[] body = Bytes.concat(bodyStart, ByteBuilder.utf8(",\"msg_id\":" + messageId + '}'));
         execute(() -> {
             backend.submit(new Message(node, service, "", body));
             drain();

@@ -136,6 +136,11 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
             return refused(message, Route.ADD, HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
                     "the body has to be application/json, not " + excerpt(type));
         }
+        if (type == null && message.headers().contains(HttpHeaderNames.ORIGIN)) {
+            // A browser sends a POST without a type to any site, without asking it first.
+            return refused(message, Route.ADD, HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
+                    "an add from a web page needs the header Content-Type: application/json");
+        }
         String coding = message.headers().get(HttpHeaderNames.CONTENT_ENCODING);
         if (coding != null && !HttpHeaderValues.IDENTITY.contentEqualsIgnoreCase(coding)) {
             return refused(message, Route.ADD, HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,

@@ -101,6 +101,23 @@ class HttpRequestHandlerTest {
     }
 
     @Test
+    void aWebPageHasToNameTheType() throws Exception {
+        String origin = "Origin: https://app.example\r\n";
+        assertThat(server.send(add("{\"delta\":1}", origin)).answer().status()).isEqualTo(415);
+        assertThat(server.send(add("{\"delta\":1}", origin, JSON)).turn().answer().status()).isEqualTo(200);
+        assertThat(server.send(add("{\"delta\":1}")).turn().answer().status()).isEqualTo(200);
+    }
+
+    @Test
+    void respondsAfterALongPause() throws Exception {
+        server.daemon.silence(true);
+        server.send(add("{\"delta\":1}", JSON)).turn().daemon.pass(30_000);
+        assertThat(server.turn().answer().status()).isEqualTo(504);
+        server.send(get("/v1/counter")).daemon.pass(30_000);
+        assertThat(server.turn().answer().status()).isEqualTo(200);
+    }
+
+    @Test
     void namesTheCodingOfACompressedBody() {
         Answer answer = server.send(add("xyz", JSON, "Content-Encoding: gzip\r\n")).answer();
         assertThat(answer.status()).isEqualTo(415);
