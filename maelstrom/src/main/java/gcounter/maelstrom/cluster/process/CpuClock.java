@@ -14,12 +14,17 @@ import java.util.stream.Stream;
 /**
  * Reads the CPU time of a process. Java reports it in steps of 10 ms, which is too coarse for short measurements, so on
  * Linux this class adds up the nanoseconds of each thread. Not thread-safe.
+ *
+ * <p>A thread that exits takes its clock with it, as a JVM's spare compiler threads do. The coarse total still has that
+ * time, so it makes up for what the threads lack, to within two of its steps.
  */
 public final class CpuClock {
     private final ProcessHandle process;
     /** By thread. Threads that have exited keep their last reading. */
     private final Map<Path, Long> nanos = new HashMap<>();
     private final Set<Path> compilers = new HashSet<>();
+    /** The time that no thread's reading has. On systems other than Linux, that is all of it. */
+    private long unseen;
 
     /**
      * The CPU time used so far, in nanoseconds.
@@ -39,12 +44,14 @@ public final class CpuClock {
     }
 
     public Reading read() {
+        long coarse = process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos(); // first, so it is never ahead
         File[] threads = new File("/proc/" + process.pid() + "/task").listFiles();
         if (threads != null) {
             Stream.of(threads).map(File::toPath).forEach(this::readThread);
         }
-        return nanos.isEmpty() ? new Reading(process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos(), 0)
-                : new Reading(sum(nanos.keySet()), sum(compilers));
+        long seen = sum(nanos.keySet());
+        unseen = Math.max(unseen, coarse - seen);
+        return new Reading(seen + unseen, sum(compilers));
     }
 
     private void readThread(Path thread) {
