@@ -42,6 +42,11 @@ compilers="-XX:Tier3InvocationThreshold=20 -XX:Tier3MinInvocationThreshold=10
     -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=60000
     -XX:Tier4CompileThreshold=1500000 -XX:Tier4BackEdgeThreshold=1600000"
 
+# With such late thresholds, compiled code can report its counters to the JVM 16 times less often. Two fixed compiler
+# threads are enough for so little code, and spare the JVM a look at the free memory after each compilation.
+compilers="$compilers -XX:Tier3InvokeNotifyFreqLog=14 -XX:Tier3BackedgeNotifyFreqLog=17
+    -XX:CICompilerCount=2 -XX:-UseDynamicNumberOfCompilerThreads"
+
 # Stdout is reserved for messages. Unlike -Xlog:disable, this keeps the logs that the user directs elsewhere.
 output="-Xlog:all=off:stdout -Xlog:jfr*=error:stderr -XX:+DisplayVMOutputToStderr"
 

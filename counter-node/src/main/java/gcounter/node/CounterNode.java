@@ -25,8 +25,8 @@ import picocli.CommandLine;
 /**
  * The program: connects the parts. The main thread is the handler of stdin; the flusher has its own thread.
  *
- * <p>What runs between the start and the first commit has classes in place of lambdas. The JVM takes more than a
- * millisecond of CPU time to link a lambda, and fifteen of them made up a sixth of the start.
+ * <p>The code that runs in a healthy cluster has classes and loops in place of lambdas. The JVM takes 8 ms of CPU time
+ * to link its first lambda, and a millisecond for each further one.
  */
 public final class CounterNode {
     private static final int EXIT_FAILED = 1;

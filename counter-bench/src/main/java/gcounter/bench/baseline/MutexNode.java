@@ -56,18 +56,7 @@ public final class MutexNode implements Runnable {
         RequestLines lines = new RequestLines(in, counter);
         String failure = null;
         while (failure == null && lines.await()) {
-            lock.lock();
-            try {
-                counter.at(System.nanoTime());
-                lines.pass();
-                counter.turn();
-                if (System.nanoTime() + untilNextTimer() < timerWakes) {
-                    earlier.signal();
-                }
-                failure = counter.failure();
-            } finally {
-                lock.unlock();
-            }
+            failure = batch(lines);
         }
         lock.lock();
         try {
@@ -78,6 +67,22 @@ public final class MutexNode implements Runnable {
             lock.unlock();
         }
         return failure;
+    }
+
+    /** A method of its own is compiled much sooner than the loop that calls it. */
+    private String batch(RequestLines lines) throws IOException {
+        lock.lock();
+        try {
+            counter.at(System.nanoTime());
+            lines.pass();
+            counter.turn();
+            if (System.nanoTime() + untilNextTimer() < timerWakes) {
+                earlier.signal();
+            }
+            return counter.failure();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private long untilNextTimer() {

@@ -68,7 +68,9 @@ public final class GCounter {
     /** A copy of all totals, the cluster's nodes first. */
     public Map<String, Long> totals() {
         Map<String, Long> copy = new LinkedHashMap<>();
-        indexes.forEach((node, index) -> copy.put(node, totals[index]));
+        for (Map.Entry<String, Integer> index : indexes.entrySet()) {
+            copy.put(index.getKey(), totals[index.getValue()]);
+        }
         return copy;
     }
 

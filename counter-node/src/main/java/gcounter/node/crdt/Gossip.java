@@ -131,7 +131,9 @@ public final class Gossip {
             outbox.send(relay, body);
             return 1;
         }
-        peers.forEach(peer -> outbox.send(peer, body));
+        for (String peer : peers) {
+            outbox.send(peer, body);
+        }
         return peers.size();
     }
 
@@ -159,11 +161,11 @@ public final class Gossip {
 
     private String encode() {
         StringJoiner totals = new StringJoiner(",", "{\"type\":\"gossip\",\"totals\":{", "}}");
-        counter.totals().forEach((node, total) -> {
-            if (total > 0) {
-                totals.add(Outbox.quote(node) + ':' + total);
+        for (Map.Entry<String, Long> entry : counter.totals().entrySet()) {
+            if (entry.getValue() > 0) {
+                totals.add(Outbox.quote(entry.getKey()) + ':' + entry.getValue());
             }
-        });
+        }
         return totals.toString();
     }
 }

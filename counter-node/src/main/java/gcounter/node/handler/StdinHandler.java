@@ -37,22 +37,27 @@ public final class StdinHandler {
     public void run(InputStream in) throws IOException {
         LineFramer framer = new LineFramer(in);
         while (framer.next()) {
-            handler.startBatch();
-            batch(framer);
-            handler.endBatch();
-            if (framer.lastRead() < MUCH_INPUT) {
-                dutyCycle.serve();
-            } else {
-                dutyCycle.wake();
-            }
-            await(in);
+            serve(framer, in);
         }
+    }
+
+    /** This is not part of the loop in {@link #run}, because HotSpot interprets that for thousands of batches. */
+    private void serve(LineFramer framer, InputStream in) throws IOException {
+        handler.startBatch();
+        batch(framer);
+        handler.endBatch();
+        if (framer.lastRead() < MUCH_INPUT) {
+            dutyCycle.serve();
+        } else {
+            dutyCycle.wake();
+        }
+        await(in);
     }
 
     /**
      * Handles the current line and all lines that arrived with it. This loop has a method of its own, because HotSpot
-     * compiles a hot loop together with the method around it. In {@link #run}, that included the whole flusher, some
-     * 40 KiB of machine code.
+     * compiles a hot loop together with the method around it. In {@link #serve}, that would include the whole flusher,
+     * some 40 KiB of machine code.
      */
     private void batch(LineFramer framer) throws IOException {
         do {

@@ -1,6 +1,7 @@
 package gcounter.node.store;
 
 import gcounter.node.crdt.Gossip;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -8,7 +9,7 @@ import java.util.function.LongSupplier;
  * the next one follows at the shortest interval; after any other, the interval doubles. A stale answer does no harm,
  * because merging keeps the larger total. Times are nanoseconds.
  */
-public final class Lookups {
+public final class Lookups implements Consumer<Boolean> {
     /** The longest interval, as a multiple of the shortest. */
     private static final int SLOWEST = 8;
 
@@ -38,7 +39,7 @@ public final class Lookups {
         next = now + interval;
         interval = Math.min(interval * 2, shortest * SLOWEST);
         inFlight = true;
-        reader.lookUp(this::onAnswer);
+        reader.lookUp(this);
         return 1;
     }
 
@@ -47,7 +48,9 @@ public final class Lookups {
         return inFlight ? Long.MAX_VALUE : next - now;
     }
 
-    private void onAnswer(boolean isNews) {
+    /** Takes the result of a read. */
+    @Override
+    public void accept(Boolean isNews) {
         inFlight = false;
         if (isNews) {
             interval = shortest;

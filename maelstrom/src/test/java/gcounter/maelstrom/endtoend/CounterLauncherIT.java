@@ -141,18 +141,19 @@ class CounterLauncherIT {
         assertThat(stderr.lines().count()).as("warnings are limited").isLessThan(200);
     }
 
-    /** Linking a lambda costs a millisecond of CPU time, so the start-up code uses classes instead. */
+    /** The first lambda would cost a cold node as much as two hundred requests. */
     @Test
-    void linksNoLambdasBeforeItsFirstCommit() throws Exception {
+    void linksNoLambdasToCommitGossipAndLookUp() throws Exception {
         Path classes = dir.resolve("classes");
         Process node = start(LAUNCHER, List.of(), "-Xlog:class+load:file=" + classes);
         OutputStream in = node.getOutputStream();
         BufferedReader out = node.inputReader(UTF_8);
-        send(in, INIT);
+        send(in, INIT.replace("]", ",\"n1\"]"));
         confirmCas(in, out);
         send(in, message("c1", "\"type\":\"add\",\"delta\":3,\"msg_id\":2"));
         confirmCas(in, out);
-        next(out, "add_ok");
+        next(out, "gossip");
+        next(out, "read");
         assertThat(Files.readString(classes)).contains("gcounter.node.flusher.Flusher ")
                 .doesNotContainPattern("gcounter\\S*Lambda");
     }
