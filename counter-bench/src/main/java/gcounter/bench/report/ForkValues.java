@@ -1,11 +1,14 @@
 package gcounter.bench.report;
 
+import com.google.common.math.Quantiles;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Numbers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.openjdk.jmh.util.ListStatistics;
 import org.openjdk.jmh.util.Statistics;
 
@@ -20,25 +23,62 @@ public final class ForkValues {
 
     private static final double WIDE = 1.5;
 
-    private final double[] observations;
+    private final List<Fork> forks;
+
+    /**
+     * The value of one fork.
+     *
+     * @param turns the value of each iteration, for nodes that take turns; else empty
+     */
+    record Fork(double value, List<Double> turns) {
+        static final Fork MISSING = new Fork(Double.NaN, List.of());
+
+        private Fork map(DoubleUnaryOperator conversion) {
+            return new Fork(conversion.applyAsDouble(value), turns.stream().map(conversion::applyAsDouble).toList());
+        }
+
+        private double pairedWith(Fork reference) {
+            double[] logarithms = IntStream.range(0, Math.min(turns.size(), reference.turns.size()))
+                    .mapToDouble(turn -> Math.log(turns.get(turn) / reference.turns.get(turn))).toArray();
+            return logarithms.length == 0 || !Arrays.stream(logarithms).allMatch(Double::isFinite) ? value
+                    : reference.value * Math.exp(Quantiles.median().compute(logarithms));
+        }
+    }
 
     public ForkValues(double... observations) {
-        this.observations = observations.clone();
+        this(Arrays.stream(observations).mapToObj(value -> new Fork(value, List.of())));
+    }
+
+    ForkValues(Stream<Fork> forks) {
+        this.forks = forks.toList();
     }
 
     /** These values, padded to a number of rounds, and then those of later rounds. */
     ForkValues and(int rounds, ForkValues later) {
-        DoubleStream padded = DoubleStream.concat(observations(), DoubleStream.generate(() -> Double.NaN));
-        return new ForkValues(DoubleStream.concat(padded.limit(rounds), later.observations()).toArray());
+        return new ForkValues(Stream.concat(IntStream.range(0, rounds).mapToObj(this::fork), later.forks.stream()));
     }
 
     ForkValues map(DoubleUnaryOperator conversion) {
-        return new ForkValues(observations().map(conversion).toArray());
+        return new ForkValues(forks.stream().map(fork -> fork.map(conversion)));
+    }
+
+    /**
+     * Returns the values to compare with a reference's, round by round. For nodes that take turns, each is the
+     * reference's value times the median ratio of neighbouring turns. A shared machine may switch between two speeds
+     * every second: neighbouring turns mostly have the same one, but the medians of two nodes often don't.
+     */
+    List<Double> pairedWith(ForkValues reference) {
+        return IntStream.range(0, forks.size()).mapToObj(round -> fork(round).pairedWith(reference.fork(round)))
+                .toList();
+    }
+
+    private Fork fork(int round) {
+        return round < forks.size() ? forks.get(round) : Fork.MISSING;
     }
 
     /** One value for each round; NaN where the fork has none. */
     public DoubleStream observations() {
-        return Arrays.stream(observations);
+        return forks.stream().mapToDouble(Fork::value);
     }
 
     private DoubleStream known() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.bench.report.ForkValues.Fork;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -47,9 +48,8 @@ public record JmhEntry(String benchmark, String mode, String measuredMode, int t
         }
 
         /** One value for each fork. Its iterations run the same compiled code, so they are not independent. */
-        ForkValues forks(boolean alwaysMean) {
-            ForkValues forks = new ForkValues(Arrays.stream(rawData).map(ListStatistics::new).mapToDouble(fork ->
-                    alwaysMean || fork.getN() < MANY ? fork.getMean() : fork.getPercentile(MEDIAN)).toArray());
+        ForkValues forks(Score owner) {
+            ForkValues forks = new ForkValues(Arrays.stream(rawData).map(iterations -> fork(owner, iterations)));
             // Some profilers report only a total, and so does JMH with -Djmh.json.rawData=false.
             return forks.forks() == 0 && score != null ? new ForkValues(score) : forks;
         }
@@ -65,16 +65,24 @@ public record JmhEntry(String benchmark, String mode, String measuredMode, int t
         Map<String, ForkValues> figures = new TreeMap<>();
         Score score = new Score(benchmark, Objects.requireNonNullElse(measuredMode, mode), threads, given,
                 primaryMetric.scoreUnit, figures);
-        // The iterations of a cold node are the parts of one life. A median would drop the expensive first ones.
-        boolean alwaysMean = score.name().startsWith("ColdBenchmark.");
-        figures.put(Score.MEAN, primaryMetric.forks(alwaysMean));
+        figures.put(Score.MEAN, primaryMetric.forks(score));
         if (score.isSampled()) {
-            addPercentiles(figures);
+            addPercentiles(score, figures);
         }
         Objects.requireNonNullElse(secondaryMetrics, Map.<String, Metric>of()).forEach((name, metric) ->
-                figures.put(name, metric.forks(alwaysMean).map(conversion(score, name, metric.scoreUnit))));
+                figures.put(name, metric.forks(score).map(conversion(score, name, metric.scoreUnit))));
         figures.values().removeIf(figure -> figure.forks() == 0);
         return score;
+    }
+
+    private static Fork fork(Score score, double[] iterations) {
+        ListStatistics all = new ListStatistics(iterations);
+        // The iterations of a cold node are the parts of one life. A median would drop the expensive first ones.
+        if (iterations.length < MANY || score.name().startsWith("ColdBenchmark.")) {
+            return new Fork(all.getMean(), List.of());
+        }
+        List<Double> turns = score.isWholeNode() ? Arrays.stream(iterations).boxed().toList() : List.of();
+        return new Fork(all.getPercentile(MEDIAN), turns);
     }
 
     private static DoubleUnaryOperator conversion(Score score, String figure, String unit) {
@@ -87,7 +95,7 @@ public record JmhEntry(String benchmark, String mode, String measuredMode, int t
                 : DoubleUnaryOperator.identity();
     }
 
-    private void addPercentiles(Map<String, ForkValues> figures) {
+    private void addPercentiles(Score score, Map<String, ForkValues> figures) {
         List<MultisetStatistics> forks = Stream.ofNullable(primaryMetric.rawDataHistogram).flatMap(Arrays::stream)
                 .map(JmhEntry::merged).toList();
         if (!forks.isEmpty()) {
@@ -99,10 +107,20 @@ public record JmhEntry(String benchmark, String mode, String measuredMode, int t
                     ? new ForkValues(primaryMetric.scorePercentiles.getOrDefault(Double.toString(rank), Double.NaN))
                     : new ForkValues(forks.stream().mapToDouble(fork -> fork.getPercentile(rank)).toArray()));
         }
+        if (!forks.isEmpty()) {
+            figures.put("p50", new ForkValues(Arrays.stream(primaryMetric.rawDataHistogram)
+                    .map(iterations -> median(score, iterations))));
+        }
+    }
+
+    /** Only the median has turns: the tail of a single turn would miss the rare pauses. */
+    private static Fork median(Score score, double[][][] iterations) {
+        double[] medians = Arrays.stream(iterations).mapToDouble(turn -> merged(turn).getPercentile(MEDIAN)).toArray();
+        return new Fork(merged(iterations).getPercentile(MEDIAN), fork(score, medians).turns());
     }
 
     /** Merges the histograms of a fork's iterations. */
-    private static MultisetStatistics merged(double[][][] iterations) {
+    private static MultisetStatistics merged(double[][]... iterations) {
         MultisetStatistics all = new MultisetStatistics();
         for (double[][] iteration : iterations) {
             for (double[] bucket : iteration) {

@@ -8,7 +8,7 @@ import gcounter.bench.experiment.Ratio;
 public record Pair(String variant, ForkValues variantForks, String baseline, ForkValues baselineForks,
         Quantity quantity) {
     private Ratio ratio() {
-        return Ratio.of(baselineForks.observations().boxed().toList(), variantForks.observations().boxed().toList());
+        return Ratio.of(baselineForks.observations().boxed().toList(), variantForks.pairedWith(baselineForks));
     }
 
     /** How much better the variant is than the baseline. */

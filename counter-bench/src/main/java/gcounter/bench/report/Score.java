@@ -184,9 +184,13 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
         return AuxCounter.of(this, figure).map(AuxCounter::unit).orElse(unit).replaceAll("\\bus\\b", "µs");
     }
 
+    boolean isWholeNode() {
+        return benchmark.contains(".wholenode.");
+    }
+
     /** The bytes that an operation allocates. Empty for a whole node, because JMH sees only the driver's. */
     String allocation() {
-        return !figures.containsKey(ALLOCATION) || benchmark.contains(".wholenode.") ? ""
+        return !figures.containsKey(ALLOCATION) || isWholeNode() ? ""
                 : Numbers.format(Math.rint(figures.get(ALLOCATION).mean()));
     }
 
@@ -201,11 +205,21 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
 
     /** Returns one value for each round: NaN if that round's fork lacks the figure. */
     public List<Double> byRound(String figure) {
+        return padded(figure).observations().boxed().toList();
+    }
+
+    /** Returns the same, for a comparison with a reference: see {@link ForkValues#pairedWith}. */
+    public List<Double> pairedWith(Score reference, String figure) {
+        return padded(figure).pairedWith(reference.padded(figure));
+    }
+
+    private ForkValues padded(String figure) {
         ForkValues none = new ForkValues();
-        return figures.getOrDefault(figure, none).and(rounds(), none).observations().boxed().toList();
+        return figures.getOrDefault(figure, none).and(rounds(), none);
     }
 
     Difference against(Score reference, String figure, Quantity quantity, Phase phase) {
-        return new Difference(quantity, phase, reference.in(unit).byRound(figure), byRound(figure));
+        Score converted = reference.in(unit);
+        return new Difference(quantity, phase, converted.byRound(figure), pairedWith(converted, figure));
     }
 }

@@ -77,10 +77,12 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         if (rule.isForMany() && !favourites().contains(one)) {
             return true;
         }
-        int shared = Math.min(rounds(one), rounds(reference(one)));
-        return comparison.figures(score(one).orElseThrow()).stream().allMatch(figure -> {
-            List<Double> reference = values(reference(one), figure).subList(0, shared);
-            List<Double> own = values(one, figure).subList(0, shared);
+        Score score = score(one).orElseThrow();
+        Score theirs = score(reference(one)).orElseThrow();
+        int shared = Math.min(score.rounds(), theirs.rounds());
+        return comparison.figures(score).stream().allMatch(figure -> {
+            List<Double> reference = theirs.byRound(figure).subList(0, shared);
+            List<Double> own = score.pairedWith(theirs, figure).subList(0, shared);
             return rule.isDecided(reference, own) && !isVague(reference, rule) && !isVague(own, rule);
         });
     }
@@ -104,16 +106,12 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     /** Later rounds don't count, because a case that has missed them must not come back. */
     private double earlySpeed(BenchmarkCase one) {
-        return score(one).map(score -> values(one, comparison.decisive(score)).stream().limit(Rounds.FIRST_ROUNDS)
+        return score(one).map(score -> score.byRound(comparison.decisive(score)).stream().limit(Rounds.FIRST_ROUNDS)
                 .filter(Double::isFinite).mapToDouble(value -> score.isRate() ? value : 1 / value).average().orElse(0))
                 .orElse(0.0);
     }
 
     private Optional<Score> score(BenchmarkCase one) {
         return instrument.scores().stream().filter(one::isOf).findFirst();
-    }
-
-    private List<Double> values(BenchmarkCase one, String figure) {
-        return score(one).map(score -> score.byRound(figure)).orElse(List.of());
     }
 }

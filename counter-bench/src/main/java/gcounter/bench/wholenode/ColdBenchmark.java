@@ -37,7 +37,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 0)
-@Measurement(iterations = 9, time = 1) // JMH ignores the time in this mode
+@Measurement(iterations = 50, time = 1) // JMH ignores the time in this mode
 public class ColdBenchmark extends DrivenBenchmark {
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1) / 900;
     private static final long SETTLE_MILLIS = 300;
@@ -92,7 +92,7 @@ public class ColdBenchmark extends DrivenBenchmark {
             Thread.sleep(SETTLE_MILLIS);
             cpuNanos.put(driver, driver.cpuNanos());
         }
-        long[] latencies = new long[requests * startNanos.size() / parts.getCount()];
+        long[] latencies = new long[Math.max(1, requests * startNanos.size() / parts.getCount())];
         long due = System.nanoTime();
         for (int i = 0; i < latencies.length; i++) {
             long wait;

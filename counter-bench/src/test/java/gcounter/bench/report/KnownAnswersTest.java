@@ -180,6 +180,21 @@ class KnownAnswersTest {
                         "speed now before 2.00× better (2.00 to 2.00) 20 ops/s");
     }
 
+    /** The machine halves its speed between the fifth turns of the two nodes. Their medians are 15 and 22. */
+    @Test
+    void nodesAreComparedTurnByTurn() throws Exception {
+        String before = "10, 10, 10, 10, 10, 20, 20, 20, 20, 20";
+        String now = "11, 11, 11, 11, 22, 22, 22, 22, 22, 22";
+        String node = "wholenode.NodeBenchmark.request";
+        assertThat(report(entry(node, "variant=before", "avgt", "us/op", thrice(before)),
+                entry(node, "variant=now", "avgt", "us/op", thrice(now)))).contains("1.10× worse (1.10 to 1.10) 22 ")
+                .containsPattern("now takes 10(.0)? % more");
+        String sample = "[[$0, 1]]";
+        assertThat(report(entry(node, "variant=before", "sample", "us/op", thrice(before.replaceAll("\\d+", sample))),
+                entry(node, "variant=now", "sample", "us/op", thrice(now.replaceAll("\\d+", sample)))))
+                .contains("p50 latency now before 1.10× worse");
+    }
+
     @Test
     void aForeignBenchmarkKeepsItsScoreAndItsThreads() throws Exception {
         ObjectNode one = with(entry("A.b", "", "thrpt", "ops/s", thrice(7)), "cpu", "#", thrice(1));
