@@ -25,7 +25,7 @@ public final class Driver {
     private static final String NODE = "n0";
     private static final int CLIENTS = 8;
     private static final int READS_FOR_AN_ADD = 2;
-    private static final int TURNS_TO_COMPILE = 110_000;
+    private static final int COMMITS_TO_COMPILE = 105_000;
     private static final int LARGEST_WRITE = 1 << 16;
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(30);
     /** The kernel's timers are late by up to this. */
@@ -103,12 +103,9 @@ public final class Driver {
         return this;
     }
 
-    /**
-     * Sends adds until the node has compiled the flusher's turn: see {@code maelstrom/node.sh}. Each add takes two
-     * turns, one for the request and one for the store's answer.
-     */
-    void compileTurns() {
-        for (int i = 0; i < TURNS_TO_COMPILE / 2; i++) {
+    /** Sends single adds until the node has compiled the code of a commit: see {@code maelstrom/node.sh}. */
+    void compileCommits() {
+        for (int i = 0; i < COMMITS_TO_COMPILE; i++) {
             add();
             awaitAll();
         }

@@ -118,7 +118,7 @@ public class NodeBenchmark extends DrivenBenchmark {
     @Override
     void warmUp(Driver ready) {
         if (window < LARGE_WINDOW) {
-            ready.compileTurns();
+            ready.compileCommits();
         }
     }
 

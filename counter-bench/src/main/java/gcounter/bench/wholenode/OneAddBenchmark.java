@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>Run with {@code counter-bench/bench run OneAddBenchmark}.
  */
 @BenchmarkMode(Mode.SampleTime)
-@Warmup(iterations = 10, time = 400, timeUnit = TimeUnit.MILLISECONDS) // 100,000 turns, as in Driver.compileTurns
+@Warmup(iterations = 10, time = 700, timeUnit = TimeUnit.MILLISECONDS) // 100,000 adds, as in Driver.compileCommits
 public class OneAddBenchmark extends DrivenBenchmark {
     @Param
     public NodeKind node;
