@@ -17,6 +17,7 @@ same_time() {
 # files record their modification times. If a stamp differs, this node starts without an archive, and a background
 # process makes one for the next start. The build's archive is not enough: a package runs on a JDK that the build has
 # never seen, and an experiment with --jdk would compare a node that has an archive with one that has none.
+# Benchmarks set GCOUNTER_AWAIT_ARCHIVE, so that even the first node that they measure has its archive.
 find_archive() {
     classes=${jar%/*}/$archives$jdk
     archive=$classes/classes.jsa
@@ -25,7 +26,12 @@ find_archive() {
         archive=
         maker=$home/lib/archive-classes
         [ -f "$maker" ] || maker=$home/counter-node/src/build/archive-classes
-        [ ! -f "$jdk/lib/modules" ] || ("$maker" "$jdk" "$jar" "$classes" "$@" &) </dev/null >/dev/null 2>&1
+        [ -f "$jdk/lib/modules" ] || return 0
+        if [ -z "${GCOUNTER_AWAIT_ARCHIVE:-}" ]; then
+            ("$maker" "$jdk" "$jar" "$classes" "$@" &)
+        elif "$maker" "$jdk" "$jar" "$classes" "$@"; then
+            archive=$classes/classes.jsa
+        fi </dev/null >/dev/null 2>&1
     fi
 }
 

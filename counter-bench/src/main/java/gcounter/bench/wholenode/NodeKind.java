@@ -35,6 +35,7 @@ public enum NodeKind {
         command.addAll(List.of(options));
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().putAll(settings.jvm().environment(program));
+        builder.environment().put("GCOUNTER_AWAIT_ARCHIVE", "1");
         return builder.start();
     }
 

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -34,6 +36,7 @@ class ClassDataArchiveIT {
     Path dir;
 
     private final List<Process> started = new ArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
     private Path home;
     private Path jdk;
     private Path calls;
@@ -123,6 +126,13 @@ class ClassDataArchiveIT {
     }
 
     @Test
+    void isMadeBeforeTheFirstStartOfABenchmark() throws Exception {
+        environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
+        run();
+        assertThat(usesArchive()).isTrue();
+    }
+
+    @Test
     void isNotMadeWhileLocked() throws Exception {
         Files.createFile(pretence);
         Path begun = Files.createDirectories(archives.resolve("new"));
@@ -146,6 +156,7 @@ class ClassDataArchiveIT {
         ProcessBuilder builder = new ProcessBuilder(home.resolve(FILES.get(0)).toString());
         builder.environment().put("JAVA_HOME", jdk.toString());
         builder.environment().put("COUNTER_JAVA_OPTS", "-Xlog:class+load:file=class-log");
+        builder.environment().putAll(environment);
         builder.directory(home.toFile());
         Process process = builder.start();
         started.add(process);
