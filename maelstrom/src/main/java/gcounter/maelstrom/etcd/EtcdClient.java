@@ -35,8 +35,8 @@ import java.util.logging.Logger;
  * failure. A call that may have been carried out is never repeated here. A member that did not answer is asked again
  * only after the others have failed as well. One thread calls and drains.
  *
- * <p>It chooses the member itself. gRPC's own choice among addresses stays with a member that is connected but has no
- * leader, and its errors do not name the member.
+ * <p>It chooses the member itself, because gRPC's policies see only connections. If a member is connected but silent or
+ * without a leader, {@code pick_first} stays with it, and {@code round_robin} keeps giving it a share of the calls.
  */
 final class EtcdClient implements Closeable {
     /** Silenced, because the result of a call reports the same failures without stack traces. */
