@@ -152,6 +152,7 @@ class CounterLauncherIT {
         confirmCas(in, out);
         send(in, message("c1", "\"type\":\"add\",\"delta\":3,\"msg_id\":2"));
         confirmCas(in, out);
+        next(out, "add_ok");
         next(out, "gossip");
         next(out, "read");
         assertThat(Files.readString(classes)).contains("gcounter.node.flusher.Flusher ")
