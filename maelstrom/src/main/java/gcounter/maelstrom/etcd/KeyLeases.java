@@ -54,6 +54,7 @@ final class KeyLeases {
         }
         waiting.add(to);
         if (waiting.size() == 1) {
+            lease = NONE; // from here on, begun and keys describe the next lease
             begun = clock.getAsLong();
             keys = count;
             client.call(LeaseGrpc.getLeaseGrantMethod(), request, this::granted);

@@ -60,6 +60,18 @@ class KeyLeasesTest {
     }
 
     @Test
+    void aResendDuringAGrantWaitsForTheNewLease() throws Exception {
+        KeyLeases leases = leases(Duration.ofMinutes(10));
+        leases.take(1, taken::add);
+        arrive();
+        now = Duration.ofSeconds(656).toNanos();
+        leases.take(1, taken::add);
+        leases.take(1, taken::add);
+        arrive();
+        assertThat(taken).containsExactly(1L, 2L, 2L);
+    }
+
+    @Test
     void aLeaseServesSoManyKeys() throws Exception {
         KeyLeases leases = leases(Duration.ofSeconds(2));
         leases.take(100, taken::add);
