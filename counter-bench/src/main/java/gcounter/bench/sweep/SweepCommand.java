@@ -203,7 +203,7 @@ public final class SweepCommand implements Callable<Integer>, SweepProvider.Chec
 
     /** The speed of a node that counts wrongly means nothing, so a bisect skips it. */
     private int status(SweepReport report) {
-        int status = ExitStatus.of(report.valid());
+        int status = report.valid().exitStatus();
         return !bisect ? status : status == 0 ? report.answers().bisectStatus() : Answer.CANT_TELL;
     }
 

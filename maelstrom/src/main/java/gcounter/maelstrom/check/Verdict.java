@@ -43,6 +43,15 @@ public enum Verdict {
         };
     }
 
+    /** The workbench's exit status, which is the same as Maelstrom's. */
+    public int exitStatus() {
+        return switch (this) {
+            case VALID -> 0;
+            case INVALID -> 1;
+            case UNKNOWN -> 2;
+        };
+    }
+
     /** The last line of Maelstrom's output for this verdict, which scripts look for. Empty if unknown. */
     public String inMaelstrom() {
         return switch (this) {

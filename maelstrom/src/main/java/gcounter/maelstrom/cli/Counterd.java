@@ -8,12 +8,14 @@ import gcounter.maelstrom.daemon.Log;
 import gcounter.maelstrom.remote.Credentials;
 import gcounter.node.flusher.FlusherSettings;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,7 +23,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The command {@code counterd}: checks its flags, and runs a {@link Daemon}. Main thread. */
-@Command(name = "counterd", mixinStandardHelpOptions = true, versionProvider = Main.Version.class, sortOptions = false,
+@Command(name = "counterd", mixinStandardHelpOptions = true, versionProvider = CommandLines.Version.class,
+        sortOptions = false,
         separator = " ", customSynopsis = "counterd [--listen HOST:PORT] [--http HOST:PORT] [OPTIONS]",
         description = {"Serves a grow-only counter on a network, over JSON lines and HTTP. It stores totals in "
             + "etcd.", ""},
@@ -96,7 +99,13 @@ public final class Counterd implements Callable<Integer> {
     private int drain;
 
     public static void main(String[] args) {
-        System.exit(Main.prepared(Main.inSections(new Counterd(), SECTIONS)).execute(args));
+        CommandLine commandLine = CommandLines.inSections(new Counterd(), SECTIONS);
+        System.exit(CommandLines.prepared(commandLine, Counterd::reportBug).execute(args));
+    }
+
+    private static void reportBug(Exception e, PrintWriter err) {
+        err.println("counterd failed because of a bug in it:");
+        e.printStackTrace(err);
     }
 
     @Override

@@ -103,7 +103,7 @@ final class LoadCommand implements Callable<Integer> {
             }
             out.println(result.valid().sentence(result.reason()));
             out.flush();
-            return ExitStatus.of(result.valid());
+            return result.valid().exitStatus();
         } catch (IOException e) {
             console.line(e.getMessage());
         }

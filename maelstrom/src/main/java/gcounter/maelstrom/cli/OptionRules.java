@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cli;
 
-import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.net.Names;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -131,17 +129,6 @@ public final class OptionRules {
         require(clients > 0 && clients <= MOST_CLIENTS, "--concurrency comes to " + clients
                 + " clients, but has to come to 1 at least and " + MOST_CLIENTS + " at most");
         return (int) clients;
-    }
-
-    /** The fraction of messages that a fault affects. Its flag is valid only together with the fault. */
-    static double part(String flag, Double part, double otherwise, FaultKind fault, Set<FaultKind> faults) {
-        if (part == null) {
-            return otherwise;
-        }
-        require(part > 0 && part <= 1, flag + " is " + plain(part) + ", but has to be above 0 and at most 1");
-        require(faults.contains(fault), flag + " is " + plain(part) + ", but --nemesis has no "
-                + fault);
-        return part;
     }
 
     /** The fraction of operations that has to succeed, or null if the flag is not given. */

@@ -91,7 +91,7 @@ final class TestCommand implements Callable<Integer> {
     }
 
     private int run(TestOptions options, Console console) throws TestException, InterruptedException {
-        return ExitStatus.of(new TestRun(options, directory, spec.commandLine().getOut(), console).run());
+        return new TestRun(options, directory, spec.commandLine().getOut(), console).run().exitStatus();
     }
 
     /**

@@ -231,12 +231,23 @@ final class TestFlags {
                 new Load(rate, OptionRules.clients(concurrency, names.size()), timeLimit, deltas == DeltaSize.large,
                         warmUp, recoveryTime),
                 new Network(new Latency(latencyDist, latency), faults, nemesisInterval,
-                        OptionRules.part("--loss", loss, PART, FaultKind.LOSS, faults),
-                        OptionRules.part("--duplicate", duplicate, PART, FaultKind.DUPLICATE, faults), kv,
+                        part("--loss", loss, FaultKind.LOSS, faults),
+                        part("--duplicate", duplicate, FaultKind.DUPLICATE, faults), kv,
                         NetworkFlags.kv(kv)),
                 new Demands(checks == Checks.all ? all : RuleSet.MAELSTROM, OptionRules.availability(availability)),
                 new Output(report, printResults, logStderr, logNetSend, logNetRecv),
                 seed == null ? new SplittableRandom().nextLong() : seed, command);
+    }
+
+    /** The fraction of messages that a fault affects. Its flag is valid only together with the fault. */
+    private static double part(String flag, Double part, FaultKind fault, Set<FaultKind> faults) {
+        if (part == null) {
+            return PART;
+        }
+        String given = flag + " is " + OptionRules.plain(part);
+        OptionRules.require(part > 0 && part <= 1, given + ", but has to be above 0 and at most 1");
+        OptionRules.require(faults.contains(fault), given + ", but --nemesis has no " + fault);
+        return part;
     }
 
     /**

@@ -4,21 +4,15 @@ import com.google.common.net.HostAndPort;
 import gcounter.maelstrom.remote.Credentials;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Daemons of one cluster, in this process, each with a store of its own in memory. */
 public final class Daemons implements Closeable {
     private static final HostAndPort ANYWHERE = HostAndPort.fromParts("127.0.0.1", 0);
-    private static final AtomicInteger NEXT_PORT = new AtomicInteger(ThreadLocalRandom.current().nextInt(12_000));
 
     final ConcurrentLinkedQueue<String> told = new ConcurrentLinkedQueue<>();
     private final Map<String, HostAndPort> addresses = new LinkedHashMap<>();
@@ -30,7 +24,7 @@ public final class Daemons implements Closeable {
     /** So many nodes, none of them started. */
     public Daemons(int nodes) {
         for (int i = 0; i < nodes; i++) {
-            addresses.put("n" + i, freeAddress());
+            addresses.put("n" + i, Fixtures.freeAddress());
         }
     }
 
@@ -47,21 +41,6 @@ public final class Daemons implements Closeable {
     public Daemons tls(Credentials credentials) {
         tls = credentials;
         return this;
-    }
-
-    /** A free port on loopback. It is below the ephemeral range, and no other test gets it. */
-    public static HostAndPort freeAddress() {
-        while (true) {
-            int port = 20_000 + NEXT_PORT.getAndIncrement() % 12_000;
-            // One that listened would be inherited by processes that start right now, and keep the port until they run.
-            try (Socket socket = new Socket()) {
-                socket.setReuseAddress(true);
-                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-                return HostAndPort.fromParts("127.0.0.1", port);
-            } catch (IOException e) {
-                // somebody has it: the next
-            }
-        }
     }
 
     public HostAndPort address(String node) {

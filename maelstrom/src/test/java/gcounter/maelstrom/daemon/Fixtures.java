@@ -4,17 +4,24 @@ import com.google.common.net.HostAndPort;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
 /** Helpers for tests that use the network. */
 public final class Fixtures {
+    private static final AtomicInteger NEXT_PORT = new AtomicInteger(ThreadLocalRandom.current().nextInt(12_000));
+
     private Fixtures() {
     }
 
@@ -36,6 +43,21 @@ public final class Fixtures {
         thread.setDaemon(true);
         thread.start();
         return thread;
+    }
+
+    /** A free port on loopback. It is below the ephemeral range, and no other test gets it. */
+    public static HostAndPort freeAddress() {
+        while (true) {
+            int port = 20_000 + NEXT_PORT.getAndIncrement() % 12_000;
+            // One that listened would be inherited by processes that start right now, and keep the port until they run.
+            try (Socket socket = new Socket()) {
+                socket.setReuseAddress(true);
+                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+                return HostAndPort.fromParts("127.0.0.1", port);
+            } catch (IOException e) {
+                // somebody has it: the next
+            }
+        }
     }
 
     /** Skips the test where a program is missing, or fails it if the environment says {@code ETCD_REQUIRED}. */

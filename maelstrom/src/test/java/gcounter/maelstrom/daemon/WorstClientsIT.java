@@ -57,9 +57,9 @@ class WorstClientsIT {
     private Path directory;
 
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    private final HostAndPort lines = Daemons.freeAddress();
-    private final HostAndPort http = Daemons.freeAddress();
-    private final HostAndPort health = Daemons.freeAddress();
+    private final HostAndPort lines = Fixtures.freeAddress();
+    private final HostAndPort http = Fixtures.freeAddress();
+    private final HostAndPort health = Fixtures.freeAddress();
     private final List<Channel> channels = new ArrayList<>();
     private DaemonProcess daemon;
 

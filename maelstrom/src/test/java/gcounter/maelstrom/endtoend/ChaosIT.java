@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
 import gcounter.maelstrom.daemon.DaemonProcess;
-import gcounter.maelstrom.daemon.Daemons;
+import gcounter.maelstrom.daemon.Fixtures;
 import gcounter.maelstrom.daemon.TestAuthority;
 import gcounter.maelstrom.daemon.Wire;
 import gcounter.maelstrom.etcd.EtcdMembers;
@@ -53,7 +53,7 @@ class ChaosIT {
     void nothingIsLostOrCountedTwiceWhateverHappens() throws Exception {
         TestAuthority authority = new TestAuthority(directory.resolve("tls"));
         for (int i = 0; i < NODES; i++) {
-            nodes.put("n" + i, Daemons.freeAddress());
+            nodes.put("n" + i, Fixtures.freeAddress());
             toPeers.add(new Wire(nodes.get("n" + i)));
         }
         try (EtcdMembers members = new EtcdMembers(NODES, directory)) {

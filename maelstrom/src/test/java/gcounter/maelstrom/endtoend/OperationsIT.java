@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
 import gcounter.maelstrom.daemon.DaemonProcess;
-import gcounter.maelstrom.daemon.Daemons;
 import gcounter.maelstrom.daemon.Fixtures;
 import gcounter.maelstrom.daemon.TestAuthority;
 import gcounter.maelstrom.daemon.Wire;
@@ -182,7 +181,7 @@ class OperationsIT {
     private void underLoad(List<String> flags, Fixtures.Task step) throws Exception {
         Map<String, HostAndPort> nodes = new LinkedHashMap<>();
         for (int i = 0; i < NODES; i++) {
-            places[i] = new Place(Daemons.freeAddress(), freshName(), null, null);
+            places[i] = new Place(Fixtures.freeAddress(), freshName(), null, null);
             nodes.put(places[i].name(), places[i].address());
         }
         for (int i = 0; i < NODES; i++) {

@@ -1,7 +1,6 @@
 package gcounter.maelstrom.etcd;
 
 import com.google.protobuf.ByteString;
-import gcounter.maelstrom.daemon.Daemons;
 import gcounter.maelstrom.daemon.Fixtures;
 import gcounter.maelstrom.remote.Credentials;
 import io.etcd.jetcd.api.KVGrpc;
@@ -63,8 +62,8 @@ public final class EtcdMembers implements Closeable {
         this.credentials = credentials;
         this.flags = List.of(flags);
         for (int i = 0; i < members; i++) {
-            clientPorts.add(Daemons.freeAddress().getPort());
-            peerPorts.add(Daemons.freeAddress().getPort());
+            clientPorts.add(Fixtures.freeAddress().getPort());
+            peerPorts.add(Fixtures.freeAddress().getPort());
         }
         clients = uris().stream().map(uri -> new EtcdClient(options(List.of(uri), ""), () -> { }, (kind, text) -> { }))
                 .toList();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.net.HostAndPort;
 import gcounter.maelstrom.daemon.DaemonProcess;
-import gcounter.maelstrom.daemon.Daemons;
+import gcounter.maelstrom.daemon.Fixtures;
 import gcounter.maelstrom.etcd.EtcdMembers;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -64,7 +64,7 @@ class StoredKeysIT {
     void countOn(Release release, long stored) throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory)) {
             restore(release, members);
-            HostAndPort address = Daemons.freeAddress();
+            HostAndPort address = Fixtures.freeAddress();
             DaemonProcess daemon = new DaemonProcess("n0", directory, List.of("--http", address.toString(), "--store",
                     members.flag()));
             daemon.start();
