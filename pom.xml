@@ -94,6 +94,28 @@
       </dependency>
       <dependency>
         <groupId>gcounter</groupId>
+        <artifactId>maelstrom-services</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gcounter</groupId>
+        <artifactId>maelstrom-services</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>gcounter</groupId>
+        <artifactId>counterd</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gcounter</groupId>
+        <artifactId>counterd</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>gcounter</groupId>
         <artifactId>maelstrom</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -337,6 +359,7 @@
                   <exclude>META-INF/MANIFEST.MF</exclude>
                   <exclude>META-INF/versions/*/module-info.class</exclude>
                   <exclude>module-info.class</exclude>
+                  <exclude>gcounter/**/package-info.class</exclude>
                 </excludes>
               </filter>
             </filters>

@@ -27,6 +27,21 @@
     <dependency>
       <groupId>gcounter</groupId>
       <artifactId>maelstrom</artifactId>
+      <!-- Only a sweep can reach etcd, and it runs with maelstrom-app.jar on its class path. -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.etcd</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.grpc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -105,18 +120,6 @@
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
-          <artifactSet>
-            <!-- The network libraries. A sweep finds them in maelstrom-app.jar, and nothing else here needs them. -->
-            <excludes>
-              <exclude>com.google.code.gson</exclude>
-              <exclude>com.google.protobuf</exclude>
-              <exclude>io.etcd</exclude>
-              <exclude>io.grpc</exclude>
-              <exclude>io.netty</exclude>
-              <exclude>io.perfmark</exclude>
-              <exclude>io.prometheus</exclude>
-            </excludes>
-          </artifactSet>
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
               <mainClass>gcounter.bench.suite.Bench</mainClass>
@@ -173,6 +176,12 @@
         </property>
       </activation>
       <dependencies>
+        <!-- The package contains the daemon and its libraries' licences. This module's jar does not. -->
+        <dependency>
+          <groupId>gcounter</groupId>
+          <artifactId>counterd</artifactId>
+          <scope>provided</scope>
+        </dependency>
         <!-- Tests the pages in a real browser. -->
         <dependency>
           <groupId>org.seleniumhq.selenium</groupId>
@@ -197,6 +206,7 @@
                 <!-- Runs early, because the package contains the list. -->
                 <phase>prepare-package</phase>
                 <configuration>
+                  <excludedScopes>test,system</excludedScopes>
                   <includedLicenses combine.children="append">
                     <!-- JMH and jcstress. The node and the workbench contain no GPL code. -->
                     <includedLicense>

@@ -11,6 +11,11 @@ fail() {
     exit "${failure:-255}"
 }
 
+# build MODULE...: builds the modules if a jar is missing or out of date. Only a clone has sources to build.
+build() {
+    [ ! -f "$home/.mvn/build" ] || "$home/.mvn/build" "$name" "$@"
+}
+
 # find_jar PATH-IN-PACKAGE PATH-IN-CLONE [DESCRIPTION]: sets $jar. Both paths are relative to $home.
 find_jar() {
     jar=$home/$1

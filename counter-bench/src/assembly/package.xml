@@ -49,7 +49,7 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../maelstrom/src/systemd</directory>
+      <directory>${project.basedir}/../maelstrom/daemon/src/systemd</directory>
       <outputDirectory>systemd</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
@@ -65,7 +65,12 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../maelstrom/target/maelstrom-app.jar</source>
+      <source>../maelstrom/workbench/target/maelstrom-app.jar</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../maelstrom/daemon/target/counterd-app.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
@@ -94,6 +99,26 @@
     <!-- The licence texts from each library's jar. -->
     <dependencySet>
       <outputDirectory>licences/${artifact.artifactId}</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <excludes>
+        <exclude>gcounter:*</exclude>
+      </excludes>
+      <unpack>true</unpack>
+      <unpackOptions>
+        <includes>
+          <include>META-INF/LICENSE*</include>
+          <include>META-INF/NOTICE*</include>
+          <include>META-INF/license/**</include>
+          <include>LICENSE*</include>
+          <include>NOTICE*</include>
+        </includes>
+      </unpackOptions>
+      <fileMode>0644</fileMode>
+    </dependencySet>
+    <!-- The same for the daemon's libraries. -->
+    <dependencySet>
+      <outputDirectory>licences/${artifact.artifactId}</outputDirectory>
+      <scope>provided</scope>
       <useProjectArtifact>false</useProjectArtifact>
       <excludes>
         <exclude>gcounter:*</exclude>

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 class BaselineNodeIT {
     private static final Path HOME = Path.of("..").toAbsolutePath().normalize();
-    private static final Path WORKBENCH = HOME.resolve("maelstrom/target/maelstrom-app.jar");
+    private static final Path WORKBENCH = HOME.resolve("maelstrom/workbench/target/maelstrom-app.jar");
 
     @TempDir
     private Path directory;

@@ -40,7 +40,7 @@ class SweepIT {
                 exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx64m -Dtraces='%s' -cp '%s' \\
                     gcounter.maelstrom.endtoend.TestNode "$@"
                 """.formatted(System.getProperty("java.home"), directory,
-                Home.path().resolve("maelstrom/target/test-classes")));
+                Home.path().resolve("maelstrom/workbench/target/test-classes")));
         assertThat(bin.toFile().setExecutable(true)).isTrue();
     }
 

@@ -1,0 +1,231 @@
+package gcounter.maelstrom.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import gcounter.maelstrom.Programs;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the workbench's launcher, and how the workbench reacts to signals. */
+@Execution(ExecutionMode.CONCURRENT)
+class LauncherIT {
+    private static final int SIGINT = 2;
+    private static final Path LAUNCHERS = Path.of("..").toAbsolutePath();
+
+    @TempDir
+    private Path directory;
+
+    private static ProcessBuilder launch(Path directory, Path launcher, String... args) {
+        List<String> command = new ArrayList<>(List.of(launcher.toString()));
+        command.addAll(List.of(args));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile())
+                .redirectErrorStream(true).redirectInput(new File("/dev/null"));
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("XDG_CACHE_HOME", directory.resolve("cache").toString());
+        return builder;
+    }
+
+    private static String output(Process process) throws IOException {
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    /** A checkout with just what the launchers need, in a directory whose name has a space. */
+    private Path checkout() throws IOException {
+        Path root = directory.resolve("a checkout");
+        for (String module : List.of("counter-node", "maelstrom/services", "maelstrom/workbench", "maelstrom/daemon")) {
+            Files.createDirectories(root.resolve(module).resolve("src/main"));
+            Files.createDirectories(root.resolve(module).resolve("target"));
+            Files.createFile(root.resolve(module).resolve("pom.xml"));
+        }
+        Files.createDirectory(root.resolve(".mvn"));
+        Files.createFile(root.resolve("pom.xml"));
+        copy("maelstrom", root);
+        copy("launcher.sh", root);
+        copy("../.mvn/build", root);
+        copy("workbench/target/maelstrom-app.jar", root);
+        Files.createFile(root.resolve("counter-node/target/counter-node-app.jar"));
+        return root;
+    }
+
+    private static void copy(String file, Path root) throws IOException {
+        Programs.copy(LAUNCHERS.resolve(file), root.resolve("maelstrom").resolve(file));
+    }
+
+    @Test
+    void runsFromAnywhereThroughLinksAndWithSpaces() throws Exception {
+        Path root = checkout();
+        Files.createDirectories(directory.resolve("some where"));
+        Path relative = Files.createSymbolicLink(directory.resolve("some where/one"),
+                Path.of("../a checkout/maelstrom/maelstrom"));
+        Path second = Files.createSymbolicLink(directory.resolve("two"), relative);
+        for (Path launcher : new Path[] {root.resolve("maelstrom/maelstrom"), relative, second}) {
+            Process process = launch(directory, launcher, "--version").start();
+            assertThat(output(process)).startsWith("maelstrom ").hasLineCount(1);
+            assertThat(process.waitFor()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maelstrom, MAELSTROM_JAVA_OPTS", "counterd, COUNTERD_JAVA_OPTS"})
+    void passesOptionsToTheJvm(String launcher, String variable) throws Exception {
+        Path root = checkout();
+        if (!launcher.equals("maelstrom")) {
+            copy(launcher, root);
+            copy("daemon/target/counterd-app.jar", root);
+        }
+        ProcessBuilder builder = launch(directory, root.resolve("maelstrom").resolve(launcher));
+        builder.environment().put(variable, "-Xlog:disable -version");
+        Process process = builder.start();
+        assertThat(output(process)).contains(System.getProperty("java.version"));
+        assertThat(process.waitFor()).isZero();
+    }
+
+    @Test
+    void saysWhatIsMissing() throws Exception {
+        Path root = checkout();
+        Files.delete(root.resolve("counter-node/target/counter-node-app.jar"));
+        ProcessBuilder builder = launch(directory, root.resolve("maelstrom/maelstrom"), "--version");
+        builder.environment().put("PATH", tools());
+        Process process = builder.start();
+        assertThat(output(process)).contains("not built yet, and no mvn found").hasLineCount(1);
+        assertThat(process.waitFor()).isEqualTo(255);
+
+        builder.environment().remove("JAVA_HOME");
+        process = builder.start();
+        assertThat(output(process)).contains("no java found").hasLineCount(1);
+        assertThat(process.waitFor()).isEqualTo(255);
+
+        builder.environment().put("JAVA_HOME", "/no/java");
+        process = builder.start();
+        assertThat(output(process)).contains("JAVA_HOME is /no/java").hasLineCount(1);
+        assertThat(process.waitFor()).isEqualTo(255);
+    }
+
+    @Test
+    void ofTwoFirstLaunchesAtOnceOneBuilds() throws Exception {
+        assumeThat(Files.exists(Path.of("/usr/bin/flock"))).as("there is no flock here").isTrue();
+        Path root = checkout();
+        Path jar = root.resolve("maelstrom/workbench/target/maelstrom-app.jar");
+        Path built = Files.move(jar, directory.resolve("built.jar"));
+        Path mvn = Files.createDirectory(directory.resolve("maven")).resolve("mvn");
+        Programs.write(mvn, "#!/bin/sh\necho once >>'" + directory.resolve("builds") + "'\nsleep 1\ncp '" + built
+                + "' '" + jar + "'\n");
+        List<Process> launches = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            ProcessBuilder builder = launch(directory, root.resolve("maelstrom/maelstrom"), "--version");
+            builder.environment().merge("PATH", mvn.getParent().toString(), (path, first) -> first + ":" + path);
+            launches.add(builder.start());
+        }
+        for (Process process : launches) {
+            assertThat(output(process)).contains("maelstrom 1");
+            assertThat(process.waitFor()).isZero();
+        }
+        assertThat(directory.resolve("builds")).content().isEqualTo("once\n");
+    }
+
+    /** A directory with the few tools that the launcher needs, and neither Java nor Maven. */
+    private String tools() throws IOException {
+        Path tools = Files.createDirectory(directory.resolve("tools"));
+        for (String tool : new String[] {"dirname", "readlink", "sed", "find", "cut", "stty", "sh", "cksum"}) {
+            for (String place : new String[] {"/usr/bin", "/bin"}) {
+                Path program = Path.of(place, tool);
+                if (Files.exists(program)) {
+                    Programs.write(tools.resolve(tool), "#!/bin/sh\nexec " + program + " \"$@\"\n");
+                }
+            }
+        }
+        return tools.toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INT, 130", "TERM, 143"})
+    void aSignalEndsItAndItsNodes(String signal, int status) throws Exception {
+        assumeThat(signal.equals("INT") && ignoresInterrupts())
+                .as("this shell's background jobs ignore SIGINT, and so would the workbench").isFalse();
+        Workbench workbench = new Workbench(directory);
+        Process process = launch(directory, checkout().resolve("maelstrom/maelstrom"), "test", "--bin",
+                workbench.bin.toString(),
+                "--node-count", "2", "--rate", "0", "--time-limit", "60", "--", "stubborn").start();
+        while (workbench.left().size() < 2) {
+            assertThat(process.isAlive()).isTrue();
+            Thread.sleep(50);
+        }
+        Thread.sleep(500);
+        new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start().waitFor();
+        String output = output(process);
+        assertThat(process.waitFor()).isEqualTo(status);
+        assertThat(output).contains("Interrupted: there are no results.").doesNotContain("ended with", "\tat ");
+        assertThat(directory.resolve("store/latest")).doesNotExist();
+        awaitEnd(workbench);
+    }
+
+    /** A shell without job control makes its background jobs ignore SIGINT, and they can't undo that. */
+    private static boolean ignoresInterrupts() throws IOException {
+        Path status = Path.of("/proc/self/status");
+        return Files.exists(status) && Files.readAllLines(status).stream()
+                .filter(line -> line.startsWith("SigIgn:"))
+                .mapToLong(line -> Long.parseUnsignedLong(line.substring(7).trim(), 16))
+                .anyMatch(ignored -> (ignored >> SIGINT - 1 & 1) == 1);
+    }
+
+    /** A killed workbench can't clean up. Its nodes exit because their stdin closes. */
+    @Test
+    void notEvenAKillLeavesAStoppedNodeBehind() throws Exception {
+        Workbench workbench = new Workbench(directory);
+        Process process = launch(directory, checkout().resolve("maelstrom/maelstrom"), "test", "--bin",
+                workbench.bin.toString(), "--node-count", "3", "--nemesis", "pause", "--nemesis-interval", "3",
+                "--", "correct").start();
+        boolean stopped = false;
+        while (!stopped && process.isAlive()) {
+            Thread.sleep(10);
+            stopped = workbench.left().stream().anyMatch(LauncherIT::isStopped);
+        }
+        process.destroyForcibly().waitFor();
+        assertThat(stopped).as("a node was stopped when the workbench was killed").isTrue();
+        awaitEnd(workbench);
+    }
+
+    /** Waits until no node is left. One that was killed stays listed for a moment. */
+    private static void awaitEnd(Workbench workbench) throws InterruptedException {
+        while (!workbench.left().isEmpty()) {
+            Thread.sleep(10);
+        }
+    }
+
+    private static boolean isStopped(ProcessHandle process) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid() + "/stat")).contains(") T ");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Test
+    void nothingIsPrintedButWhatShouldBe() throws Exception {
+        Path errors = directory.resolve("errors");
+        Workbench workbench = new Workbench(directory);
+        Process process = launch(directory, checkout().resolve("maelstrom/maelstrom"), "test", "--bin",
+                workbench.bin.toString(),
+                "--node-count", "1", "--time-limit", "1", "--recovery-time", "0", "--rate", "50", "--",
+                "correct")
+                .redirectErrorStream(false).redirectError(errors.toFile()).start();
+        String output = output(process);
+        assertThat(process.waitFor()).isZero();
+        assertThat(output).startsWith("Valid:").doesNotContainIgnoringCase("warning");
+        // Where a test takes long, a line shows how far it is.
+        assertThat(Files.readAllLines(errors)).allMatch(line -> line.matches(" *[0-9]+/1 s .*"));
+        assertThat(directory.resolve("store/latest/results.json")).exists();
+    }
+}

@@ -1,0 +1,46 @@
+package gcounter.maelstrom.released;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** A release, named by its commit. Its directory records what it offered and stored, which later versions keep. */
+enum Release {
+    B89B819("g-counter/20261217T224213.567Z"),
+    CA01803("g-counter/20261224T231057.810Z");
+
+    /** The directory of its stored test, below the store. */
+    final String test;
+
+    Release(String test) {
+        this.test = test;
+    }
+
+    private Path path(String file) {
+        return Path.of("../src/test/released", name().toLowerCase(Locale.ROOT), file).toAbsolutePath();
+    }
+
+    List<String> lines(String file) throws IOException {
+        return Files.readAllLines(path(file));
+    }
+
+    JsonNode json(String file) throws IOException {
+        return new ObjectMapper().readTree(path(file).toFile());
+    }
+
+    /** Copies the store, links included, so that a test may change it. */
+    void copyStore(Path to) throws IOException {
+        Path from = path("store");
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : (Iterable<Path>) files::iterator) {
+                Files.copy(file, to.resolve(from.relativize(file).toString()), LinkOption.NOFOLLOW_LINKS);
+            }
+        }
+    }
+}
