@@ -9,8 +9,12 @@ import gcounter.node.wire.ClientTable;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.RequestScanner;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
@@ -19,6 +23,8 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
@@ -33,6 +39,8 @@ final class LineConnection extends Connection {
     private static final int DNS_NAME = 2;
     /** How many client names a connection may cache without a permit. */
     private static final int FEW_NAMES = 8;
+    /** The core drops a reply that would take longer than this. */
+    private static final int LAST_REPLY_SECONDS = 5;
 
     private final LineReplies replies = new LineReplies(this);
     private RequestScanner scanner = new RequestScanner(new ClientTable(replies));
@@ -41,9 +49,19 @@ final class LineConnection extends Connection {
     private int clientChanges;
     private boolean hasNameCachePermit;
     private boolean ending;
+    /** How many requests were submitted. Each gets one reply. */
+    private long requests;
+    private long answered;
+    private boolean inputClosed;
 
     LineConnection(LoopHandler handler, Log log) {
         super(handler, log);
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        super.handlerAdded(context);
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     }
 
     void line(byte[] bytes, int offset, int length) {
@@ -54,6 +72,7 @@ final class LineConnection extends Connection {
         if (!scanner.scan(bytes, offset, length) || scanner.type() == RequestScanner.Type.CAS_OK) {
             parse(bytes, offset, length);
         } else if (admitOrEnd()) {
+            requests++;
             Client client = scanner.source();
             if (scanner.type() == RequestScanner.Type.ADD) {
                 handler.submitter().add(client, scanner.messageId(), scanner.delta());
@@ -153,6 +172,7 @@ final class LineConnection extends Connection {
             end("\"msg_id\" must be a whole number, or nobody can be answered");
             return;
         }
+        requests++;
         Client client = new Client(source, replies);
         long messageId = id.longValue();
         if (!handler.limits().admitsName(source)) {
@@ -176,6 +196,36 @@ final class LineConnection extends Connection {
         } else {
             super.exceptionCaught(context, cause);
         }
+    }
+
+    /** A client that closes its sending side still gets its replies. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof ChannelInputShutdownEvent)) {
+            return;
+        }
+        inputClosed = true;
+        if (requests == 0) {
+            channel.close(); // a write could wait for a TLS handshake that will never end
+        } else if (answered == requests) {
+            closeAfterWrites();
+        } else {
+            Future<?> timer = context.executor().schedule(this::closeAfterWrites, LAST_REPLY_SECONDS, TimeUnit.SECONDS);
+            channel.closeFuture().addListener(closed -> timer.cancel(false));
+        }
+    }
+
+    /** Writes the lines, and counts so many requests as answered. */
+    void write(ByteBuf lines, int count) {
+        channel.writeAndFlush(lines, channel.voidPromise());
+        answered += count;
+        if (inputClosed && answered == requests) {
+            closeAfterWrites();
+        }
+    }
+
+    private void closeAfterWrites() {
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
     private boolean admitOrEnd() {

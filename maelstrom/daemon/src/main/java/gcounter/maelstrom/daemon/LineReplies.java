@@ -10,10 +10,11 @@ final class LineReplies {
     /** The JDK copies a whole buffer to direct memory for each write, so buffers stay small. */
     private static final int CHUNK = 1 << 16;
 
-    private volatile Connection connection;
+    private volatile LineConnection connection;
     private ByteBuf replies;
+    private int repliesInTurn;
 
-    LineReplies(Connection connection) {
+    LineReplies(LineConnection connection) {
         this.connection = connection;
     }
 
@@ -29,7 +30,7 @@ final class LineReplies {
             return false;
         }
         if (replies != null && replies.readableBytes() + length > CHUNK) {
-            send();
+            send(0); // the count comes with the last lines of the turn
         }
         boolean first = replies == null;
         if (first) {
@@ -39,12 +40,21 @@ final class LineReplies {
         return first;
     }
 
-    void send() {
+    void countReply() {
+        repliesInTurn++;
+    }
+
+    void endTurn() {
+        send(repliesInTurn);
+        repliesInTurn = 0;
+    }
+
+    private void send(int count) {
         ByteBuf lines = replies;
         replies = null;
-        Connection to = connection;
+        LineConnection to = connection;
         if (lines != null && to != null) {
-            to.channel.eventLoop().execute(() -> to.channel.writeAndFlush(lines, to.channel.voidPromise()));
+            to.channel.eventLoop().execute(() -> to.write(lines, count));
         }
     }
 }

@@ -88,7 +88,7 @@ final class NetworkOutbox implements Outbox {
     public void flush() throws IOException {
         encoder.flush();
         current = null;
-        connections.forEach(LineReplies::send);
+        connections.forEach(LineReplies::endTurn);
         connections.clear();
     }
 
@@ -105,6 +105,7 @@ final class NetworkOutbox implements Outbox {
         if (connection != current) {
             switchTo(connection);
         }
+        connection.countReply();
         return encoder;
     }
 

@@ -8,6 +8,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -114,6 +115,7 @@ public final class Http {
         }
 
         void useHttp1() {
+            channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
             HttpRequestHandler requests = requests();
             Turnstile turnstile = new Turnstile(requests, memory());
             HttpDecoderConfig limits = new HttpDecoderConfig().setMaxInitialLineLength(LONGEST_LINE)

@@ -76,6 +76,10 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpRequest> 
         return last || pending == null && context.channel().isWritable();
     }
 
+    boolean owesResponse() {
+        return pending != null;
+    }
+
     /** @param listener runs when the handler may have become ready */
     void onReady(Runnable listener) {
         onReady = listener;

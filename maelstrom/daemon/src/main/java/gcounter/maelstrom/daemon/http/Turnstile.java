@@ -1,9 +1,12 @@
 package gcounter.maelstrom.daemon.http;
 
 import gcounter.maelstrom.daemon.MemoryAccount;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.util.ReferenceCountUtil;
@@ -23,6 +26,8 @@ final class Turnstile extends ChannelInboundHandlerAdapter {
     private final DecodedBytes heldBytes;
     /** The headers that the decoder has parsed but not passed on yet. */
     private final DecodedBytes decoderBytes;
+    /** Whether the client has closed its sending side, and the connection has yet to be closed. */
+    private boolean closesWhenAnswered;
 
     Turnstile(HttpRequestHandler requests, MemoryAccount account) {
         this.requests = requests;
@@ -51,6 +56,16 @@ final class Turnstile extends ChannelInboundHandlerAdapter {
         release(context);
     }
 
+    /** A client that closes its sending side still gets the responses to its complete requests. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            closesWhenAnswered = true;
+            release(context);
+        }
+        context.fireUserEventTriggered(event);
+    }
+
     private void release(ChannelHandlerContext context) {
         while (!held.isEmpty() && requests.isReady()) {
             Object message = held.remove();
@@ -59,6 +74,10 @@ final class Turnstile extends ChannelInboundHandlerAdapter {
         }
         Channel channel = context.channel();
         channel.config().setAutoRead(requests.isReady() || held.size() < MOST_HELD && channel.isWritable());
+        if (closesWhenAnswered && held.isEmpty() && !requests.owesResponse()) {
+            closesWhenAnswered = false;
+            context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        }
     }
 
     @Override
