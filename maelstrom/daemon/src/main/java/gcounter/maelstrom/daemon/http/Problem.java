@@ -9,9 +9,10 @@ import io.netty.util.AsciiString;
  * The problem details (RFC 9457) of a failed request. The status is all that a program needs, so the type is blank and
  * the title is the name of the status. Immutable.
  *
- * @param detail a sentence for people
+ * @param detail        a sentence for people
+ * @param rejectsCoding whether the content coding of the request is the reason
  */
-record Problem(HttpResponseStatus status, String detail) {
+record Problem(HttpResponseStatus status, String detail, boolean rejectsCoding) {
     // RFC 9110 has renamed these, and Netty has the older names.
     static final HttpResponseStatus CONTENT_TOO_LARGE = new HttpResponseStatus(413, "Content Too Large");
     static final HttpResponseStatus URI_TOO_LONG = new HttpResponseStatus(414, "URI Too Long");
@@ -23,6 +24,14 @@ record Problem(HttpResponseStatus status, String detail) {
             "the flusher or an event loop has work but takes no turn; restart the node");
 
     private static final AsciiString PROBLEM = AsciiString.cached("application/problem+json");
+
+    Problem(HttpResponseStatus status, String detail) {
+        this(status, detail, false);
+    }
+
+    static Problem ofCoding(String detail) {
+        return new Problem(HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE, detail, true);
+    }
 
     /** Translates one of Maelstrom's errors. */
     static Problem ofError(int code, String text, PendingRequest request) {
@@ -40,6 +49,6 @@ record Problem(HttpResponseStatus status, String detail) {
     Response response() {
         String json = "{\"type\":\"about:blank\",\"title\":" + Outbox.quote(status.reasonPhrase()) + ",\"status\":"
                 + status.code() + ",\"detail\":" + Outbox.quote(detail) + '}';
-        return new Response(status, PROBLEM, json);
+        return new Response(status, PROBLEM, json, rejectsCoding);
     }
 }

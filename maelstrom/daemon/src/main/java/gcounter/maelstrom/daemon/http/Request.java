@@ -143,8 +143,8 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
         }
         String coding = message.headers().get(HttpHeaderNames.CONTENT_ENCODING);
         if (coding != null && !HttpHeaderValues.IDENTITY.contentEqualsIgnoreCase(coding)) {
-            return refused(message, Route.ADD, HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
-                    "the body is compressed (Content-Encoding: " + excerpt(coding) + "): send it as it is");
+            String why = "the body is compressed (Content-Encoding: " + excerpt(coding) + "): send it as it is";
+            return new Request(message, Route.ADD, false, Problem.ofCoding(why));
         }
         List<String> keys = message.headers().getAll(IDEMPOTENCY_KEY).stream().distinct().toList();
         if (keys.size() > 1) {

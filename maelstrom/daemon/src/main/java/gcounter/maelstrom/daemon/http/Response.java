@@ -18,11 +18,19 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Date;
 
-/** A response before it is encoded. Immutable. */
-record Response(HttpResponseStatus status, AsciiString type, String body) {
+/**
+ * A response before it is encoded. Immutable.
+ *
+ * @param rejectsCoding whether it has {@code Accept-Encoding}, which other 415s must not have (RFC 9110, 12.5.3)
+ */
+record Response(HttpResponseStatus status, AsciiString type, String body, boolean rejectsCoding) {
     /** Our own headers need no validation. */
     private static final HttpHeadersFactory HEADERS = DefaultHttpHeadersFactory.headersFactory().withValidation(false);
     private static final int RETRY_SECONDS = 1;
+
+    Response(HttpResponseStatus status, AsciiString type, String body) {
+        this(status, type, body, false);
+    }
 
     static Response json(String body) {
         return new Response(HttpResponseStatus.OK, HttpHeaderValues.APPLICATION_JSON, body);
@@ -38,7 +46,7 @@ record Response(HttpResponseStatus status, AsciiString type, String body) {
             headers.set(HttpHeaderNames.ALLOW, request.route().allowed());
         } else if (status.equals(HttpResponseStatus.SERVICE_UNAVAILABLE)) {
             headers.setInt(HttpHeaderNames.RETRY_AFTER, RETRY_SECONDS);
-        } else if (status.equals(HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE)) {
+        } else if (rejectsCoding) {
             headers.set(HttpHeaderNames.ACCEPT_ENCODING, HttpHeaderValues.IDENTITY);
         }
         ByteBuf content = request.isHead() ? Unpooled.EMPTY_BUFFER : allocator.buffer(bytes.length).writeBytes(bytes);

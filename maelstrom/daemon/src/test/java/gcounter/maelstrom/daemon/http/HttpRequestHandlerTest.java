@@ -52,6 +52,14 @@ class HttpRequestHandlerTest {
     }
 
     @Test
+    void namesItsCodingOnlyWhenItRejectsOne() throws IOException {
+        server.send(add("{}", "Content-Type: text/plain\r\n") + add("{}", "Origin: null\r\n")
+                + add("{}", JSON, "Content-Encoding: gzip\r\n"));
+        assertThat(server.turn().answers()).allMatch(answer -> answer.status() == 415)
+                .extracting(Answer::acceptEncoding).containsExactly(null, null, "identity");
+    }
+
+    @Test
     void aRequestMayComeInPieces() throws IOException {
         for (char c : add("{\"delta\":3}", JSON).toCharArray()) {
             server.send(String.valueOf(c));
