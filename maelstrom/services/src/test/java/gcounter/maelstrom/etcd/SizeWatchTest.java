@@ -87,4 +87,13 @@ class SizeWatchTest {
         assertThat(watch.latest()).isEqualTo(new StoreSize(2L * MIB, 8L * MIB));
         assertThat(warnings).singleElement().asString().contains("25 % of its quota (2 of 8 MiB)");
     }
+
+    @Test
+    void raisesNoAlarmWithoutAQuota() throws Exception {
+        UnknownFieldSet none = UnknownFieldSet.newBuilder()
+                .addField(12, UnknownFieldSet.Field.newBuilder().addVarint(-1).build()).build();
+        pass(StatusResponse.newBuilder().setDbSize(4096L * MIB).setUnknownFields(none));
+        assertThat(watch.latest().limit()).isEqualTo(Double.POSITIVE_INFINITY);
+        assertThat(warnings).isEmpty();
+    }
 }

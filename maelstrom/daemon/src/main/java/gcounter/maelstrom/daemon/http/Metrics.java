@@ -78,8 +78,8 @@ final class Metrics {
                 now -> now.storeWaited() / NANOS);
         gauge("store_used_bytes", "The size of etcd's file, which etcd compares with its quota; 0 while unknown.",
                 now -> now.storeSize().used());
-        gauge("store_quota_bytes", "The size at which etcd refuses to write; 0 while unknown.",
-                now -> now.storeSize().quota());
+        gauge("store_quota_bytes", "The size at which etcd refuses to write; +Inf for no quota; 0 while unknown.",
+                now -> now.storeSize().limit());
         gauge("clients", "Connections of clients, by lines and HTTP.", Figures::clients);
         gauge("client_memory_bytes", "Memory for unread replies, incomplete requests and open streams.",
                 Figures::memoryUsed);
