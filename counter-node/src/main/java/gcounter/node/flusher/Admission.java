@@ -50,17 +50,21 @@ public final class Admission {
     }
 
     private void decide(Event.DeferredAdd add) {
-        if (admit(add, add.delta(), intake.handlers() - 1)) {
+        if (fits(add.delta(), intake.handlers() - 1)) {
             intake.addToSum(add.delta());
             groupCommit.add(add.client(), add.messageId(), add.readAt());
+        } else {
+            reject(add, add.delta());
         }
     }
 
-    /** Takes room for an add of the extension. If there is none, it rejects the add and returns false. */
-    public boolean reserve(Event.Request add, long delta) {
+    /** Takes room for an add of the extension, and returns false if there is none. */
+    public boolean reserve(long delta) {
         intake.gate().flusherDecides(true);
-        boolean fits = admit(add, delta, intake.handlers());
-        reserved += fits ? delta : 0;
+        boolean fits = fits(delta, intake.handlers());
+        if (fits) {
+            reserved += delta;
+        }
         watch(groupCommit.total());
         return fits;
     }
@@ -70,14 +74,15 @@ public final class Admission {
         reserved -= sum;
     }
 
-    private boolean admit(Event.Request add, long delta, int handlersWithCredit) {
+    private boolean fits(long delta, int handlersWithCredit) {
         long room = Long.MAX_VALUE - used(groupCommit.total()) - handlersWithCredit * Gate.UNSEEN;
-        boolean fits = delta <= Math.max(0, room);
-        if (!fits) {
-            replica.replies().error(add, ErrorCode.MALFORMED_REQUEST,
-                    "adding " + delta + " would take the counter past " + Long.MAX_VALUE + "; nothing was added");
-        }
-        return fits;
+        return delta <= Math.max(0, room);
+    }
+
+    /** Rejects an add for which there is no room. */
+    public void reject(Event.Request add, long delta) {
+        replica.replies().error(add, ErrorCode.MALFORMED_REQUEST,
+                "adding " + delta + " would take the counter past " + Long.MAX_VALUE + "; nothing was added");
     }
 
     /** Raises the gate's flag if the counter, with this total of the node, is near the end of its range. */

@@ -35,6 +35,7 @@ final class KeyedGroups implements KeyedSlot.Listener {
     private long groupSum;
     /** How many adds of a refused group are at the head of {@code waiting}. */
     private int rest;
+    private boolean lookingUp;
 
     KeyedGroups(Replica replica, String entry) {
         this.replica = replica;
@@ -61,7 +62,7 @@ final class KeyedGroups implements KeyedSlot.Listener {
         if (group.size() < groupSize) {
             slot.cancel(); // an add has expired, and no key is sent for longer than somebody waits for it
         }
-        if (waiting.isEmpty() || !slot.isIdle()) {
+        if (waiting.isEmpty() || !slot.isIdle() || lookingUp) {
             return false;
         }
         Map<String, Long> deltas = formGroup(rest > 0 ? rest : MAX_GROUP);
@@ -69,22 +70,42 @@ final class KeyedGroups implements KeyedSlot.Listener {
         groupSize = group.size();
         if (groupSize > 0) {
             slot.commit(deltas, groupSum);
+        } else {
+            lookUp(waiting.getFirst());
         }
         return groupSize > 0;
     }
 
-    /** Moves the oldest adds into the group, up to the first key that occurs twice. Returns their deltas by key. */
+    /** Moves the oldest adds into the group, up to a key that occurs twice or an add that has no room. */
     private Map<String, Long> formGroup(int atMost) {
         Map<String, Long> deltas = new LinkedHashMap<>();
         while (deltas.size() < atMost && !waiting.isEmpty() && !isTwice(waiting.getFirst(), deltas)) {
-            Event.KeyedAdd add = waiting.removeFirst();
-            if (replica.admission().reserve(add, add.delta())) {
-                deltas.put(add.key(), add.delta());
-                groupSum += add.delta();
-                group.addLast(add);
+            if (!replica.admission().reserve(waiting.getFirst().delta())) {
+                break;
             }
+            Event.KeyedAdd add = waiting.removeFirst();
+            deltas.put(add.key(), add.delta());
+            groupSum += add.delta();
+            group.addLast(add);
         }
         return deltas;
+    }
+
+    /** Rejects an add for which the counter has no room, unless the store knows its key: a repeat needs no room. */
+    private void lookUp(Event.KeyedAdd add) {
+        lookingUp = true;
+        slot.lookUp(add.key(), used -> {
+            lookingUp = false;
+            if (!waiting.remove(add)) {
+                return; // it has expired
+            }
+            if (used == null) {
+                replica.admission().reject(add, add.delta());
+            } else {
+                onKnownKey(add, used);
+                confirmRepeats();
+            }
+        });
     }
 
     @Safeguard("a group has each key once")
@@ -106,16 +127,27 @@ final class KeyedGroups implements KeyedSlot.Listener {
             JsonNode used = known.get(add.key());
             if (used == null) {
                 others.addFirst(add);
-            } else if (used.longValue() == add.delta()) {
-                repeats.add(add.client(), add.messageId(), add.readAt());
             } else {
-                replica.replies().error(add, ErrorCode.PRECONDITION_FAILED,
-                        "the key \"" + add.key() + "\" was used for an add of " + used + " before; nothing was added");
+                onKnownKey(add, used);
             }
         }
         others.forEach(waiting::addFirst);
         rest = others.size();
         dissolve();
+        confirmRepeats();
+    }
+
+    /** @param used the delta that the store has recorded with the add's key */
+    private void onKnownKey(Event.KeyedAdd add, JsonNode used) {
+        if (used.longValue() == add.delta()) {
+            repeats.add(add.client(), add.messageId(), add.readAt());
+        } else {
+            replica.replies().error(add, ErrorCode.PRECONDITION_FAILED,
+                    "the key \"" + add.key() + "\" was used for an add of " + used + " before; nothing was added");
+        }
+    }
+
+    private void confirmRepeats() {
         if (repeats.size() > 0) {
             acknowledgeRepeats(repeats.ticket());
         }

@@ -14,6 +14,7 @@ import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -82,6 +83,19 @@ final class KeyedSlot {
         target = new Value(held.total + sum, sum == 0 ? held.fence + 1 : held.fence);
         cancelled = false;
         send(text(held));
+    }
+
+    /**
+     * Asks whether the store has recorded a key. It refuses a read with a known key as it refuses a CAS.
+     *
+     * @param onUsed receives the delta that the key was used with; null for a new key
+     */
+    void lookUp(String addKey, Consumer<JsonNode> onUsed) {
+        String read = "{\"type\":\"read\",\"key\":" + key + ",\"keys\":{" + Outbox.quote(addKey) + ":0}";
+        owner.kv().call(read, answer -> {
+            boolean isKnown = answer.error() == ErrorCode.KEYS_KNOWN;
+            onUsed.accept(isKnown ? answer.value().get(addKey) : null);
+        });
     }
 
     /** Fences the commit off, unless it has happened. Its keys are not sent again: the store may expire them. */

@@ -310,10 +310,22 @@ class KeyedAddsTest extends ProtocolTest {
     @Test
     void rejectsAddsPastTheRange() {
         claim();
-        JsonNode refusal = answer(addOnce(1, Long.MAX_VALUE, "a"));
+        JsonNode refusal = answer(reply(call(addOnce(1, Long.MAX_VALUE, "a")), found("p", 0)));
         assertThat(code(refusal)).isEqualTo(12);
         assertThat(refusal.get("text").textValue()).contains("nothing was added");
         assertThat(call(addOnce(2, 5, "a")).get("keys").toString()).isEqualTo("{\"a\":5}");
+    }
+
+    @Test
+    void answersAnAddWithoutRoomOnceWhenItsLookUpIsLate() {
+        claim();
+        JsonNode lookUp = call(addOnce(1, Long.MAX_VALUE, "a"));
+        clock.advanceMillis(4_000);
+        assertThat(code(answer(node.turn()))).isZero();
+        addOnce(2, 5, "b");
+        List<JsonNode> output = reply(lookUp, found("p", 0));
+        assertThat(allTo("c1", output)).isEmpty();
+        assertThat(total(cas(output))).isEqualTo(5);
     }
 
     @ParameterizedTest

@@ -57,18 +57,26 @@ final class EtcdCall {
         return ByteString.copyFrom(CanonicalJson.bytes(value));
     }
 
-    /** The number of keys of adds. They need a lease. */
+    /** The number of keys of adds that it puts. They need a lease. */
     int keys() {
-        return keys.size();
+        return request.kind() == KeyValueRequest.Kind.CAS ? keys.size() : 0;
     }
 
     /** @param lease keeps the keys */
     TxnRequest transaction(long lease) {
         return switch (request.kind()) {
-            case READ -> TxnRequest.newBuilder().addSuccess(range(slot)).build();
+            case READ -> read();
             case WRITE -> TxnRequest.newBuilder().addSuccess(put(slot, to, KeyLeases.NONE)).build();
             case CAS -> request.create() ? create(lease) : swap(lease);
         };
+    }
+
+    private TxnRequest read() {
+        TxnRequest.Builder transaction = TxnRequest.newBuilder().addSuccess(range(slot));
+        for (Key key : keys) {
+            transaction.addSuccess(range(key.path));
+        }
+        return transaction.build();
     }
 
     /** Puts the value if there is none, and swaps it otherwise. */
@@ -119,6 +127,10 @@ final class EtcdCall {
         TxnResponse result = innermost(response);
         return switch (request.kind()) {
             case READ -> {
+                ObjectNode known = knownKeys(result);
+                if (!known.isEmpty()) {
+                    yield request.keysKnown(known);
+                }
                 ByteString current = found(result, 0);
                 yield current == null ? request.missing() : KeyValueRequest.found(value(current));
             }
@@ -148,6 +160,15 @@ final class EtcdCall {
         if (current != null && !current.equals(from)) {
             return request.mismatch(value(current));
         }
+        ObjectNode known = knownKeys(result);
+        if (known.isEmpty()) {
+            throw new IOException("a transaction failed though all that it asked for was there");
+        }
+        return request.keysKnown(known);
+    }
+
+    /** The keys of adds that the transaction's reads found, with their deltas. */
+    private ObjectNode knownKeys(TxnResponse result) throws IOException {
         ObjectNode known = JsonNodeFactory.instance.objectNode();
         for (int i = 0; i < keys.size(); i++) {
             ByteString delta = found(result, i + 1);
@@ -155,10 +176,7 @@ final class EtcdCall {
                 known.set(keys.get(i).name, value(delta));
             }
         }
-        if (known.isEmpty()) {
-            throw new IOException("a transaction failed though all that it asked for was there");
-        }
-        return request.keysKnown(known);
+        return known;
     }
 
     /** The value that one of the transaction's reads found, or null. */

@@ -78,6 +78,8 @@ class EtcdKeysIT {
             assertCode(ask(store, create("n0", 8, "\"b\":2")), 22);
             assertThat(ask(store, "{\"type\":\"read\",\"key\":\"n0\"").path("value").asInt()).isEqualTo(3);
             assertCode(ask(store, "{\"type\":\"read\",\"key\":\"n1\""), 20);
+            assertKnown(ask(store, "{\"type\":\"read\",\"key\":\"n0\",\"keys\":{\"b\":0}"), "{\"b\":2}");
+            assertCode(ask(store, "{\"type\":\"read\",\"key\":\"n1\",\"keys\":{\"c\":0}"), 20);
             assertDone(ask(store, cas("n0", 3, 7, "\"c\":4")));
         }
     }

@@ -60,6 +60,15 @@ class HttpRequestHandlerTest {
     }
 
     @Test
+    void aRepeatNeedsNoRoomInTheCounter() throws IOException {
+        String large = "{\"delta\":5000000000000000000,\"key\":\"big\"}";
+        server.send(add(large) + add(large) + add(large.replace('5', '6')) + add(large.replace("big", "new"))
+                + add("{\"delta\":1,\"key\":\"new\"}"));
+        assertThat(server.turn().answers()).extracting(Answer::status).containsExactly(200, 200, 422, 400, 200);
+        assertThat(server.send(get("/v1/counter")).turn().answer().body()).contains("5000000000000000001");
+    }
+
+    @Test
     void aRequestMayComeInPieces() throws IOException {
         for (char c : add("{\"delta\":3}", JSON).toCharArray()) {
             server.send(String.valueOf(c));

@@ -12,7 +12,7 @@ import java.util.Map;
  * fields does not matter. Immutable.
  *
  * @param keys the idempotency keys of the adds in a CAS, with their deltas; usually empty. The CAS succeeds only if all
- *             of them are new, and then stores them
+ *             of them are new, and then stores them. A read with keys makes the same test, and stores nothing
  */
 public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode to, boolean create,
         Map<String, Long> keys) {
@@ -31,7 +31,8 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
     public static KeyValueRequest of(ObjectNode body) throws ServiceException {
         String type = body.path("type").asText();
         return switch (type) {
-            case "read" -> new KeyValueRequest(Kind.READ, need(body, "key"), null, null, false, Map.of());
+            case "read" ->
+                new KeyValueRequest(Kind.READ, need(body, "key"), null, null, false, keys(body.path("keys")));
             case "write" ->
                 new KeyValueRequest(Kind.WRITE, need(body, "key"), null, need(body, "value"), false, Map.of());
             case "cas" -> new KeyValueRequest(Kind.CAS, need(body, "key"), from(body), need(body, "to"),
@@ -71,7 +72,7 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
     }
 
     /**
-     * The reply to a CAS that failed only because some of its idempotency keys were used before.
+     * The reply to a request that failed only because some of its idempotency keys were used before.
      *
      * @param known these keys, with the deltas that they were used with
      */

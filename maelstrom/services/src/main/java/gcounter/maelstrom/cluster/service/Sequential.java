@@ -54,6 +54,12 @@ final class Sequential implements Service {
     @Override
     public ObjectNode handle(String client, ObjectNode body) throws ServiceException {
         KeyValueRequest request = KeyValueRequest.of(body);
+        if (request.kind() == KeyValueRequest.Kind.READ && !request.keys().isEmpty()) {
+            ObjectNode known = knownKeys(request);
+            if (!known.isEmpty()) {
+                return request.keysKnown(known);
+            }
+        }
         long last = seen.getOrDefault(client, 0L);
         long picked = last + random.nextLong(newest - last + 1);
         JsonNode old = before(request.key(), (int) ((newest - picked) % (changes.size() + 1)));
@@ -84,13 +90,19 @@ final class Sequential implements Service {
         return value;
     }
 
+    /** The request's idempotency keys that were used before, with their deltas. */
+    private ObjectNode knownKeys(KeyValueRequest request) {
+        ObjectNode known = JsonNodeFactory.instance.objectNode();
+        keys.getAllPresent(request.keys().keySet()).forEach(known::put);
+        return known;
+    }
+
     /** Rejects a write if one of its idempotency keys was used before. Otherwise stores the keys. */
     private KeyValueRequest.Effect unlessKnown(KeyValueRequest request, KeyValueRequest.Effect effect) {
         if (effect.written() == null) {
             return effect;
         }
-        ObjectNode known = JsonNodeFactory.instance.objectNode();
-        keys.getAllPresent(request.keys().keySet()).forEach(known::put);
+        ObjectNode known = knownKeys(request);
         if (!known.isEmpty()) {
             return new KeyValueRequest.Effect(request.keysKnown(known), null);
         }
