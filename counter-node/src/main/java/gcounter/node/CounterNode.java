@@ -8,6 +8,7 @@ import gcounter.node.handler.StdinHandler;
 import gcounter.node.handler.Warnings;
 import gcounter.node.intake.HandOver;
 import gcounter.node.intake.Intake;
+import gcounter.node.intake.Lane;
 import gcounter.node.intake.Submitter;
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
@@ -32,13 +33,11 @@ public final class CounterNode {
     private static final int EXIT_FAILED = 1;
     private static final int EXIT_BAD_ARGUMENTS = 2;
     private static final long END_JOIN_MILLIS = 3_000;
-    /** How many requests a lane holds. One read of a pipe brings a third as many, and the lane fits into a cache. */
-    private static final int QUEUE = 1 << 12;
 
     private CounterNode() {}
 
     public static void main(String[] args) {
-        Intake intake = new Intake(1, QUEUE);
+        Intake intake = new Intake(1, Lane.CAPACITY);
         run(args, intake, intake.lane(0));
     }
 

@@ -1,15 +1,17 @@
 package gcounter.bench.addpath;
 
+import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
+import java.util.concurrent.locks.LockSupport;
 
 /** The way of adds from the handler threads to the one flusher, which commits them in groups. */
 public interface AddPath {
-    /** How many adds a path holds; the node's holds this many for each handler. Handlers wait while it is full. */
-    int CAPACITY = 1 << 16;
+    /** How many adds a path holds for each handler, by default: as many as a lane of the node. */
+    int CAPACITY = Lane.CAPACITY;
 
     /** How many adds a drain takes from a queue or a lane at most. */
-    int GROUP = 4096;
+    int GROUP = FlusherSettings.DRAIN_LIMIT;
 
     /**
      * Hands over a burst of adds, and waits while there is no room. Each handler has a thread of its own.
@@ -28,13 +30,28 @@ public interface AddPath {
      */
     long drain(Lane.Sink sink);
 
-    /** The path with this name. */
+    /** Lets the flusher rest. A path should end the rest as soon as a handler waits for room. */
+    default void rest(long nanos) {
+        LockSupport.parkNanos(nanos);
+    }
+
+    /** The path with this name, and the default capacity. */
     static AddPath named(String name, int handlers) {
+        return named(name, handlers, CAPACITY);
+    }
+
+    /** @param capacity for each handler; a path whose handlers share a buffer gets the same total */
+    static AddPath named(String name, int handlers, int capacity) {
+        if (capacity < 2 || Integer.bitCount(capacity) != 1) {
+            throw new IllegalArgumentException("the capacity must be a power of two from 2 on, such as " + CAPACITY
+                    + ", not " + capacity);
+        }
+        int total = Math.multiplyExact(handlers, capacity);
         return switch (name) {
-            case "node" -> new NodeAddPath(handlers);
-            case "adder+queue" -> new QueueAddPath();
-            case "lock" -> new LockedAddPath();
-            case "synchronized" -> new SynchronizedAddPath();
+            case "node" -> new NodeAddPath(handlers, capacity);
+            case "adder+queue" -> new QueueAddPath(total);
+            case "lock" -> new LockedAddPath(total);
+            case "synchronized" -> new SynchronizedAddPath(total);
             default -> throw new IllegalArgumentException("no add path is called \"" + name + "\"");
         };
     }

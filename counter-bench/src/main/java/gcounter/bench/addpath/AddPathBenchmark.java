@@ -4,7 +4,6 @@ import gcounter.bench.AbstractBenchmark;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Param;
@@ -31,7 +30,7 @@ import org.openjdk.jmh.infra.ThreadParams;
 @Warmup(iterations = 2, time = 1)
 @Measurement(iterations = 10, time = 100, timeUnit = TimeUnit.MILLISECONDS)
 public class AddPathBenchmark extends AbstractBenchmark {
-    /** How long the flusher rests when a drain yields little, as it does while it waits for the store's reply. */
+    /** How long the flusher rests when a drain yields little. It stands for the remainder of a real turn. */
     private static final long REST = TimeUnit.MICROSECONDS.toNanos(20);
 
     /** Which path: see {@link AddPath#named}. */
@@ -42,12 +41,16 @@ public class AddPathBenchmark extends AbstractBenchmark {
     @Param({"1", "64"})
     public int burst;
 
+    /** How many adds the path holds for each handler: a power of two. */
+    @Param("" + AddPath.CAPACITY)
+    public int capacity;
+
     private AddPath addPath;
     private Flusher flusher;
 
     @Setup
     public void startFlusher(BenchmarkParams params) {
-        addPath = AddPath.named(path, params.getThreads());
+        addPath = AddPath.named(path, params.getThreads(), capacity);
         flusher = new Flusher(addPath);
         flusher.start();
     }
@@ -88,7 +91,7 @@ public class AddPathBenchmark extends AbstractBenchmark {
                 drained = 0;
                 total = addPath.drain(this);
                 if (drained < AddPath.GROUP && !isLast) {
-                    LockSupport.parkNanos(REST);
+                    addPath.rest(REST);
                 }
             } while (!isLast || drained > 0);
         }
@@ -133,7 +136,8 @@ public class AddPathBenchmark extends AbstractBenchmark {
 
     @Benchmark
     @Threads(16)
-    @Warmup(iterations = 4, time = 1)
+    @Warmup(iterations = 3, time = 1)
+    @Measurement(iterations = 2, time = 1) // JMH adds up the threads' rates, which is too much if some start late
     public void handlers16(Handler handler) {
         add(handler);
     }

@@ -1,5 +1,6 @@
 package gcounter.bench.addpath;
 
+import gcounter.node.intake.Doorbell;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 import java.util.concurrent.locks.Condition;
@@ -12,7 +13,12 @@ import java.util.concurrent.locks.ReentrantLock;
 final class LockedAddPath implements AddPath {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition room = lock.newCondition();
-    private final DoubleBuffer adds = new DoubleBuffer(CAPACITY);
+    private final DoubleBuffer adds;
+    private final Doorbell doorbell = new Doorbell();
+
+    LockedAddPath(int capacity) {
+        adds = new DoubleBuffer(capacity);
+    }
 
     @Override
     public void put(int handler, Client client, long messageId, long delta, int burst) {
@@ -20,6 +26,7 @@ final class LockedAddPath implements AddPath {
         try {
             for (int i = 0; i < burst; i++) {
                 while (!adds.put(client, messageId + i, 0, delta)) {
+                    doorbell.ring();
                     room.awaitUninterruptibly();
                 }
             }
@@ -40,5 +47,10 @@ final class LockedAddPath implements AddPath {
         }
         adds.drain(sink);
         return sum;
+    }
+
+    @Override
+    public void rest(long nanos) {
+        doorbell.sleep(nanos, () -> false);
     }
 }

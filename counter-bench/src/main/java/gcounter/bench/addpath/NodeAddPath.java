@@ -8,8 +8,8 @@ import gcounter.node.wire.Client;
 final class NodeAddPath implements AddPath {
     private final Intake intake;
 
-    NodeAddPath(int handlers) {
-        intake = new Intake(handlers, CAPACITY);
+    NodeAddPath(int handlers, int capacity) {
+        intake = new Intake(handlers, capacity);
     }
 
     @Override
@@ -28,5 +28,10 @@ final class NodeAddPath implements AddPath {
         long sum = intake.sum();
         intake.release();
         return sum;
+    }
+
+    @Override
+    public void rest(long nanos) {
+        intake.doorbell().sleep(nanos, () -> false);
     }
 }

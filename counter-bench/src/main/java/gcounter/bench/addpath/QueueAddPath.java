@@ -1,5 +1,6 @@
 package gcounter.bench.addpath;
 
+import gcounter.node.intake.Doorbell;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 import java.util.concurrent.atomic.LongAdder;
@@ -14,7 +15,12 @@ final class QueueAddPath implements AddPath {
     private record Add(Client client, long messageId, long readAt, long delta) {}
 
     private final LongAdder adder = new LongAdder();
-    private final MessagePassingQueue<Add> adds = new MpscAtomicArrayQueue<>(CAPACITY);
+    private final MessagePassingQueue<Add> adds;
+    private final Doorbell doorbell = new Doorbell();
+
+    QueueAddPath(int capacity) {
+        adds = new MpscAtomicArrayQueue<>(capacity);
+    }
 
     @Override
     public void put(int handler, Client client, long messageId, long delta, int burst) {
@@ -22,6 +28,7 @@ final class QueueAddPath implements AddPath {
         for (int i = 0; i < burst; i++) {
             Add add = new Add(client, messageId + i, 0, delta);
             while (!adds.offer(add)) {
+                doorbell.ring();
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
@@ -31,5 +38,10 @@ final class QueueAddPath implements AddPath {
     public long drain(Lane.Sink sink) {
         adds.drain(add -> sink.onRequest(add.client, add.messageId, add.readAt, add.delta), GROUP);
         return adder.sum();
+    }
+
+    @Override
+    public void rest(long nanos) {
+        doorbell.sleep(nanos, () -> false);
     }
 }

@@ -1,17 +1,24 @@
 package gcounter.bench.addpath;
 
+import gcounter.node.intake.Doorbell;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 
 /** The same as {@link LockedAddPath}, with {@code synchronized}. */
 final class SynchronizedAddPath implements AddPath {
-    private final DoubleBuffer adds = new DoubleBuffer(CAPACITY);
+    private final DoubleBuffer adds;
+    private final Doorbell doorbell = new Doorbell();
+
+    SynchronizedAddPath(int capacity) {
+        adds = new DoubleBuffer(capacity);
+    }
 
     @Override
     public void put(int handler, Client client, long messageId, long delta, int burst) {
         synchronized (adds) {
             for (int i = 0; i < burst; i++) {
                 while (!adds.put(client, messageId + i, 0, delta)) {
+                    doorbell.ring();
                     awaitRoom();
                 }
             }
@@ -35,5 +42,10 @@ final class SynchronizedAddPath implements AddPath {
         }
         adds.drain(sink);
         return sum;
+    }
+
+    @Override
+    public void rest(long nanos) {
+        doorbell.sleep(nanos, () -> false);
     }
 }

@@ -17,11 +17,10 @@ import org.jctools.queues.MessagePassingQueue;
  */
 final class LockedHandOver extends HandOver implements HandOver.Writer {
     private static final int MOST_EVENTS = 1 << 10;
-    private static final int MOST_REQUESTS = 1 << 12;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition room = lock.newCondition();
-    private final DoubleBuffer requests = new DoubleBuffer(MOST_REQUESTS);
+    private final DoubleBuffer requests = new DoubleBuffer(Lane.CAPACITY);
     // Under the lock.
     private List<Event> events = new ArrayList<>();
     private long put;

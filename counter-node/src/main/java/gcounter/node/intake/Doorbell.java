@@ -5,7 +5,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Wakes the flusher when it sleeps. While the flusher is awake, a ring costs one fence and one read.
+ * Wakes the flusher when it sleeps. While the flusher is awake, a ring costs one fence and one read. A
+ * {@link Lane} has a doorbell with the roles reversed: its handler sleeps, and the flusher rings when there is room.
  *
  * <pre>{@code
  * queue.offer(work);                                       // handler
@@ -23,11 +24,9 @@ import java.util.function.BooleanSupplier;
  * <p><b>Progress.</b> {@link #ring} is wait-free.
  */
 public final class Doorbell {
-    private static final long PAUSE_NANOS = 20_000;
-
     private volatile Thread asleep;
 
-    /** Sleeps until a ring, at most for {@code nanos}; not at all if there is work. May wake early. Flusher. */
+    /** Sleeps until a ring, at most for {@code nanos}; not at all if there is work. May wake early. */
     public void sleep(long nanos, BooleanSupplier hasWork) {
         asleep = Thread.currentThread();
         VarHandle.fullFence(); // pairs with the one in ring()
@@ -45,10 +44,5 @@ public final class Doorbell {
             asleep = null;
             LockSupport.unpark(sleeper);
         }
-    }
-
-    /** Waits for a short time. Handler. */
-    static void pause() {
-        LockSupport.parkNanos(PAUSE_NANOS);
     }
 }

@@ -1,6 +1,7 @@
 package gcounter.node.intake;
 
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import org.jctools.queues.MessagePassingQueue;
 import org.jctools.queues.atomic.MpscAtomicArrayQueue;
 import org.jctools.util.Pow2;
@@ -25,6 +26,8 @@ import org.jctools.util.Pow2;
  */
 public final class Intake extends HandOver {
     private static final int EVENTS = 1 << 10;
+    /** Between two offers to a full queue. Many handlers may wait there, and a doorbell wakes only one thread. */
+    private static final long PAUSE_NANOS = 20_000;
 
     /** The sum of all adds. Never reset. */
     private final LongAdder localDelta = new LongAdder();
@@ -60,14 +63,9 @@ public final class Intake extends HandOver {
     @Override
     public void offer(Event event) {
         while (!queue.offer(event)) {
-            awaitFlusher();
+            doorbell().ring();
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
-    }
-
-    /** Gives the flusher time to make room. Handler. */
-    void awaitFlusher() {
-        doorbell().ring();
-        Doorbell.pause();
     }
 
     @Override

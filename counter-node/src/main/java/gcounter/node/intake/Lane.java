@@ -1,6 +1,7 @@
 package gcounter.node.intake;
 
 import gcounter.node.wire.Client;
+import java.util.function.BooleanSupplier;
 
 /**
  * The requests of one handler on their way to the flusher: a ring of columns that the handler fills and the flusher
@@ -24,7 +25,7 @@ import gcounter.node.wire.Client;
  * finds the bit cleared and queues the lane again.
  *
  * <p><b>Progress.</b> Both sides are wait-free. A handler waits for the flusher while its lane is full, or more than
- * half full when a batch starts: back-pressure.
+ * half full when a batch starts: back-pressure. It sleeps until the flusher has freed half of the lane.
  */
 public final class Lane implements Event, HandOver.Writer {
     /** Receives the drained requests. */
@@ -35,6 +36,12 @@ public final class Lane implements Event, HandOver.Writer {
          */
         void onRequest(Client client, long messageId, long readAt, long delta);
     }
+
+    /**
+     * How many requests a lane of the node holds. With a quarter of that, handlers and flusher wake each other so often
+     * that the add path loses half of its rate. Twice as many gain nothing.
+     */
+    public static final int CAPACITY = 1 << 14;
 
     /** In place of a delta: the request is a read. */
     public static final long READ = -1;
@@ -68,6 +75,15 @@ public final class Lane implements Event, HandOver.Writer {
     private final Cursor published = new Cursor();
     /** How many requests the flusher has released. */
     private final Cursor released = new Cursor();
+
+    /** Wakes the handler when it waits for room. */
+    private final Doorbell room = new Doorbell();
+    private final BooleanSupplier hasRoom = new BooleanSupplier() {
+        @Override
+        public boolean getAsBoolean() {
+            return isHalfFree(published.position, released.get());
+        }
+    };
 
     /** @param capacity a power of two, and at least 2 */
     Lane(int capacity, Intake intake) {
@@ -148,13 +164,16 @@ public final class Lane implements Event, HandOver.Writer {
     }
 
     private void awaitRoom() {
-        Cursor own = published;
-        own.bound = released.get() + clients.length; // pairs with the store in release()
-        while (own.bound - own.position < clients.length / 2) {
+        while (!hasRoom.getAsBoolean()) {
             publish();
-            intake.awaitFlusher();
-            own.bound = released.get() + clients.length;
+            intake.doorbell().ring();
+            room.sleep(Long.MAX_VALUE, hasRoom);
         }
+        published.bound = released.get() + clients.length; // pairs with the store in release()
+    }
+
+    private boolean isHalfFree(long put, long freed) {
+        return put - freed <= clients.length / 2;
     }
 
     /** Drains up to {@code atMost} requests, in the order in which they were put. Flusher. */
@@ -189,6 +208,9 @@ public final class Lane implements Event, HandOver.Writer {
         if (released.get() != drained) {
             released.lazySet(drained); // pairs with the load in awaitRoom()
             released.emptyTurns = 0;
+            if (isHalfFree(published.get() >> 1, drained)) { // an old count can only cause a needless ring
+                room.ring();
+            }
             return false;
         }
         long queued = 2 * drained + QUEUED;
