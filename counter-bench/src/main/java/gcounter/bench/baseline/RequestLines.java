@@ -11,6 +11,7 @@ import gcounter.node.wire.Client;
 import gcounter.node.wire.ClientTable;
 import gcounter.node.wire.LineFramer;
 import gcounter.node.wire.RequestScanner;
+import gcounter.node.wire.RequestSink;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.LongSupplier;
@@ -22,11 +23,7 @@ import org.jctools.queues.MessagePassingQueue;
  */
 final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Sink {
     /** Takes the messages. */
-    interface Sink {
-        void add(Client client, long messageId, long delta);
-
-        void read(Client client, long messageId);
-
+    interface Sink extends RequestSink {
         /** Any other message. */
         void event(Event event);
     }
@@ -35,7 +32,8 @@ final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Si
 
     private final LineFramer framer;
     private final Sink sink;
-    private final RequestScanner scanner = new RequestScanner(new ClientTable(null));
+    private final ClientTable clients = new ClientTable(null);
+    private final RequestScanner scanner = new RequestScanner(clients);
     private final Intake parsed = new Intake(1, 2);
     // Nobody lowers the gate's flag, so adds arrive as events and are in no local delta.
     private final RequestHandler handler = new RequestHandler(
@@ -57,6 +55,9 @@ final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Si
     void pass() throws IOException {
         do {
             line(framer.buffer(), framer.offset(), framer.length());
+            if (initialised) {
+                framer.passKnownShapes(clients, sink);
+            }
         } while (framer.hasBufferedLine() && framer.next());
     }
 

@@ -3,6 +3,7 @@ package gcounter.node.handler;
 import gcounter.node.intake.Submitter;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ClientTable;
+import gcounter.node.wire.LineFramer;
 import gcounter.node.wire.RequestScanner;
 
 /**
@@ -17,7 +18,8 @@ import gcounter.node.wire.RequestScanner;
  */
 public final class RequestHandler {
     private final Submitter submitter;
-    private final RequestScanner scanner = new RequestScanner(new ClientTable(null));
+    private final ClientTable clients = new ClientTable(null);
+    private final RequestScanner scanner = new RequestScanner(clients);
     private final SlowPath slowPath;
 
     /** @param warnings for lines that are not messages */
@@ -34,6 +36,13 @@ public final class RequestHandler {
     /** Publishes the requests of the batch. */
     public void endBatch() {
         submitter.endBatch();
+    }
+
+    /** Handles the lines after the framer's current one, for as long as they are requests of known shapes. */
+    void knownShapes(LineFramer framer) {
+        if (submitter.isInitialised()) {
+            framer.passKnownShapes(clients, submitter);
+        }
     }
 
     /** Handles one line, whatever it holds. Bad input costs one error reply or one warning. */

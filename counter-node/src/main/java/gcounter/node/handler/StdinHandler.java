@@ -66,6 +66,7 @@ public final class StdinHandler {
             } else {
                 warnOfSkipped(framer.skippedLength());
             }
+            handler.knownShapes(framer);
         } while (framer.hasBufferedLine() && framer.next());
     }
 

@@ -2,6 +2,7 @@ package gcounter.node.intake;
 
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.RequestSink;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,7 +16,7 @@ import java.util.function.LongSupplier;
  * dutyCycle.serve();
  * }</pre>
  */
-public final class Submitter {
+public final class Submitter implements RequestSink {
     /** The longest key, in characters. */
     public static final int MAX_KEY = 255;
 
@@ -68,7 +69,7 @@ public final class Submitter {
         nodeId = id;
     }
 
-    /** @param delta 0 or more */
+    @Override
     public void add(Client client, long messageId, long delta) {
         if (credit > 0 && delta < Gate.LARGE) {
             credit--;
@@ -106,6 +107,7 @@ public final class Submitter {
         }
     }
 
+    @Override
     public void read(Client client, long messageId) {
         lane.put(client, messageId, now, Lane.READ);
     }

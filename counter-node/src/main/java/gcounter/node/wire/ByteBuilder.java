@@ -39,12 +39,21 @@ public final class ByteBuilder {
     }
 
     private ByteBuilder append(byte[] bytes, int offset, int count) {
+        System.arraycopy(bytes, offset, reserve(count), length, count);
+        length += count;
+        return this;
+    }
+
+    /** Returns the builder's array, with room for so many more bytes. Whoever fills it calls {@link #setLength}. */
+    byte[] reserve(int count) {
         if (buffer.length - length < count) {
             buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, length + count));
         }
-        System.arraycopy(bytes, offset, buffer, length, count);
-        length += count;
-        return this;
+        return buffer;
+    }
+
+    void setLength(int newLength) {
+        length = newLength;
     }
 
     int length() {

@@ -9,6 +9,9 @@ public final class Client {
 
     private final String name;
     private final byte[] quoted;
+    // These two repeat the array, which saves a reply a cache miss when there are thousands of clients.
+    private final int quotedLength;
+    private final long quotedWord;
     private final Object origin;
 
     /** Marks an origin that waits for every reply, however late it is. */
@@ -23,6 +26,17 @@ public final class Client {
         this.name = name;
         this.origin = origin;
         this.quoted = Outbox.quote(name).getBytes(StandardCharsets.UTF_8);
+        this.quotedLength = quoted.length;
+        this.quotedWord = firstWord(quoted, 0, quoted.length);
+    }
+
+    /** Packs up to eight bytes of a name as {@link Words} would, which a cold node does not load. */
+    static long firstWord(byte[] bytes, int offset, int length) {
+        long word = 0;
+        for (int i = Math.min(length, Long.BYTES) - 1; i >= 0; i--) {
+            word = (word << Byte.SIZE) | (bytes[offset + i] & 0xFF);
+        }
+        return word;
     }
 
     public String name() {
@@ -39,8 +53,17 @@ public final class Client {
         return quoted;
     }
 
+    int quotedLength() {
+        return quotedLength;
+    }
+
+    /** The first eight bytes of {@link #quoted}. */
+    long quotedWord() {
+        return quotedWord;
+    }
+
     /** Whether these bytes are the name, in plain ASCII. */
-    boolean isWritten(byte[] bytes, int offset, int length) {
+    boolean matches(byte[] bytes, int offset, int length) {
         byte[] q = quoted;
         if (q.length != length + 2) {
             return false;

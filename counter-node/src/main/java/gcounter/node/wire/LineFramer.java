@@ -18,6 +18,8 @@ public final class LineFramer {
     private static final int INITIAL_BUFFER = 1 << 16;
     /** The JDK reads up to this many bytes through its stack, and allocates memory for each larger read. */
     private static final int SMALL_READ = 1 << 13;
+    /** A node whose reads are all shorter never loads or compiles the {@link ShapeScanner}. */
+    private static final int READ_FOR_SHAPES = 1 << 12;
 
     private final InputStream in;
     private final int maxLine;
@@ -33,6 +35,8 @@ public final class LineFramer {
     /** Reads stay small until one of them is full. */
     private int readLimit = SMALL_READ;
     private int lastRead;
+    /** Null until the first large read. */
+    private ShapeScanner shapes;
 
     public LineFramer(InputStream in) {
         this(in, MAX_LINE);
@@ -76,6 +80,21 @@ public final class LineFramer {
         }
         length = end - offset;
         return true;
+    }
+
+    /**
+     * After a large read, passes the requests that follow the current line straight to the sink, for as long as they
+     * have known shapes. {@link #next()} goes on after them.
+     */
+    public void passKnownShapes(ClientTable clients, RequestSink sink) {
+        if (lastRead < READ_FOR_SHAPES) {
+            return;
+        }
+        if (shapes == null) {
+            shapes = new ShapeScanner();
+        }
+        position = shapes.scan(buffer, position, limit, clients, sink);
+        scanned = position;
     }
 
     public byte[] buffer() {

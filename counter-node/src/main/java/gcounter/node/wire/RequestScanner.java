@@ -13,11 +13,11 @@ package gcounter.node.wire;
  * <p>Used by one handler. The accessors return the fields of the last line that {@link #scan} has accepted.
  */
 public final class RequestScanner extends TokenScanner {
-    private static final long SRC = word("src");
+    static final long SRC = word("src");
+    static final long TYPE = word("type");
+    static final long MSG_ID = word("msg_id");
+    static final long DELTA = word("delta");
     private static final long BODY = word("body");
-    private static final long TYPE = word("type");
-    private static final long MSG_ID = word("msg_id");
-    private static final long DELTA = word("delta");
     private static final long REPLY_TO = word("reply_to");
     private static final long KEY = word("key");
     private static final long FRESH = word("fresh");

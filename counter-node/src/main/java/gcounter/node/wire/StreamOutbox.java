@@ -13,14 +13,16 @@ public final class StreamOutbox implements Outbox {
     private static final int INITIAL_BUFFER = 1 << 16;
     /** Leaves room for one more message in a buffer of a MiB. */
     private static final int FULL_BUFFER = (1 << 20) - (1 << 12);
+    /** A write of so many bytes is the sign of a flood. */
+    private static final int LARGE_WRITE = 1 << 12;
 
-    private static final byte[] REPLY = utf8(",\"body\":{\"in_reply_to\":");
-    private static final byte[] ADD_OK = utf8(",\"type\":\"add_ok\"}}\n");
+    static final byte[] REPLY = utf8(",\"body\":{\"in_reply_to\":");
+    static final byte[] ADD_OK = utf8(",\"type\":\"add_ok\"}}\n");
     private static final byte[] INIT_OK = utf8(",\"type\":\"init_ok\"}}\n");
-    private static final byte[] READ_OK = utf8(",\"type\":\"read_ok\",\"value\":");
+    static final byte[] READ_OK = utf8(",\"type\":\"read_ok\",\"value\":");
     private static final byte[] ERROR = utf8(",\"type\":\"error\",\"code\":");
     private static final byte[] TEXT = utf8(",\"text\":");
-    private static final byte[] END = utf8("}}\n");
+    static final byte[] END = utf8("}}\n");
     private static final byte[] CALL = utf8("\"seq-kv\",\"body\":");
     private static final byte[] CALL_ID = utf8(",\"msg_id\":");
 
@@ -30,6 +32,8 @@ public final class StreamOutbox implements Outbox {
     private IOException failure;
     /** The start of each message, up to the receiver's name. */
     private byte[] header;
+    /** Null until there is a flood, so that a cold node does not load or compile it. */
+    private ReplyEncoder encoder;
 
     public StreamOutbox(OutputStream out) {
         this.out = out;
@@ -39,6 +43,7 @@ public final class StreamOutbox implements Outbox {
     @Override
     public void identify(String nodeId) {
         header = utf8("{\"src\":" + Outbox.quote(nodeId) + ",\"dest\":");
+        encoder = null;
     }
 
     @Override
@@ -48,12 +53,22 @@ public final class StreamOutbox implements Outbox {
 
     @Override
     public void addOk(Client client, long inReplyTo) {
-        reply(client, inReplyTo).append(ADD_OK);
+        if (encoder == null || inReplyTo < 0) {
+            reply(client, inReplyTo).append(ADD_OK);
+        } else {
+            writeIfFull();
+            encoder.addOk(client, inReplyTo);
+        }
     }
 
     @Override
     public void readOk(Client client, long inReplyTo, long value) {
-        reply(client, inReplyTo).append(READ_OK).append(value).append(END);
+        if (encoder == null || inReplyTo < 0 || value < 0) {
+            reply(client, inReplyTo).append(READ_OK).append(value).append(END);
+        } else {
+            writeIfFull();
+            encoder.readOk(client, inReplyTo, value);
+        }
     }
 
     @Override
@@ -87,13 +102,20 @@ public final class StreamOutbox implements Outbox {
     }
 
     private ByteBuilder message() {
-        if (buffer.length() > FULL_BUFFER) {
-            write();
-        }
+        writeIfFull();
         return buffer.append(header);
     }
 
+    private void writeIfFull() {
+        if (buffer.length() > FULL_BUFFER) {
+            write();
+        }
+    }
+
     private void write() {
+        if (encoder == null && buffer.length() >= LARGE_WRITE) {
+            encoder = new ReplyEncoder(buffer, header);
+        }
         try {
             buffer.writeTo(out);
             out.flush();

@@ -8,7 +8,7 @@ abstract class TokenScanner {
     /** In place of a byte: the line has ended. */
     static final int END = 256;
 
-    private static final int MAX_DIGITS = 18;
+    static final int MAX_DIGITS = 18;
 
     byte[] bytes;
     int stringStart;
@@ -32,6 +32,11 @@ abstract class TokenScanner {
         bytes = line;
         position = offset;
         end = offset + length;
+    }
+
+    /** The index of the next byte. */
+    final int position() {
+        return position;
     }
 
     /** Takes the next byte that is not white space. */

@@ -5,7 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
+import gcounter.node.intake.Intake;
+import gcounter.node.intake.Submitter;
+import gcounter.node.wire.LineFramer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -62,6 +70,45 @@ class FuzzTest {
         assertThat(unanswered).as("valid requests without an answer, seed %d", SEED).isEmpty();
         assertThat(node.flusher().failure()).as("seed %d", SEED).isNull();
         assertThat(node.flusher().stats().toString()).as("nothing waits any more").contains("waiting=0");
+    }
+
+    @Test
+    void submitsALargeReadAsIfJacksonHadParsedIt() throws IOException {
+        Random random = new Random(SEED);
+        StringBuilder input = new StringBuilder(TEMPLATES.get(6)).append('\n');
+        for (int i = 0; i < LINES / 5; i++) {
+            String request = TEMPLATES.get(random.nextInt(2));
+            input.append(random.nextBoolean() ? request : mutate(request, random)).append('\n');
+        }
+        byte[] bytes = input.toString().getBytes(StandardCharsets.UTF_8);
+        assertThat(submitted(bytes, true)).as("seed %d", SEED).hasSizeGreaterThan(LINES / 10)
+                .isEqualTo(submitted(bytes, false));
+    }
+
+    /** The reads, and then the other messages, that a handler submits for this input. */
+    private static List<String> submitted(byte[] input, boolean byShapes) throws IOException {
+        Intake intake = new Intake(1, LINES);
+        Submitter submitter = new Submitter(intake, intake.lane(0), () -> 0, LINES);
+        Warnings warnings = new Warnings(new PrintStream(OutputStream.nullOutputStream()), () -> 0);
+        RequestHandler handler = new RequestHandler(submitter, warnings);
+        SlowPath jackson = new SlowPath(warnings);
+        List<String> reads = new ArrayList<>();
+        List<String> events = new ArrayList<>(); // adds too, because nobody opens the gate
+        LineFramer framer = new LineFramer(new ByteArrayInputStream(input));
+        while (framer.next()) {
+            if (byShapes) {
+                handler.line(framer.buffer(), framer.offset(), framer.length());
+                handler.knownShapes(framer);
+            } else {
+                jackson.line(submitter, framer.buffer(), framer.offset(), framer.length());
+            }
+            submitter.endBatch();
+            intake.drain(event -> events.add(event.toString()),
+                    (client, messageId, readAt, kind) -> reads.add(client + " " + messageId), LINES);
+            intake.release();
+        }
+        reads.addAll(events);
+        return reads;
     }
 
     private static void turn(NodeRig node, Set<Long> unanswered) {

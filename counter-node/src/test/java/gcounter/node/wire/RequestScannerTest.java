@@ -112,7 +112,7 @@ class RequestScannerTest {
     }
 
     /** Replaces, removes, doubles or inserts a few characters, most of them with a meaning in JSON. */
-    private static String mutate(String line, Random random) {
+    static String mutate(String line, Random random) {
         String meaningful = "{}[]\",:.-+eE0123456789 \\\t\rabcdeltmsgi_ryp\u0001\u007f\u0080\u00c3\u00ff";
         StringBuilder text = new StringBuilder(line);
         for (int i = random.nextInt(4); i >= 0; i--) {
