@@ -23,8 +23,10 @@ final class ClientLimits {
     private static final int WAITING_PAIR_BYTES = 1280;
     /** The state of TLS and of the decoders, which no account sees. An idle connection takes far less. */
     private static final int CONNECTION_BYTES = 48 << 10;
+    /** How many names the {@code ClientTable} of a connection holds. */
+    static final int CACHED_NAMES = 1 << 12;
     /** A full {@code ClientTable}. */
-    private static final int NAME_CACHE_BYTES = 1500 << 10;
+    private static final int NAME_CACHE_BYTES = 1536 << 10;
     /** A buffer that grows exists twice for a moment, and may be larger than its line. */
     private static final int COPIES_OF_A_LINE = 3;
     private static final int NEW_CONNECTIONS = 1024;

@@ -16,6 +16,7 @@ import gcounter.node.flusher.StatsLine;
 import gcounter.node.intake.Event;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.intake.Intake;
+import gcounter.node.intake.Lane;
 import gcounter.node.intake.Submitter;
 import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.wire.Client;
@@ -53,7 +54,7 @@ import java.util.logging.Logger;
 public final class Daemon {
     private static final int THREADS = Runtime.getRuntime().availableProcessors();
     /** The requests in a lane. It shrinks with many loops, because a lane keeps the names of its last clients alive. */
-    private static final int LANE = Math.max(1 << 10, (1 << 15) / Math.max(2, THREADS));
+    private static final int LANE = Math.max(1 << 10, 2 * Lane.CAPACITY / Math.max(2, THREADS));
     private static final int BACKLOG = 1024;
     /** With this many bytes of unread replies, a connection is not read until half of them are sent. */
     private static final int UNREAD = 1 << 18;
@@ -151,7 +152,7 @@ public final class Daemon {
         if (options.listen() != null) {
             listen(options.listen(), options.tls(), "lines", (channel, handler) -> {
                 LineConnection connection = new LineConnection(handler, log);
-                channel.pipeline().addLast(new LineSplitter(options.maxLine(), connection::line), connection);
+                channel.pipeline().addLast(new LineSplitter(options.maxLine(), connection), connection);
             });
         }
         Http http = new Http(this::figures, watchdog::isStalled, log);

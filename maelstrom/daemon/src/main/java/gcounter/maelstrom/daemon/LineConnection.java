@@ -3,12 +3,14 @@ package gcounter.maelstrom.daemon;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.remote.LineSplitter;
 import gcounter.node.intake.Event;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ClientTable;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.RequestScanner;
+import gcounter.node.wire.RequestSink;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -32,7 +34,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  * requests are scanned straight from the bytes, and Jackson parses the others. A line that is not a message closes the
  * connection. Runs on the connection's event loop.
  */
-final class LineConnection extends Connection {
+final class LineConnection extends Connection implements LineSplitter.Receiver, RequestSink {
     private static final ObjectMapper JSON = ClientJson.mapper();
     private static final byte[] NOTHING = {};
     private static final int SHOWN = 120;
@@ -43,7 +45,8 @@ final class LineConnection extends Connection {
     private static final int LAST_REPLY_SECONDS = 5;
 
     private final LineReplies replies = new LineReplies(this);
-    private RequestScanner scanner = new RequestScanner(new ClientTable(replies));
+    private ClientTable clients = new ClientTable(replies, ClientLimits.CACHED_NAMES);
+    private RequestScanner scanner = new RequestScanner(clients);
     private Client lastClient;
     /** How often the client has changed: an upper bound for the names that the scanner caches. */
     private int clientChanges;
@@ -64,7 +67,8 @@ final class LineConnection extends Connection {
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     }
 
-    void line(byte[] bytes, int offset, int length) {
+    @Override
+    public void line(byte[] bytes, int offset, int length) {
         if (ending) {
             return;
         }
@@ -72,17 +76,39 @@ final class LineConnection extends Connection {
         if (!scanner.scan(bytes, offset, length) || scanner.type() == RequestScanner.Type.CAS_OK) {
             parse(bytes, offset, length);
         } else if (admitOrEnd()) {
-            requests++;
-            Client client = scanner.source();
             if (scanner.type() == RequestScanner.Type.ADD) {
-                handler.submitter().add(client, scanner.messageId(), scanner.delta());
+                add(scanner.source(), scanner.messageId(), scanner.delta());
             } else {
-                handler.submitter().read(client, scanner.messageId());
+                read(scanner.source(), scanner.messageId());
             }
-            if (!hasNameCachePermit && client != lastClient) {
-                lastClient = client;
-                clientChanges++;
-            }
+        }
+    }
+
+    @Override
+    public int lines(byte[] bytes, int offset, int limit) {
+        if (ending || !admitOrEnd()) {
+            return offset;
+        }
+        return handler.shapes().scan(bytes, offset, limit, clients, this);
+    }
+
+    @Override
+    public void add(Client client, long messageId, long delta) {
+        count(client);
+        handler.submitter().add(client, messageId, delta);
+    }
+
+    @Override
+    public void read(Client client, long messageId) {
+        count(client);
+        handler.submitter().read(client, messageId);
+    }
+
+    private void count(Client client) {
+        requests++;
+        if (!hasNameCachePermit && client != lastClient) {
+            lastClient = client;
+            clientChanges++;
         }
     }
 
@@ -93,7 +119,8 @@ final class LineConnection extends Connection {
             clientChanges = 0;
             hasNameCachePermit = handler.limits().nameCaches().tryAcquire();
             if (!hasNameCachePermit) {
-                scanner = new RequestScanner(new ClientTable(replies));
+                clients = new ClientTable(replies, ClientLimits.CACHED_NAMES);
+                scanner = new RequestScanner(clients);
             }
         }
         scanner.scan(NOTHING, 0, 0);

@@ -5,6 +5,7 @@ import gcounter.node.intake.Event;
 import gcounter.node.intake.Submitter;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.ShapeScanner;
 import io.netty.channel.EventLoop;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class LoopHandler {
     private final Set<Connection> unknown = new LinkedHashSet<>();
     private final Set<Connection> known = new LinkedHashSet<>();
     private final Set<Connection> peers = new LinkedHashSet<>();
+    private final ShapeScanner shapes = new ShapeScanner();
     private boolean inBatch;
     private volatile boolean draining;
 
@@ -97,6 +99,11 @@ public final class LoopHandler {
 
     public DaemonOptions options() {
         return options;
+    }
+
+    /** The loop's connections share one, so that its memory does not grow with their number. */
+    ShapeScanner shapes() {
+        return shapes;
     }
 
     ClientLimits limits() {

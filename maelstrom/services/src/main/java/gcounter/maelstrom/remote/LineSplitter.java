@@ -14,6 +14,9 @@ import io.netty.util.ReferenceCountUtil;
  * because it keeps reading until it has passed a message down the pipeline.
  */
 public final class LineSplitter extends SimpleChannelInboundHandler<ByteBuf> {
+    /** Only reads of at least so many bytes are offered to {@link Receiver#lines}. */
+    private static final int LARGE_READ = 1 << 10;
+
     private final int maxLength;
     private final Receiver receiver;
     /** Null between lines. */
@@ -24,6 +27,11 @@ public final class LineSplitter extends SimpleChannelInboundHandler<ByteBuf> {
     @FunctionalInterface
     public interface Receiver {
         void line(byte[] bytes, int offset, int length);
+
+        /** Takes whole lines that it can frame by itself, and returns the start of the first line that it leaves. */
+        default int lines(byte[] bytes, int offset, int limit) {
+            return offset;
+        }
     }
 
     /** @param maxLength in bytes; a longer line throws, and all input after it is dropped */
@@ -37,6 +45,7 @@ public final class LineSplitter extends SimpleChannelInboundHandler<ByteBuf> {
         byte[] bytes = in.hasArray() ? in.array() : ByteBufUtil.getBytes(in);
         int start = in.hasArray() ? in.arrayOffset() + in.readerIndex() : 0;
         int end = start + in.readableBytes();
+        boolean isLarge = in.readableBytes() >= LARGE_READ;
         while (start < end && !failed && context.channel().isOpen()) {
             int stop = lineEnd(bytes, start, end);
             checkLength(stop - start);
@@ -53,6 +62,9 @@ public final class LineSplitter extends SimpleChannelInboundHandler<ByteBuf> {
                 }
             }
             start = stop + 1;
+            if (isLarge && start < end && context.channel().isOpen()) {
+                start = receiver.lines(bytes, start, start + Math.min(end - start, maxLength));
+            }
         }
     }
 
