@@ -33,7 +33,7 @@ public class SmokeIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"addpath", "wholenode.Store", "wholenode.Idle", "wholenode.Node", "wholenode.OneAdd",
-        "wholenode.Cold"})
+        "wholenode.Cold", "wholenode.Flood", "wholenode.Arrival", "parser"})
     void everyBenchmarkRuns(String question) throws RunnerException {
         Collection<RunResult> results = new Runner(new OptionsBuilder()
                 .include("gcounter.bench." + question)
@@ -41,7 +41,9 @@ public class SmokeIT {
                 .param("mix", "mixed")
                 .param("burst", "64")
                 .param("storeMicros", "100")
-                .param("window", "64")
+                .param("window", question.endsWith("Flood") ? "1024" : "64")
+                .param("cores", "all")
+                .param("rate", "200")
                 .param("requests", "90")
                 .forks(0)
                 .warmupIterations(0)

@@ -37,19 +37,24 @@ public abstract class DrivenBenchmark extends AbstractBenchmark {
         for (NodeSettings settings : nodes) {
             drivers.add(start(settings));
         }
-        if (drivers.size() > 1) { // a node that runs alone may need several processors
-            Processors.separate(drivers.stream().map(Driver::pid).toList());
-        }
+        assignProcessors(drivers.stream().map(Driver::pid).toList());
         for (Driver each : drivers) {
             warmUp(each.ready());
+        }
+    }
+
+    /** @param nodes their process ids */
+    void assignProcessors(List<Long> nodes) throws IOException {
+        if (nodes.size() > 1) { // a node that runs alone may need several processors
+            Processors.separate(nodes);
         }
     }
 
     /** Warms up code for which JMH's warm-up is too short. */
     void warmUp(Driver ready) {}
 
-    /** Sends a request; does nothing in benchmarks that have one under way at a time. */
-    void ask() {}
+    /** Sends the first requests of an iteration, in benchmarks that keep a fixed number under way. */
+    void fillWindow() {}
 
     /** Returns the index of the node whose turn it is. */
     int currentNode() {
@@ -60,7 +65,7 @@ public abstract class DrivenBenchmark extends AbstractBenchmark {
     @Setup(Level.Iteration)
     public void beginTurn() {
         driver = drivers.get(turns++ % drivers.size());
-        driver.fill(this::ask);
+        fillWindow();
     }
 
     /** Leaves the node with nothing to do while others have their turns. */

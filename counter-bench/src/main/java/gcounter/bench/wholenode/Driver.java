@@ -1,12 +1,11 @@
 package gcounter.bench.wholenode;
 
+import gcounter.bench.RequestBlock;
 import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.cluster.net.MalformedMessageException;
-import gcounter.maelstrom.cluster.net.MessageParser;
 import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.cluster.process.CpuClock;
 import gcounter.node.intake.Doorbell;
-import gcounter.node.wire.LineFramer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -16,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Acts as a node's clients and its store: keeps a fixed number of requests in flight, and counts the replies. One
@@ -39,12 +39,12 @@ public final class Driver {
     private static final byte[] ADD = body("\"add\",\"delta\":1");
     private static final byte[] READ = body("\"read\"");
     private static final byte[] END = ascii("}}\n");
-    private static final byte[] ADD_OK = ascii("\"add_ok\"}}");
-    private static final byte[] TO_STORE = ascii("{\"src\":\"" + NODE + "\",\"dest\":\"seq-kv\"");
 
     private final Process node;
     private final CpuClock cpuClock;
     private final OutputStream input;
+    /** Fair, so that a flood of requests does not hold back the store's replies. */
+    private final ReentrantLock inputLock = new ReentrantLock(true);
     private final int window;
     private final int storeMicros;
     private final StubStore store = new StubStore();
@@ -58,6 +58,33 @@ public final class Driver {
     private volatile long refused;
     private volatile long lastRead;
     private volatile boolean ended;
+    private volatile ReplyTimes replyTimes = new ReplyTimes(0, 0);
+    /** The sum of all laps. */
+    private Lap laps = new Lap(0, 0);
+
+    /** The node's CPU time and its replies in a span of time. */
+    record Lap(long cpuNanos, long answered) {
+        double cpuMicrosPerRequest() {
+            return (double) cpuNanos / TimeUnit.MICROSECONDS.toNanos(1) / Math.max(1, answered);
+        }
+    }
+
+    /** The times of arrival of a range of replies. */
+    private static final class ReplyTimes {
+        private final long first;
+        private final long[] nanos;
+
+        ReplyTimes(long first, int count) {
+            this.first = first;
+            this.nanos = new long[count];
+        }
+
+        void record(long from, long to) {
+            if (to - first <= nanos.length) {
+                Arrays.fill(nanos, (int) (from - first), (int) (to - first), System.nanoTime());
+            }
+        }
+    }
 
     /**
      * Waits for the node's answer to init, after which it may still not be ready.
@@ -133,6 +160,27 @@ public final class Driver {
         }
     }
 
+    /** Sends a block with one write, once there is room for it in the window. */
+    void send(RequestBlock block) {
+        await(sent + RequestBlock.REQUESTS - window);
+        sent += RequestBlock.REQUESTS;
+        added += block.sum();
+        write(block.lines(), block.lines().length);
+    }
+
+    /** Returns an array that gets the times of the next replies. Call it while no request is under way. */
+    long[] timeReplies(int count) {
+        replyTimes = new ReplyTimes(answered, count);
+        return replyTimes.nanos;
+    }
+
+    /** Returns what the node has done since the last call. That includes its work while others had their turns. */
+    Lap lap() {
+        Lap before = laps;
+        laps = new Lap(cpuNanos(), answered);
+        return new Lap(laps.cpuNanos - before.cpuNanos, laps.answered - before.answered);
+    }
+
     long pid() {
         return node.pid();
     }
@@ -165,7 +213,7 @@ public final class Driver {
         answers.shutdown();
         if (refused > 0 || lastRead != added) {
             throw new IllegalStateException("the node refused " + refused + " requests, and counted " + lastRead
-                    + " of " + added + " adds");
+                    + " of " + added);
         }
     }
 
@@ -191,44 +239,32 @@ public final class Driver {
         }
     }
 
-    private void send() {
+    /** Sends the requests that have been asked for. */
+    void send() {
         write(requests.array(), requests.length());
         requests.clear();
     }
 
     /** For the clients' thread and the store's. */
     private void write(byte[] lines, int length) {
-        synchronized (input) {
-            try {
-                input.write(lines, 0, length);
-                input.flush();
-            } catch (IOException e) {
-                throw new UncheckedIOException("the node does not read", e);
-            }
+        inputLock.lock();
+        try {
+            input.write(lines, 0, length);
+            input.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the node does not read", e);
+        } finally {
+            inputLock.unlock();
         }
     }
 
     private void readOutput() {
-        LineFramer framer = new LineFramer(node.getInputStream());
-        MessageParser parser = new MessageParser(NODE);
-        long count = 0;
+        NodeOutput output = new NodeOutput(NODE, node.getInputStream(), this::answer, this::note);
         try {
-            while (framer.next()) {
-                byte[] buffer = framer.buffer();
-                int start = framer.offset();
-                int end = start + framer.length();
-                if (holds(buffer, start, end, TO_STORE)) {
-                    answer(new String(buffer, start, end - start, StandardCharsets.UTF_8));
-                } else {
-                    count++;
-                    if (!holds(buffer, end - ADD_OK.length, end, ADD_OK)) { // too frequent to parse
-                        note(parser.parse(buffer, start, end).reply());
-                    }
-                }
-                if (!framer.hasBufferedLine()) {
-                    answered = count;
-                    doorbell.ring();
-                }
+            while (output.read()) {
+                replyTimes.record(answered, output.replies());
+                answered = output.replies();
+                doorbell.ring();
             }
         } catch (MalformedMessageException e) {
             throw new IllegalStateException("the node has written a line that is not a message", e);
@@ -238,10 +274,6 @@ public final class Driver {
             ended = true;
             doorbell.ring();
         }
-    }
-
-    private static boolean holds(byte[] buffer, int start, int end, byte[] text) {
-        return end - start >= text.length && Arrays.equals(buffer, start, start + text.length, text, 0, text.length);
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // by this thread alone while requests are under way

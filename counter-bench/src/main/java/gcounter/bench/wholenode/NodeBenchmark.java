@@ -1,5 +1,6 @@
 package gcounter.bench.wholenode;
 
+import gcounter.bench.Mix;
 import gcounter.maelstrom.run.CpuPhases;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,9 +47,8 @@ public class NodeBenchmark extends DrivenBenchmark {
     @Param
     public NodeKind node;
 
-    /** Adds alone, or two reads for each add, as under Maelstrom. */
-    @Param({"adds", "mixed"})
-    public String mix;
+    @Param
+    public Mix mix;
 
     /** How many requests are under way. */
     @Param({"64", "4096"})
@@ -58,7 +58,6 @@ public class NodeBenchmark extends DrivenBenchmark {
     @Param("")
     public String options;
 
-    private boolean mixed;
     /** In the order of the nodes. */
     private final List<Double> coldCpu = new ArrayList<>();
 
@@ -108,7 +107,6 @@ public class NodeBenchmark extends DrivenBenchmark {
 
     @Override
     Driver start(NodeSettings settings) throws IOException {
-        mixed = mix.equals("mixed");
         NodeKind kind = settings.kind(node);
         String own = settings.param("options", options).strip();
         boolean has = kind == NodeKind.counter && !own.isEmpty();
@@ -128,8 +126,12 @@ public class NodeBenchmark extends DrivenBenchmark {
     }
 
     @Override
-    void ask() {
-        if (mixed) {
+    void fillWindow() {
+        driver.fill(this::ask);
+    }
+
+    private void ask() {
+        if (mix == Mix.mixed) {
             driver.mixed();
         } else {
             driver.add();

@@ -22,17 +22,34 @@ final class Processors {
 
     /** @param nodes their process ids; the driver is this process */
     static void separate(List<Long> nodes) throws IOException {
-        int[] all = Files.exists(STATUS) ? allowed() : new int[0];
+        int[] all = allowed();
         if (all.length > 1) {
-            int half = all.length / 2;
-            for (long node : nodes) {
-                move(node, Arrays.copyOf(all, half));
-            }
-            move(ProcessHandle.current().pid(), Arrays.copyOfRange(all, half, all.length));
+            divide(nodes, all, all.length / 2); // if it fails, the figures are right, but scatter more
         }
     }
 
+    /** Gives one processor to the nodes, and the others to their driver. */
+    static void confineToOne(List<Long> nodes) throws IOException {
+        int[] all = allowed();
+        if (all.length < 2 || !divide(nodes, all, 1)) {
+            throw new IOException("cores=one needs Linux, taskset and at least two processors; use -p cores=all");
+        }
+    }
+
+    /** Returns whether all nodes have moved. */
+    private static boolean divide(List<Long> nodes, int[] all, int forNodes) {
+        boolean moved = true;
+        for (long node : nodes) {
+            moved &= move(node, Arrays.copyOf(all, forNodes));
+        }
+        move(ProcessHandle.current().pid(), Arrays.copyOfRange(all, forNodes, all.length));
+        return moved;
+    }
+
     private static int[] allowed() throws IOException {
+        if (!Files.exists(STATUS)) {
+            return new int[0];
+        }
         try (Stream<String> lines = Files.lines(STATUS)) {
             return lines.filter(line -> line.startsWith(ALLOWED))
                     .flatMap(line -> Arrays.stream(line.substring(ALLOWED.length()).strip().split(",")))
@@ -46,16 +63,17 @@ final class Processors {
         return IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]));
     }
 
-    private static void move(long process, int... processors) {
+    private static boolean move(long process, int... processors) {
         String list = Arrays.stream(processors).mapToObj(Integer::toString).collect(Collectors.joining(","));
         try {
-            new ProcessBuilder("taskset", "--all-tasks", "--cpu-list", "--pid", list, Long.toString(process))
+            return new ProcessBuilder("taskset", "--all-tasks", "--cpu-list", "--pid", list, Long.toString(process))
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start().waitFor();
+                    .start().waitFor() == 0;
         } catch (IOException e) {
-            return; // without taskset the figures are right, but scatter more
+            return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 }

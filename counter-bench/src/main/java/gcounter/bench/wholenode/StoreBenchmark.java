@@ -34,11 +34,11 @@ public class StoreBenchmark extends DrivenBenchmark {
 
     @Benchmark
     public void add() {
-        ask();
+        driver.add();
     }
 
     @Override
-    void ask() {
-        driver.add();
+    void fillWindow() {
+        driver.fill(driver::add);
     }
 }
