@@ -122,7 +122,7 @@
         <configuration>
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-              <mainClass>gcounter.bench.suite.Bench</mainClass>
+              <mainClass>gcounter.bench.cli.Bench</mainClass>
               <manifestEntries>
                 <Implementation-Version>${program.version}</Implementation-Version>
                 <Premain-Class>gcounter.bench.baseline.Handicap</Premain-Class>

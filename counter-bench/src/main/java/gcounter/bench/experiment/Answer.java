@@ -1,5 +1,6 @@
 package gcounter.bench.experiment;
 
+import gcounter.bench.stats.Ratio;
 import java.util.List;
 import java.util.stream.Stream;
 

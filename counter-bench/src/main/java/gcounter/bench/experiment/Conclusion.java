@@ -1,5 +1,7 @@
 package gcounter.bench.experiment;
 
+import gcounter.bench.stats.Ratio;
+import gcounter.bench.stats.StoppingRule;
 import java.util.Locale;
 import java.util.stream.IntStream;
 

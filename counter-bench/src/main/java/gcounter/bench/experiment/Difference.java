@@ -1,6 +1,7 @@
 package gcounter.bench.experiment;
 
 import com.google.common.math.Quantiles;
+import gcounter.bench.stats.Ratio;
 import java.util.List;
 
 /** One figure of a variant and of its reference, round by round. A round without the figure has NaN. Immutable. */

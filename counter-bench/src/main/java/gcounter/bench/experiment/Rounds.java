@@ -1,5 +1,6 @@
 package gcounter.bench.experiment;
 
+import gcounter.bench.stats.StoppingRule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package gcounter.bench.report;
 
 import gcounter.bench.experiment.Conclusion;
-import gcounter.bench.experiment.Ratio;
+import gcounter.bench.stats.Ratio;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Numbers;
@@ -53,7 +53,7 @@ public record Advantage(Kind kind, double value, double low, double high) {
         return moreIsBetter ? advantage : advantage.inverse();
     }
 
-    Advantage inverse() {
+    public Advantage inverse() {
         return new Advantage(kind, 1 / value, 1 / high, 1 / low);
     }
 

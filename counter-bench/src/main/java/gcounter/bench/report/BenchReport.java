@@ -2,6 +2,10 @@ package gcounter.bench.report;
 
 import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
+import gcounter.bench.results.Results;
+import gcounter.bench.results.Score;
+import gcounter.bench.results.ScoreGroup;
+import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.cli.CommandText;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.Drawing;
@@ -41,7 +45,7 @@ public final class BenchReport {
 
     private BenchReport(Results results, ExperimentResult answers) {
         this.results = results;
-        boolean hasVariants = !Comparison.variantsOf(results.scores()).isEmpty();
+        boolean hasVariants = !ScoreGroup.variantsOf(results.scores()).isEmpty();
         List<ChartData> charts = hasVariants ? List.of() : ChartData.of(results.scores());
         VariantSection variants = new VariantSection(hasVariants ? results.scores() : List.of());
         overview = new Overview(charts);

@@ -1,6 +1,10 @@
 package gcounter.bench.report;
 
+import gcounter.bench.catalog.Catalog;
+import gcounter.bench.catalog.Question;
 import gcounter.bench.experiment.Quantity;
+import gcounter.bench.results.Score;
+import gcounter.bench.stats.ForkValues;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -33,9 +37,9 @@ public final class ChartData {
     /** The data of all questions that these scores answer. */
     public static List<ChartData> of(List<Score> scores) {
         List<ChartData> charts = new ArrayList<>();
-        Questions.all().forEach(question -> charts.add(new ChartData(question, scores)));
+        Catalog.all().forEach(question -> charts.add(new ChartData(question, scores)));
         for (Score score : scores) {
-            if (!Questions.baselinesOf(score).param().isEmpty()
+            if (!Catalog.baselinesOf(score).param().isEmpty()
                     && charts.stream().noneMatch(chart -> chart.has(score))) {
                 charts.add(new ChartData(Question.about(score), scores));
             }

@@ -1,5 +1,7 @@
 package gcounter.bench.report;
 
+import gcounter.bench.catalog.Catalog;
+import gcounter.bench.catalog.Question;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Drawing;
 import java.io.IOException;
@@ -33,7 +35,7 @@ public final class Overview {
     private record Heading(String subject, String baseline) {
         @Override
         public String toString() {
-            return subject.replaceFirst("^the ", "The ") + " against " + Questions.describe(baseline);
+            return subject.replaceFirst("^the ", "The ") + " against " + Catalog.describe(baseline);
         }
     }
 
@@ -64,7 +66,7 @@ public final class Overview {
         boolean isKey = (caseName.equals(chart.headline()) && KEY_QUESTIONS.contains(question.id()))
                 || (isUsual && pair.advantage().kind().isLoss());
         Heading heading = new Heading(pair.variant().equals(baselines.ours()) ? baselines.subject() : pair.variant(),
-                isMerged ? baselines.best() : Questions.nameOf(baselines, pair.baseline()));
+                isMerged ? baselines.best() : Catalog.nameOf(baselines, pair.baseline()));
         groups.computeIfAbsent(heading, unseen -> new ArrayList<>())
                 .add(new Line(question.label(caseName), pair.advantage(), isKey));
     }

@@ -2,7 +2,8 @@ package gcounter.bench.report;
 
 import gcounter.bench.experiment.Conclusion;
 import gcounter.bench.experiment.Quantity;
-import gcounter.bench.experiment.Ratio;
+import gcounter.bench.stats.ForkValues;
+import gcounter.bench.stats.Ratio;
 
 /** A variant and its baseline in one figure. Their forks are compared round by round. Immutable. */
 public record Pair(String variant, ForkValues variantForks, String baseline, ForkValues baselineForks,

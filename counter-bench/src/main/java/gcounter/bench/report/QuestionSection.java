@@ -1,6 +1,8 @@
 package gcounter.bench.report;
 
 import gcounter.bench.experiment.Quantity;
+import gcounter.bench.results.Score;
+import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Drawing;

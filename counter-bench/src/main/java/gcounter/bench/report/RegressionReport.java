@@ -1,7 +1,9 @@
 package gcounter.bench.report;
 
 import gcounter.bench.report.Advantage.Kind;
-import gcounter.bench.report.Regressions.Change;
+import gcounter.bench.results.Regressions;
+import gcounter.bench.results.Regressions.Change;
+import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Numbers;

@@ -1,5 +1,8 @@
 package gcounter.bench.report;
 
+import gcounter.bench.results.Score;
+import gcounter.bench.results.ScoreGroup;
+import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Drawing;
@@ -20,11 +23,11 @@ final class VariantSection {
 
     /** @param scores those of a run with variants */
     VariantSection(List<Score> scores) {
-        this.param = Comparison.variantsOf(scores);
-        Comparison.of(scores).forEach(this::add);
+        this.param = ScoreGroup.variantsOf(scores);
+        ScoreGroup.of(scores).forEach(this::add);
     }
 
-    private void add(Comparison comparison) {
+    private void add(ScoreGroup comparison) {
         Score first = comparison.first();
         String heading = first.keyWithout(param);
         String decisive = comparison.decisive(first);
@@ -52,7 +55,7 @@ final class VariantSection {
                 "unit", "#range", "#forks", "#bytes/op"), rows).withoutEmptyColumns()));
     }
 
-    private Optional<Pair> pair(Comparison comparison, Score score, String figure) {
+    private Optional<Pair> pair(ScoreGroup comparison, Score score, String figure) {
         return Optional.of(score).filter(one -> !one.equals(comparison.first())).map(comparison::reference)
                 .filter(baseline -> baseline.values(figure) != null)
                 .map(baseline -> new Pair(comparison.name(score), score.in(baseline.unit()).values(figure),

@@ -1,6 +1,5 @@
 /**
- * Reads results in JMH's JSON, and reports on them: {@code BenchReport} for one run, {@code Regressions} for two.
- * One thread, after the run.
- * Knows JMH's file format and the names of the benchmarks, and runs nothing.
+ * Presents results as text and as HTML: {@link BenchReport} for one run, {@link RegressionReport} for two. Main
+ * thread.
  */
 package gcounter.bench.report;

@@ -6,7 +6,7 @@ import gcounter.bench.experiment.Answer;
 import gcounter.bench.experiment.Conclusion;
 import gcounter.bench.experiment.Difference;
 import gcounter.bench.experiment.Phase;
-import gcounter.bench.experiment.Ratio;
+import gcounter.bench.stats.Ratio;
 import gcounter.maelstrom.plot.Numbers;
 import java.util.EnumMap;
 import java.util.List;

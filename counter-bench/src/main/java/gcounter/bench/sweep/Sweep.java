@@ -6,7 +6,7 @@ import gcounter.bench.experiment.ExperimentException;
 import gcounter.bench.experiment.Explanation;
 import gcounter.bench.experiment.Group;
 import gcounter.bench.experiment.Rounds;
-import gcounter.bench.experiment.StoppingRule;
+import gcounter.bench.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.profile.Profile;

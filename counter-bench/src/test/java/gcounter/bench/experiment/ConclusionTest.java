@@ -3,6 +3,8 @@ package gcounter.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import gcounter.bench.stats.Ratio;
+import gcounter.bench.stats.StoppingRule;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

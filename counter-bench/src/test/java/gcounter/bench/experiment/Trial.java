@@ -1,5 +1,7 @@
 package gcounter.bench.experiment;
 
+import gcounter.bench.stats.Ratio;
+import gcounter.bench.stats.StoppingRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

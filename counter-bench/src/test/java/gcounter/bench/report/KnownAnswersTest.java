@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.bench.results.JmhEntry;
+import gcounter.bench.results.Regressions;
+import gcounter.bench.results.Results;
+import gcounter.bench.results.Score;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

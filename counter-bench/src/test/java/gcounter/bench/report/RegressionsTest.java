@@ -2,6 +2,11 @@ package gcounter.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.results.Regressions;
+import gcounter.bench.results.Results;
+import gcounter.bench.results.Sample;
+import gcounter.bench.results.Score;
+import gcounter.bench.stats.ForkValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,10 @@ package gcounter.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.results.Regressions;
+import gcounter.bench.results.Results;
+import gcounter.bench.results.Sample;
+import gcounter.bench.results.Score;
 import gcounter.bench.sweep.SampleSweep;
 import java.io.File;
 import java.io.IOException;

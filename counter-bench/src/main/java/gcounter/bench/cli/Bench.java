@@ -1,0 +1,132 @@
+package gcounter.bench.cli;
+
+import gcounter.bench.Home;
+import gcounter.bench.report.BenchReport;
+import gcounter.bench.results.Environment;
+import gcounter.bench.results.Results;
+import gcounter.bench.runner.Experiment;
+import gcounter.bench.runner.MachineLock;
+import gcounter.maelstrom.cli.OptionRules;
+import gcounter.node.ProgramVersion;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.List;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.VerboseMode;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The entry point of {@code counter-bench/bench}, with its small commands. Main thread. */
+@Command(name = "bench", mixinStandardHelpOptions = true, versionProvider = ProgramVersion.class,
+        synopsisSubcommandLabel = "COMMAND",
+        description = {"Measures the parts of the counter beside their baselines, with JMH, and says what the figures"
+            + " show.", ""},
+        footer = {"", "A run leaves results.json (JMH's format), results.environment.json, report.html, report.txt,"
+            + " plots/ and jmh.log in store/bench/<time>, or where --out says."})
+public final class Bench {
+    static final String OUT_HELP = "Where the files go; store/bench/<time> when not given.";
+
+    private static final int BAD_ARGUMENTS = 254;
+    private static final int FAILED = 255;
+    /** A few combinations for each question, and as few forks as give an interval. */
+    private static final String[] QUICK = {".", "-f", "3", "-wi", "1", "-i", "1", "-p", "window=4096", "-p",
+        "storeMicros=1000", "-p", "requests=900"};
+
+    private final BenchContext context;
+
+    private Bench(BenchContext context) {
+        this.context = context;
+    }
+
+    public static void main(String[] args) {
+        MachineLock.takeFromJmh();
+        System.exit(execute(Home.path(), System.out, System.err, args));
+    }
+
+    /** @param home the repository */
+    static int execute(Path home, PrintStream out, PrintStream err, String... args) {
+        return execute(new BenchContext(home, out, err, null), args);
+    }
+
+    static CommandLine commandLine(BenchContext context) {
+        return new CommandLine(new Bench(context))
+                .addSubcommand(RunCommand.commandLine(context))
+                .addSubcommand(new CompareCommand(context.out(), context.err()))
+                .addSubcommand(new FullCommand(context))
+                .addSubcommand(new CalibrateCommand(context))
+                .addSubcommand(new ReadmeCommand(context));
+    }
+
+    private static int execute(BenchContext context, String... args) {
+        PrintStream err = context.err();
+        CommandLine commandLine = commandLine(context);
+        commandLine.setOut(new PrintWriter(context.out(), true, Charset.defaultCharset()))
+                .setErr(new PrintWriter(err, true, Charset.defaultCharset()));
+        commandLine.setParameterExceptionHandler((e, given) -> {
+            err.println("bench: " + e.getMessage() + "; see bench --help");
+            return BAD_ARGUMENTS;
+        });
+        commandLine.setExecutionExceptionHandler((e, command, parsed) -> {
+            boolean isMistake = e instanceof CommandLineOptionException
+                    || e instanceof OptionRules.InvalidOptionException;
+            if (!(isMistake || e instanceof IOException)) {
+                throw e;
+            }
+            err.println("bench: " + e.getMessage());
+            return isMistake ? BAD_ARGUMENTS : FAILED;
+        });
+        if (args.length == 0) {
+            commandLine.usage(err);
+            return BAD_ARGUMENTS;
+        }
+        return commandLine.execute(args);
+    }
+
+    @Command(name = "quick", mixinStandardHelpOptions = true, sortOptions = false,
+            description = "Every question, with few combinations and three forks: five minutes on two cores.")
+    int quick(@Option(names = "--out", paramLabel = "DIR", description = OUT_HELP) Path directory) throws Exception {
+        context.measure(context.directory(directory), new Experiment(List.of("quick"),
+                List.of(new CommandLineOptions(QUICK)), null));
+        return 0;
+    }
+
+    @Command(name = "resume", mixinStandardHelpOptions = true,
+            description = "Goes on with a run that was interrupted, or that failed, and keeps what it has measured.")
+    int resume(@Parameters(paramLabel = "DIR", description = "The run's directory.") Path directory) throws Exception {
+        Environment environment = Environment.read(Results.environmentOf(Results.fileOf(directory)));
+        if (environment == null || environment.arguments().isEmpty()) {
+            throw new IOException(directory + " does not say what was run there: start it again with its command");
+        }
+        return execute(new BenchContext(context.home(), context.out(), context.err(), directory),
+                environment.arguments().toArray(String[]::new));
+    }
+
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "The benchmarks with their parameters.")
+    int list() throws Exception {
+        CommandLineOptions all = new CommandLineOptions();
+        new Runner(all, OutputFormatFactory.createFormatInstance(context.out(), VerboseMode.NORMAL))
+                .listWithParams(all);
+        return 0;
+    }
+
+    @Command(name = "report", mixinStandardHelpOptions = true, sortOptions = false,
+            description = "Writes the report on stored results.")
+    int report(@Parameters(paramLabel = "RESULTS",
+                    description = "A file of results, by bench or by JMH, or the directory of a run.") Path results,
+            @Option(names = "--out", paramLabel = "DIR",
+                    description = "Where the report goes; beside the results when not given.") Path directory)
+            throws Exception {
+        Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
+        BenchReport.write(Results.read(results), target);
+        context.out().println("Report: " + target.resolve("report.html"));
+        return 0;
+    }
+}

@@ -1,0 +1,154 @@
+package gcounter.bench.cli;
+
+import gcounter.bench.baseline.Handicap;
+import gcounter.bench.experiment.Conclusion;
+import gcounter.bench.experiment.ExperimentResult;
+import gcounter.bench.experiment.Explanation;
+import gcounter.bench.results.Results;
+import gcounter.bench.results.Score;
+import gcounter.bench.runner.BenchmarkRun;
+import gcounter.bench.runner.BuiltVariant;
+import gcounter.bench.runner.Calibration;
+import gcounter.bench.runner.EnvironmentProbe;
+import gcounter.bench.runner.Experiment;
+import gcounter.bench.runner.RunDirectory;
+import gcounter.bench.stats.Ratio;
+import gcounter.bench.stats.StoppingRule;
+import gcounter.bench.wholenode.NodeBenchmark;
+import gcounter.maelstrom.cli.OptionRules;
+import gcounter.maelstrom.cli.TimeSpan;
+import gcounter.maelstrom.plot.TextTable;
+import gcounter.maelstrom.profile.Profile;
+import gcounter.maelstrom.program.NodeJvm;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The command {@code bench calibrate}: runs experiments whose result is known beforehand. Main thread. */
+@Command(name = "calibrate", mixinStandardHelpOptions = true, sortOptions = false,
+        description = {"Shows whether experiments can be trusted on this machine: compares the node with itself, and"
+            + " with a node that takes more CPU time on purpose.",
+            "Each is an experiment as 'bench run NodeBenchmark --rev' makes it. The same command with the same --out"
+            + " keeps the experiments that are done.",
+            "Exits 0 when the node equalled itself in 19 of 20 experiments, and the slower one and its guilty"
+            + " function were each found in 9 of 10. Exits 1 otherwise.", ""})
+final class CalibrateCommand implements Callable<Integer> {
+    private static final int NOT_PASSED = 1;
+    private static final int EXPLAINED_PERCENT = 10;
+    private static final double PERCENT = 100;
+    private static final String BENCHMARK = "NodeBenchmark -p node=counter -p mix=mixed -p window=4096"
+            + " -jvmArgsAppend -D" + NodeBenchmark.WARM_ONLY + "=true";
+    /** Half the usual iterations are enough for the larger slowdown. */
+    private static final String SHORT_BENCHMARK = BENCHMARK + " -i 10";
+
+    @Option(names = "--same", paramLabel = "N", defaultValue = "20",
+            description = "How often to compare the node with itself. Default: ${DEFAULT-VALUE}")
+    private int same;
+
+    @Option(names = "--slower", paramLabel = "N", defaultValue = "10",
+            description = "How often to compare it with the slower one. Default: ${DEFAULT-VALUE}")
+    private int slower;
+
+    @Option(names = "--percent", paramLabel = "N", defaultValue = "5",
+            description = "How much more CPU time the slower one takes. Default: ${DEFAULT-VALUE}")
+    private int percent;
+
+    @Option(names = "--explained", paramLabel = "N", defaultValue = "10",
+            description = "How often to compare it with a node that takes 10 %% more, and to look for the guilty"
+                + " function in the first three rows of --profile cpu. Default: ${DEFAULT-VALUE}")
+    private int explained;
+
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "90s", converter = TimeSpan.class,
+            description = "How long the rounds of each experiment may take. Default: ${DEFAULT-VALUE}")
+    private Duration budget;
+
+    @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
+    private Path wanted;
+
+    private final BenchContext context;
+
+    CalibrateCommand(BenchContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException, CommandLineOptionException {
+        OptionRules.require(Math.min(same, Math.min(slower, explained)) >= 0 && same + slower + explained > 0,
+                "--same, --slower and --explained can't be negative, and one of them has to be more than 0");
+        OptionRules.requireRange("--percent", percent, 0, Integer.MAX_VALUE);
+        Path directory = context.directory(wanted).path();
+        EnvironmentProbe surroundings = new EnvironmentProbe(context.home());
+        List<Score> scores = new ArrayList<>();
+        // The kinds take turns, so that a noisy hour affects all alike.
+        for (int number = 1; number <= Math.max(same, Math.max(slower, explained)); number++) {
+            if (number <= same) {
+                scores.add(experiment("same", 0, null, number, directory));
+            }
+            if (number <= slower) {
+                scores.add(experiment("slower", percent, null, number, directory));
+            }
+            if (number <= explained) {
+                scores.add(experiment("explained", EXPLAINED_PERCENT, Profile.cpu, number, directory));
+            }
+        }
+        new Results(scores, surroundings.environment(command(), List.of(), List.of(), Duration.ZERO))
+                .write(directory.resolve(Results.FILE));
+        List<List<String>> rows = Calibration.rows(scores);
+        context.out().println("\n" + TextTable.of(rows.get(0), rows.subList(1, rows.size()))
+                + "\nTo put this into the READMEs: counter-bench/bench readme --from " + directory);
+        return Calibration.isPassed(scores) ? 0 : NOT_PASSED;
+    }
+
+    private String command() {
+        return "bench calibrate --same " + same + " --slower " + slower + " --percent " + percent + " --explained "
+                + explained + " --budget " + budget.toSeconds() + "s";
+    }
+
+    private Score experiment(String kind, int handicap, Profile profile, int number, Path directory)
+            throws IOException, InterruptedException, CommandLineOptionException {
+        String name = String.format(Locale.ROOT, "%s-%02d", kind, number);
+        ExperimentResult answers = measure(handicap, profile, directory.resolve(name));
+        Ratio ratio = answers.all().get(0).decisive().ratio();
+        int row = 1 + answers.explanations().stream().flatMap(why -> why.changes().stream())
+                .map(Explanation.Change::function).toList().indexOf(Handicap.FUNCTION);
+        String blame = profile == null ? "" : "; " + Handicap.FUNCTION + (row > 0 ? " in row " + row : " is missing");
+        context.out().printf(Locale.ROOT, "%s: %s, %.3f times (%.3f to %.3f) after %d rounds%s%n", name,
+                Calibration.word(Conclusion.of(ratio).kind()), ratio.value(), ratio.low(), ratio.high(),
+                ratio.rounds(), blame);
+        return Calibration.score(handicap, number, ratio, profile == null ? OptionalInt.empty() : OptionalInt.of(row));
+    }
+
+    /** Runs an experiment silently. One that is done already is resumed without a budget, which only reads it. */
+    private ExperimentResult measure(int handicap, Profile profile, Path place)
+            throws IOException, InterruptedException, CommandLineOptionException {
+        Path unfinished = Files.createDirectories(place).resolve("unfinished");
+        boolean isDone = Files.exists(place.resolve("report.html")) && !Files.exists(unfinished);
+        String[] jmh = (profile == null ? BENCHMARK : SHORT_BENCHMARK).split(" ");
+        Experiment experiment = new Experiment(List.of(), List.of(new CommandLineOptions(jmh)),
+                List.of(variant("a", 0), variant("b", handicap)), profile,
+                StoppingRule.within(isDone ? Duration.ZERO : budget));
+        PrintStream silence = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        Files.writeString(unfinished, "");
+        BenchmarkRun run = new BenchmarkRun(experiment, context.home(), new RunDirectory(place, true), silence);
+        Results results = run.measure();
+        Files.delete(unfinished);
+        return results.answers(place);
+    }
+
+    private static BuiltVariant variant(String name, int handicap) {
+        return new BuiltVariant(name, null, new NodeJvm(null, Handicap.option(handicap / PERCENT)));
+    }
+}

@@ -1,0 +1,59 @@
+package gcounter.bench.cli;
+
+import gcounter.bench.readme.FigureTable;
+import gcounter.bench.readme.Readmes;
+import gcounter.bench.results.Results;
+import gcounter.bench.runner.RunDirectory;
+import gcounter.bench.stats.StoppingRule;
+import gcounter.maelstrom.cli.TimeSpan;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code bench full}: measures all figures, and updates the READMEs and the committed results. Main thread. */
+@Command(name = "full", mixinStandardHelpOptions = true, sortOptions = false,
+        description = {"Every question, the workbench and the daemon: 35 minutes on two cores.",
+            "Then writes the tables of the READMEs and counter-bench/results."})
+final class FullCommand implements Callable<Integer> {
+    /** The files of a run that are committed. */
+    private static final List<String> KEPT = List.of(Results.FILE, "results.environment.json", "report.txt",
+            "report.html", "plots/add-path.svg", "plots/node.svg");
+
+    @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
+    private Path wanted;
+
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "30m", converter = TimeSpan.class,
+            description = "How long the benchmarks may take; the workbench and the daemon take 4m more. Default: 30m")
+    private Duration budget;
+
+    private final BenchContext context;
+
+    FullCommand(BenchContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Readmes readmes = new Readmes(context.home());
+        List<FigureTable> tables = readmes.tables(List.of());
+        RunDirectory directory = context.directory(wanted);
+        List<Results> results = ReadmeCommand.measure(context, directory,
+                Stream.concat(Stream.of(FigureTable.QUESTIONS), tables.stream()).toList(),
+                List.of("full", "--budget", budget.toSeconds() + "s"), StoppingRule.forMany(budget));
+        readmes.draw(tables.stream().filter(table -> results.stream().anyMatch(table::isIn)).toList(), results,
+                context.out());
+        Path kept = context.home().resolve(Readmes.RESULTS);
+        Files.createDirectories(kept.resolve("plots"));
+        for (String file : KEPT) {
+            Files.copy(directory.path().resolve(file), kept.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+        }
+        context.out().println("Kept: " + kept);
+        return 0;
+    }
+}

@@ -1,0 +1,87 @@
+package gcounter.bench.cli;
+
+import gcounter.bench.readme.FigureTable;
+import gcounter.bench.readme.Readmes;
+import gcounter.bench.readme.WorkbenchRuns;
+import gcounter.bench.results.Results;
+import gcounter.bench.runner.Experiment;
+import gcounter.bench.runner.RunDirectory;
+import gcounter.bench.stats.StoppingRule;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code bench readme}: updates the figures in the READMEs, from a new run or from earlier ones. Main thread. */
+@Command(name = "readme", mixinStandardHelpOptions = true, sortOptions = false,
+        description = {"Measures the figures that the READMEs quote, and rewrites each table between its lines"
+            + " <!-- figures: NAME --> and <!-- end -->.",
+            "NAME: speed, add-path, questions (all benchmarks), workbench, daemon. 'bench full' does all.", ""})
+final class ReadmeCommand implements Callable<Integer> {
+    @Option(names = "--table", paramLabel = "NAME",
+            description = "Only this table; may be repeated. Default: all that a README has.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(names = "--from", paramLabel = "RESULTS.json", arity = "1..*",
+            description = "Measures nothing, but takes the figures from these runs.")
+    private List<Path> files = new ArrayList<>();
+
+    private final BenchContext context;
+
+    ReadmeCommand(BenchContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Readmes readmes = new Readmes(context.home());
+        List<FigureTable> tables = readmes.tables(names);
+        List<Results> results = new ArrayList<>();
+        for (Path file : files) {
+            results.add(Results.read(file));
+        }
+        if (files.isEmpty()) {
+            List<String> arguments = new ArrayList<>(List.of("readme"));
+            names.forEach(name -> arguments.addAll(List.of("--table", name)));
+            results.addAll(measure(context, context.directory(null), tables, arguments, null));
+        }
+        if (names.isEmpty()) {
+            tables = tables.stream().filter(table -> results.stream().anyMatch(table::isIn)).toList();
+        }
+        if (tables.isEmpty()) {
+            throw new IOException(files + " has figures for none of the READMEs' tables");
+        }
+        readmes.draw(tables, results, context.out());
+        return 0;
+    }
+
+    /**
+     * Runs the benchmarks and tests that these tables need.
+     *
+     * @param rule null for the default
+     */
+    static List<Results> measure(BenchContext context, RunDirectory directory, List<FigureTable> tables,
+            List<String> arguments, StoppingRule rule) throws Exception {
+        List<CommandLineOptions> selections = new ArrayList<>();
+        for (String line : tables.stream().flatMap(table -> table.selections().stream()).distinct().toList()) {
+            selections.add(new CommandLineOptions(line.split(" ")));
+        }
+        List<Results> results = new ArrayList<>();
+        if (!selections.isEmpty()) {
+            results.add(context.measure(directory, new Experiment(arguments, selections, rule)));
+        }
+        WorkbenchRuns runs = new WorkbenchRuns(context.home(), directory.path(), context.err());
+        String command = "bench " + String.join(" ", arguments);
+        if (tables.contains(FigureTable.WORKBENCH)) {
+            results.add(runs.tests(command));
+        }
+        if (tables.contains(FigureTable.DAEMON)) {
+            results.add(runs.daemon(command));
+        }
+        return results;
+    }
+}

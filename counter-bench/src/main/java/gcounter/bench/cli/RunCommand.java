@@ -1,0 +1,147 @@
+package gcounter.bench.cli;
+
+import gcounter.bench.experiment.Answer;
+import gcounter.bench.experiment.ExperimentResult;
+import gcounter.bench.experiment.Variant;
+import gcounter.bench.experiment.VariantFlags;
+import gcounter.bench.runner.BuiltVariant;
+import gcounter.bench.runner.Experiment;
+import gcounter.bench.runner.RunDirectory;
+import gcounter.bench.stats.StoppingRule;
+import gcounter.maelstrom.cli.ExitStatus;
+import gcounter.maelstrom.cli.OptionRules;
+import gcounter.maelstrom.cli.TimeSpan;
+import gcounter.maelstrom.profile.Profile;
+import gcounter.maelstrom.program.Revision;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.VerboseMode;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The command {@code bench run}: runs any benchmarks, with JMH's own options. Main thread. */
+@Command(name = "run", sortOptions = false,
+        description = {"Any benchmarks, chosen and set up with JMH's own patterns and options.",
+            "For example, two add paths; and your changes against the last commit:",
+            "  bench run AddPathBenchmark.handlers4 -p path=node,lock -f 3",
+            "  bench run NodeBenchmark --rev before=HEAD --budget 5m --profile cpu"})
+final class RunCommand implements Callable<Integer> {
+    @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
+    private Path directory;
+
+    @Option(names = "--budget", paramLabel = "TIME", converter = TimeSpan.class,
+            description = "How long it may take, such as 90s or 10m. Default: a minute for each comparison, and five at"
+                + " the least. With -f, the number of forks decides.")
+    private Duration budget;
+
+    @Mixin
+    private final VariantFlags variants = new VariantFlags();
+
+    @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
+            description = "After the rounds, draw flame graphs of the variants and of their differences: cpu, alloc or"
+                + " lock. cpu also lists the functions that changed most. Default: none")
+    private Profile profile;
+
+    @Option(names = "--bisect", description = ExperimentResult.BISECT_HELP)
+    private boolean bisect;
+
+    @Option(names = {"-h", "--help"}, description = "Show this help, and JMH's options.")
+    private boolean help;
+
+    @Parameters(paramLabel = "PATTERN [JMH OPTIONS]", description = "JMH's patterns and options.")
+    private List<String> jmh = new ArrayList<>();
+
+    @Spec
+    private CommandSpec spec;
+
+    private final BenchContext context;
+
+    private RunCommand(BenchContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        CommandLineOptions options = new CommandLineOptions(jmh.toArray(String[]::new));
+        if (help) {
+            spec.commandLine().usage(context.out());
+            context.out().println("\nJMH's options:\n");
+            options.showHelp();
+        } else if (!printList(options)) {
+            if (options.getIncludes().isEmpty()) {
+                throw new CommandLineOptionException("which benchmarks? Give a part of their names, or . for all;"
+                        + " bench list shows them");
+            }
+            if (options.getWarmupMode().hasValue() && options.getWarmupMode().get().isBulk()) {
+                throw new CommandLineOptionException("-wm " + options.getWarmupMode().get() + " is not possible,"
+                        + " because each comparison has forks of its own;"
+                        + " -wmb PATTERN names what is to be warmed up in them");
+            }
+            if (!options.shouldFailOnError().orElse(true)) {
+                throw new CommandLineOptionException("-foe false is not possible, because a comparison needs all of its"
+                        + " variants; -e PATTERN leaves a benchmark out");
+            }
+            return run(options);
+        }
+        return 0;
+    }
+
+    private int run(CommandLineOptions options) throws Exception {
+        List<Variant> wanted = variants.variants();
+        OptionRules.require(!bisect || wanted.size() > 1, "--bisect needs a variant to compare with, such as --rev");
+        if (!wanted.contains(Variant.NONE) && options.getForkCount().orElse(1) == 0) {
+            throw new CommandLineOptionException("-f 0 is not possible with --rev, --jdk or --java-opts, because each"
+                    + " variant needs processes of its own");
+        }
+        RunDirectory files = context.directory(directory);
+        List<BuiltVariant> built;
+        try {
+            built = BuiltVariant.of(wanted, context.home(), context.err()::println);
+        } catch (Revision.BuildException e) {
+            context.err().println("bench: " + e.getMessage());
+            return bisect && e.isBrokenRevision() ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
+        }
+        List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
+        ExperimentResult answers = context.answer(files, new Experiment(typed, List.of(options), built, profile,
+                budget == null ? null : StoppingRule.within(budget)));
+        if (profile == null) {
+            answers.profileHint("counter-bench/bench", typed).ifPresent(context.err()::println);
+        }
+        return bisect ? answers.bisectStatus() : 0;
+    }
+
+    /** Prints the list that one of JMH's options asks for. Returns false if none does. */
+    private boolean printList(CommandLineOptions options) throws Exception {
+        Runner runner = new Runner(options,
+                OutputFormatFactory.createFormatInstance(context.out(), VerboseMode.NORMAL));
+        if (options.shouldList()) {
+            runner.list();
+        } else if (options.shouldListWithParams()) {
+            runner.listWithParams(options);
+        } else if (options.shouldListProfilers()) {
+            options.listProfilers();
+        } else if (options.shouldListResultFormats()) {
+            options.listResultFormats();
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** JMH's options begin with one dash, and are not picocli's. */
+    static CommandLine commandLine(BenchContext context) {
+        return new CommandLine(new RunCommand(context)).setUnmatchedOptionsArePositionalParams(true);
+    }
+}

@@ -1,0 +1,52 @@
+package gcounter.bench.runner;
+
+import gcounter.bench.experiment.Explanation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/**
+ * The directory with the files of a run. Immutable.
+ *
+ * @param isResumed whether the run goes on with the results in it
+ */
+public record RunDirectory(Path path, boolean isResumed) {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
+
+    /**
+     * Creates the directory for a new run.
+     *
+     * @param wanted null for {@code store/bench/<time>}, which becomes {@code latest} at once, even if the run fails
+     */
+    public static RunDirectory fresh(Path wanted) throws IOException {
+        if (wanted != null) {
+            return new RunDirectory(Files.createDirectories(wanted), false);
+        }
+        Path path = Files.createDirectories(Path.of("store", "bench", TIME.format(LocalDateTime.now(ZoneOffset.UTC))));
+        Path latest = path.resolveSibling("latest");
+        Files.deleteIfExists(latest);
+        Files.createSymbolicLink(latest, path.getFileName());
+        return new RunDirectory(path, false);
+    }
+
+    /** Deletes the report and the flame graphs of an earlier run, which could be mistaken for those of this one. */
+    void removeEarlierReport() throws IOException {
+        if (isResumed) {
+            return;
+        }
+        Files.deleteIfExists(path.resolve("report.html"));
+        Files.deleteIfExists(path.resolve("report.txt"));
+        Path parent = path.resolve(Explanation.DIRECTORY);
+        if (Files.isDirectory(parent)) {
+            try (var graphs = Files.newDirectoryStream(parent, "*-{cpu,alloc,lock}.html")) {
+                for (Path graph : graphs) {
+                    Files.delete(graph);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package gcounter.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.bench.readme.WorkbenchRuns;
+import gcounter.bench.results.Environment;
+import gcounter.bench.results.Results;
+import gcounter.bench.results.Score;
+import gcounter.bench.runner.Calibration;
+import gcounter.bench.stats.ForkValues;
+import gcounter.bench.stats.Ratio;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From canned results to the tables of the READMEs in a repository of its own. */
+class ReadmeCommandTest {
+    @TempDir
+    private Path home;
+
+    private final List<Score> scores = new ArrayList<>();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    private int readme(String... args) {
+        List<String> all = new ArrayList<>(List.of("readme"));
+        all.addAll(List.of(args));
+        err.reset();
+        return Bench.execute(home, new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8), all.toArray(String[]::new));
+    }
+
+    private static String place(String table) {
+        return "<!-- figures: " + table + " -->\nSTALE\n<!-- end -->\n";
+    }
+
+    private Path write(String file, String text) throws IOException {
+        Path path = home.resolve(file);
+        Files.createDirectories(path.getParent());
+        return Files.writeString(path, text);
+    }
+
+    private String results() throws IOException {
+        Path file = home.resolve("canned.json");
+        new Results(scores, new Environment("bench readme", "abc1234", "2026-01-02T03:04:05Z", 60,
+                "2 processors, Linux 6, Java 17", List.of("-XX:+UseSerialGC"), "1.37", 0, 0, 0.2, 0, 0, List.of()))
+                .write(file);
+        return file.toString();
+    }
+
+    private void speed(String... nodes) {
+        for (String node : nodes) {
+            add("ColdBenchmark.requests", 0, Map.of("node", node),
+                    Map.of("cpu", 50.0, "started", 60.0, "p50", 70.0, "start", 80.0));
+            add("NodeBenchmark.request", 1e6, Map.of("node", node, "mix", "adds", "window", "64"), Map.of());
+            add("NodeBenchmark.request", 2e6, Map.of("node", node, "mix", "adds", "window", "4096"), Map.of());
+            add("NodeBenchmark.request", 3e6, Map.of("node", node, "mix", "mixed", "window", "4096"), Map.of());
+            add("OneAddBenchmark.add", 9, Map.of("node", node), Map.of("p50", 11.0, "p99", 22.0));
+        }
+    }
+
+    private void add(String benchmark, double score, Map<String, String> params, Map<String, Double> others) {
+        String unit = benchmark.startsWith("Node") ? "ops/s" : "us/op";
+        scores.add(Score.single("gcounter.bench.wholenode." + benchmark, params, unit, score, others));
+    }
+
+    @Test
+    void drawsTablesBetweenTheirMarkers() throws Exception {
+        Path first = write("README.md", "Before `<!-- figures: none -->`\n\n" + place("speed") + "\nAfter\n");
+        Path second = write("a module/README.md", place("speed"));
+        Path other = write("another/README.md", "No figures.\n");
+        speed("floor", "counter", "mutex", "cas_per_add");
+        assertThat(readme("--from", results())).as(err::toString).isZero();
+        assertThat(first).content()
+                .startsWith("Before `<!-- figures: none -->`\n\n<!-- figures: speed -->\n"
+                        + "Compared with mutex-node, the whole node is")
+                .contains("src=\"counter-bench/results/plots/overview.svg")
+                .contains("Measured on 2026-01-02 by `counter-bench/bench readme` at commit abc1234:"
+                        + " 2 processors, Linux 6, Java 17, `-XX:+UseSerialGC`.")
+                .contains("20 % of the machine was used by other programs.")
+                .endsWith("\n<!-- end -->\n\nAfter\n").doesNotContain("STALE");
+        assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
+        assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
+                .contains("adds, 64 in flight", "Latency of one add, p50", "cas-per-add-node", "floor-node");
+        assertThat(other).content().isEqualTo("No figures.\n");
+    }
+
+    @Test
+    void drawsTheAddPathAndTheQuestions() throws Exception {
+        Path file = write("README.md", place("questions") + place("add-path"));
+        for (String path : List.of("node", "lock")) {
+            scores.add(new Score("gcounter.bench.addpath.AddPathBenchmark.handlers4", "thrpt", 4,
+                    Map.of("path", path, "burst", "1"), "ops/us",
+                    Map.of(Score.MEAN, new ForkValues(path.equals("node") ? 60 : 20))));
+        }
+        assertThat(readme("--from", results())).as(err::toString).isZero();
+        assertThat(file).content()
+                .contains("| The contended add path: 4 handlers | can't tell (3.00× better, no interval)"
+                        + " | `lock` | 60 | 20 | ops/µs |")
+                .contains("""
+                        | adds/µs | 4 handlers |
+                        | --- | ---: |
+                        | node | 60 |
+                        | lock | 20 |
+                        """);
+    }
+
+    @Test
+    void drawsTestsOfTheWorkbenchAndTheDaemon() throws Exception {
+        Path file = write("README.md", place("workbench") + place("daemon"));
+        for (String flags : WorkbenchRuns.FLAGS) {
+            scores.add(Score.single(WorkbenchRuns.TEST, Map.of("flags", flags), "operations/s", 99.7,
+                    Map.of("p50", 1.25, "p99", 6.4, "messages", 0.75)));
+        }
+        scores.add(Score.single(WorkbenchRuns.LOAD, Map.of("flags", WorkbenchRuns.LOAD_FLAGS), "operations/s", 99_000,
+                Map.of("p50", 1.5, "p99", 7.0, "cpu", 2.5)));
+        assertThat(readme("--from", results())).as(err::toString).isZero();
+        assertThat(file).content().contains(" --nemesis partition` | 99.7 | 1.25 / 6.4 ms | 0.75 |\n")
+                .contains("` | 99,000 | 1.5 / 7 ms | 2.5 µs |\n");
+    }
+
+    @Test
+    void drawsTheCalibration() throws Exception {
+        Path file = write("README.md", place("calibration"));
+        scores.add(Calibration.score(0, 1, new Ratio(1.01, 0.99, 1.03, 9),
+                OptionalInt.empty()));
+        scores.add(Calibration.score(5, 1, new Ratio(1.05, 1.03, 1.07, 8),
+                OptionalInt.empty()));
+        assertThat(readme("--from", results())).as(err::toString).isZero();
+        assertThat(file).content().contains("| itself | 1 | 1 | 0 | 0 | 0 | 1.010 | 9 |\n")
+                .contains("| one that takes 5 % more CPU time | 1 | 0 | 1 | 0 | 0 | 1.050 | 8 |\n");
+    }
+
+    @Test
+    void aMissingFigureLeavesEverythingAsItWas() throws Exception {
+        Path file = write("README.md", place("speed"));
+        speed("floor", "counter", "mutex");
+        assertThat(readme("--from", results())).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("bench: the table speed lacks a figure:"
+                + " NodeBenchmark, for one of counter, mutex, cas_per_add and floor;"
+                + " measure it with 'bench readme --table speed'\n");
+        assertThat(file).content().isEqualTo(place("speed"));
+    }
+
+    @Test
+    void leavesFilesAloneOutsideOfARepository() throws Exception {
+        Path file = write("another clone/README.md", place("speed"));
+        speed("floor", "counter", "mutex", "cas_per_add");
+        fails("no README has a line", "--from", results());
+        assertThat(file).content().isEqualTo(place("speed"));
+    }
+
+    @Test
+    void mistakesAreNamed() throws Exception {
+        speed("counter");
+        String results = results();
+        fails("no README has a line <!-- figures: NAME -->", "--from", results);
+        write("README.md", place("speeed"));
+        fails("README.md has figures called \"speeed\", which is none of [speed, add-path", "--from", results);
+        write("README.md", "<!-- figures: speed -->\n\n<!-- figures: add-path -->\n<!-- end -->\n");
+        fails("the figures \"speed\" have no end: put a line <!-- end -->", "--from", results);
+        write("README.md", place("daemon"));
+        fails("has figures for none of the READMEs' tables", "--from", results);
+        fails("the table daemon lacks a figure", "--from", results, "--table", "daemon");
+        write("README.md", place("questions"));
+        scores.clear();
+        add("NodeBenchmark.request", 1, Map.of("node", "floor", "mix", "adds", "window", "64"), Map.of());
+        fails("there are no figures for the table questions", "--from", results());
+        fails("no README has a line <!-- figures: speed -->", "--from", results, "--table", "speed");
+        fails("--table is \"fast\", which is none of", "--table", "fast");
+        fails("nothing.json can't be read", "--from", "nothing.json");
+    }
+
+    private void fails(String message, String... args) {
+        assertThat(readme(args)).as("%s", List.of(args)).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("bench: ").contains(message).hasLineCount(1);
+    }
+}

@@ -1,0 +1,59 @@
+package gcounter.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The flags, results and exit statuses of the releases b89b819 and ca01803 still work. */
+class ReleasedTest {
+    @TempDir
+    private Path directory;
+
+    private final ByteArrayOutputStream text = new ByteArrayOutputStream();
+
+    private static String results(String release, String run) {
+        return Path.of("../maelstrom/src/test/released", release, "store/bench", run, "results.json").toAbsolutePath()
+                .toString();
+    }
+
+    private int bench(String... args) {
+        PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
+        return Bench.execute(directory, out, out, args);
+    }
+
+    /** Nothing is measured, because one flag is unknown; it has to be the only one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"quick --out dir", "full --out dir", "list", "report results.json",
+        "report --out dir results.json", "compare old.json new.json", "compare --threshold 5 old.json new.json",
+        "compare --all old.json new.json", "readme --table speed --table add-path",
+        "readme --from a.json --from b.json", "full --budget 30m", "resume dir",
+        "calibrate --same 20 --slower 10 --percent 5 --budget 90s --out dir"})
+    void takesEachFlag(String line) {
+        assertThat(bench(line.replaceFirst(" |$", " --unknown ").split(" "))).isEqualTo(254);
+        assertThat(text.toString(StandardCharsets.UTF_8)).contains("Unknown option: '--unknown'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b89b819,1", "ca01803,2"})
+    void comparesResults(String release, int slower) {
+        assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
+                directory.toString())).isEqualTo(1);
+        assertThat(directory.resolve("comparison.html")).content().contains("× slower");
+        assertThat(text.toString(StandardCharsets.UTF_8)).contains(slower + " slower, 0 faster");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b89b819", "ca01803"})
+    void reportsOnResults(String release) {
+        assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(text.toString())
+                .isZero();
+        assertThat(directory.resolve("report.txt")).content().contains(release);
+    }
+}

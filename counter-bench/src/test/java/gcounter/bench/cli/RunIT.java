@@ -1,0 +1,145 @@
+package gcounter.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.bench.SmokeIT;
+import gcounter.bench.results.Results;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** Runs of a moment, in this JVM. They need the list of benchmarks that JMH's annotation processor writes. */
+@ResourceLock(SmokeIT.JMH)
+class RunIT {
+    @TempDir
+    private Path directory;
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    @BeforeAll
+    static void besideOthers() {
+        System.setProperty("jmh.ignoreLock", "true");
+    }
+
+    private int bench(String... args) {
+        out.reset();
+        err.reset();
+        return Bench.execute(directory, new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8), args);
+    }
+
+    private int run(String... more) {
+        List<String> args = new ArrayList<>(List.of("run", "AddPathBenchmark.handlers1$", "-p", "path=lock,node", "-p",
+                "burst=64", "-f", "0", "-wi", "0", "-i", "1", "-r", "10ms", "--out", directory.toString()));
+        args.addAll(List.of(more));
+        return bench(args.toArray(String[]::new));
+    }
+
+    @Test
+    void keepsWhatIsMeasuredAndResumes() throws Exception {
+        Path file = directory.resolve("results.json");
+        assertThat(run()).as(err::toString).isZero();
+        assertThat(Results.read(file).scores()).hasSize(2);
+        assertThat(file).content().contains("\"jvm\":\"java\"");
+        // As if it had been interrupted after the first case.
+        List<String> lines = Files.readAllLines(file);
+        Files.write(file, List.of("[", lines.get(1).replaceFirst(",$", ""), "]"));
+        assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
+        assertThat(Results.read(file).scores()).hasSize(2)
+                .allMatch(score -> score.values(score.figure()).forks() == 1);
+        assertThat(directory.resolve("report.txt")).content().contains("lock", "node");
+    }
+
+    @Test
+    void measuresEachOfSeveralBenchmarksByItself() throws Exception {
+        assertThat(bench("run", "AddPathBenchmark.handlers[12]$", "-p", "path=lock,node", "-p", "burst=64", "-f", "0",
+                "-wi", "0", "-i", "1", "-r", "10ms", "--out", directory.toString())).as(err::toString).isZero();
+        assertThat(Results.read(directory).scores()).hasSize(4)
+                .allMatch(score -> score.values(score.figure()).forks() == 1);
+    }
+
+    @Test
+    void wholeNodesTakeTurnsInOneFork() throws Exception {
+        assertThat(bench("run", "NodeBenchmark", "-p", "node=counter,mutex", "-p", "mix=mixed", "-p", "window=64", "-f",
+                "1", "-wi", "0", "-i", "2", "-r", "50ms", "--out", directory.toString())).as(err::toString).isZero();
+        assertThat(directory.resolve("jmh.log")).content().containsOnlyOnce("# Fork: 1 of 1")
+                .contains("# Measurement: 4 iterations, 50 ms each");
+        assertThat(Results.read(directory).scores()).extracting(score -> score.param("node"))
+                .containsExactly("counter", "mutex");
+        assertThat(Results.read(directory).scores()).allMatch(score -> score.values("nodeCpu").mean() > 0)
+                .allMatch(score -> score.values("coldCpu").mean() > 0);
+    }
+
+    @Test
+    void doesWhatJmhsOptionsSay() {
+        Path log = directory.resolve("my.log");
+        Path csv = directory.resolve("my.csv");
+        assertThat(run("-o", log.toString(), "-rf", "csv", "-rff", csv.toString(), "-prof", "gc")).as(err::toString)
+                .isZero();
+        assertThat(log).content().contains("# Measurement: 1 iterations, 10 ms each");
+        assertThat(csv).content().contains(",64,lock", ",64,node");
+        assertThat(bench("run", "-l", "NodeBenchmark")).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("NodeBenchmark.request").doesNotContain("AddPath");
+    }
+
+    private int variant(String options, String... more) {
+        return bench(Stream.concat(Stream.of("run", "AddPathBenchmark.handlers1$", "-p", "burst=64", "-f", "1", "-wi",
+                "0", "-i", "1", "-r", "10ms", "--out", directory.toString(), "--java-opts", options), Stream.of(more))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void comparesCollectorsAndPrintsTheAnswerWithItsReason() throws Exception {
+        assertThat(variant("g1=-XX:+UseG1GC", "--bisect", "--profile", "cpu")).as(err::toString).isEqualTo(125);
+        assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("Report: ",
+                "Can't tell: the speed of g1", "g1 against now", "everything else", "Differential flame graph: ");
+        assertThat(directory.resolve("report.html")).content().contains("differential flame graph");
+        String report = Files.readString(directory.resolve("report.txt"));
+        assertThat(bench("report", directory.toString())).isZero();
+        assertThat(directory.resolve("report.txt")).content().contains("everything else").isEqualTo(report);
+    }
+
+    @Test
+    void aRevisionThatDoesNotExistEndsABisect() {
+        assertThat(variant("g1=-XX:+UseG1GC", "--bisect", "--rev", "mistyped")).isEqualTo(255);
+    }
+
+    @Test
+    void namesTheOptionThatAJvmRejects() {
+        assertThat(variant("bad=-XX:+NoSuchOption")).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("Unrecognized VM option 'NoSuchOption'");
+    }
+
+    @Test
+    void saysWhereAProfilersOutputIsOrWhyThereIsNone() {
+        assertThat(run("-prof", "stack")).as(err::toString).isZero();
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("-prof is in " + directory.resolve("profiles"));
+        assertThat(directory.resolve("profiles")).isDirectoryRecursivelyContaining("glob:**/output.txt");
+        assertThat(run("-prof", "nonsense")).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("no such profiler", "--profile cpu");
+        assertThat(directory.resolve("report.html")).as("the report of the run before").doesNotExist();
+    }
+
+    @Test
+    void namesWhatIsWrong() {
+        assertThat(run("-wm", "BULK")).isEqualTo(254);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("-wm BULK");
+        assertThat(run("-foe", "false")).isEqualTo(254);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("-foe false");
+        assertThat(run("-p", "path=none")).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("bench: no add path is called \"none\"; JMH's log is");
+        assertThat(bench("run", "NoSuchBenchmark", "--out", directory.toString())).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("NoSuchBenchmark").hasLineCount(1);
+    }
+}
