@@ -1,8 +1,9 @@
 # shellcheck shell=sh disable=SC2154 # launcher.sh sets the other variables
-# Starts a node's JVM with its default options and its class-data archive. The launchers of all nodes source this file.
+# Starts a node's JVM with its default options and its class-data archive. The launchers of all nodes set $library to
+# this file's path, and source it.
 
 failure=1
-. "${script%/*}/launcher.sh"
+. "${library%/*}/launcher.sh"
 
 # The directory of the class-data archives, beside the jar.
 archives=class-data

@@ -169,7 +169,9 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         Path index = builds.resolve(tree + ".index");
         try {
             git(Map.of(INDEX, index.toString()), "read-tree", tree);
-            git(Map.of(INDEX, index.toString()), "checkout-index", "--all", "--force", "--prefix=" + directory + "/");
+            // Revisions up to 1.0.0 have links and no .gitattributes, so Windows' settings would break their launchers.
+            git(Map.of(INDEX, index.toString()), "-c", "core.autocrlf=false", "-c", "core.symlinks=true",
+                    "checkout-index", "--all", "--force", "--prefix=" + directory + "/");
         } catch (Command.Failed e) {
             throw new BuildException("git can't write " + tree + " to " + directory + ": " + e.getMessage());
         } finally {

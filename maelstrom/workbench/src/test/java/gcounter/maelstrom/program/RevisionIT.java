@@ -69,6 +69,18 @@ class RevisionIT {
     }
 
     @Test
+    void keepsLineEndsAndLinksDespiteWindowsSettings() throws Exception {
+        Files.writeString(repository.resolve("text"), "a line\n");
+        Files.createSymbolicLink(repository.resolve("link"), Path.of("text"));
+        git("add", ".");
+        git("-c", "user.name=a", "-c", "user.email=a", "commit", "-qm", "third");
+        git("config", "core.autocrlf", "true");
+        git("config", "core.symlinks", "false");
+
+        assertThat(Files.readString(revisions.build("HEAD", ".").resolve("link"))).isEqualTo("a line\n");
+    }
+
+    @Test
     void rejectsWhatIsNoRevision() {
         assertThatThrownBy(() -> revisions.build("nonsense", ".")).isInstanceOf(Revision.BuildException.class)
                 .hasMessage("'nonsense' is no revision of " + repository + ".");

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -34,12 +33,17 @@ enum Release {
         return new ObjectMapper().readTree(path(file).toFile());
     }
 
-    /** Copies the store, links included, so that a test may change it. */
+    /** Copies the store, so that a test may change it. Adds the links, which not every clone could hold. */
     void copyStore(Path to) throws IOException {
         Path from = path("store");
         try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : (Iterable<Path>) files::iterator) {
-                Files.copy(file, to.resolve(from.relativize(file).toString()), LinkOption.NOFOLLOW_LINKS);
+            for (Path file : files.toList()) {
+                Path copy = Files.copy(file, to.resolve(from.relativize(file)));
+                Path parent = copy.getParent();
+                if (parent.endsWith("g-counter")) {
+                    Files.createSymbolicLink(parent.resolve("latest"), copy.getFileName());
+                    Files.createSymbolicLink(parent.resolveSibling("latest"), parent.getParent().relativize(copy));
+                }
             }
         }
     }

@@ -1,1 +1,0 @@
-../maelstrom/node.sh
