@@ -136,7 +136,7 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The baselines start as the node does, with a class-data archive. -->
+            <!-- Each baseline starts as the node does, with a class-data archive of its own. -->
             <id>class-data-archive</id>
             <phase>package</phase>
             <goals>
@@ -144,20 +144,24 @@
             </goals>
             <configuration>
               <target>
+                <macrodef name="archive">
+                  <attribute name="launcher"/>
+                  <attribute name="program"/>
+                  <sequential>
+                    <exec executable="${project.basedir}/../counter-node/src/build/archive-classes">
+                      <arg value="${java.home}"/>
+                      <arg value="${project.build.directory}/counter-bench-app.jar"/>
+                      <arg value="${project.build.directory}/class-data/@{launcher}${java.home}"/>
+                      <arg line="gcounter.bench.baseline.@{program}"/>
+                    </exec>
+                  </sequential>
+                </macrodef>
                 <delete dir="${project.build.directory}/class-data"/>
-                <exec executable="${project.basedir}/../counter-node/src/build/archive-classes">
-                  <arg value="${java.home}"/>
-                  <arg value="${project.build.directory}/counter-bench-app.jar"/>
-                  <arg value="${project.build.directory}/class-data${java.home}"/>
-                  <arg value="gcounter.bench.baseline.MutexNode"/>
-                  <arg value="mutex"/>
-                </exec>
-                <exec executable="${project.basedir}/../counter-node/src/build/archive-classes">
-                  <arg value="${java.home}"/>
-                  <arg value="${project.build.directory}/counter-bench-app.jar"/>
-                  <arg value="${project.build.directory}/class-data/locked${java.home}"/>
-                  <arg value="gcounter.bench.baseline.LockedNode"/>
-                </exec>
+                <archive launcher="mutex-node" program="MutexNode mutex"/>
+                <archive launcher="cas-per-add-node" program="MutexNode cas-per-add"/>
+                <archive launcher="locked-node" program="LockedNode"/>
+                <archive launcher="commit-node" program="CommitNode"/>
+                <archive launcher="floor-node" program="FloorNode"/>
               </target>
             </configuration>
           </execution>

@@ -109,7 +109,7 @@
                 <exec executable="${project.basedir}/src/build/archive-classes">
                   <arg value="${java.home}"/>
                   <arg value="${project.build.directory}/counter-node-app.jar"/>
-                  <arg value="${project.build.directory}/class-data${java.home}"/>
+                  <arg value="${project.build.directory}/class-data/counter${java.home}"/>
                   <arg value="gcounter.node.CounterNode"/>
                 </exec>
               </target>

@@ -5,14 +5,12 @@
 failure=1
 . "${library%/*}/launcher.sh"
 
-# The directory of the class-data archives, beside the jar.
-archives=class-data
-
 same_time() {
     [ -f "$1" ] && [ -f "$2" ] && [ ! "$1" -nt "$2" ] && [ ! "$1" -ot "$2" ]
 }
 
 # find_archive CLASS [ARGUMENT...]: sets $archive to the class-data archive of $jar, which halves a node's start time.
+# Each launcher has its own, because the programs of one jar load different classes.
 #
 # An archive only fits the jar and the JDK that it was made from, and the JVM silently ignores any other. So two stamp
 # files record their modification times. If a stamp differs, this node starts without an archive, and a background
@@ -20,7 +18,7 @@ same_time() {
 # never seen, and an experiment with --jdk would compare a node that has an archive with one that has none.
 # Benchmarks set GCOUNTER_AWAIT_ARCHIVE, so that even the first node that they measure has its archive.
 find_archive() {
-    classes=${jar%/*}/$archives$jdk
+    classes=${jar%/*}/class-data/$name$jdk
     archive=$classes/classes.jsa
     if ! { same_time "$jar" "$classes/jar" && same_time "$jdk/lib/modules" "$classes/modules" && [ -f "$archive" ] &&
         IFS= read -r made_from <"$classes/jar" && [ "$made_from" = "$jar" ]; }; then

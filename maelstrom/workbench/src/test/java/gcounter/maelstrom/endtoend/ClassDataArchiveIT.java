@@ -75,7 +75,7 @@ class ClassDataArchiveIT {
                 fi
                 exec '%s/bin/java' "$@"
                 """.formatted(calls, pretence, System.getProperty("java.home")));
-        archives = Path.of(home + "/counter-node/target/class-data" + jdk);
+        archives = Path.of(home + "/counter-node/target/class-data/counter" + jdk);
     }
 
     @AfterEach
