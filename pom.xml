@@ -363,6 +363,30 @@
                 </excludes>
               </filter>
             </filters>
+            <!-- Several libraries have a file of each of these names. The jar keeps the texts of all. -->
+            <transformers>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>LICENSE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE.txt</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/AL2.0</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LGPL2.1</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/io.netty.versions.properties</resource>
+              </transformer>
+            </transformers>
           </configuration>
           <executions>
             <execution>
@@ -450,7 +474,6 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
                 <!-- The programs' version, such as 1.0.0+g1a2b3c4; without a repository it has no commit. -->
                 <exec executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false"
@@ -461,6 +484,7 @@
                 <condition property="program.version" value="${project.version}+g${commit}" else="${project.version}">
                   <equals arg1="${git.status}" arg2="0"/>
                 </condition>
+                <echoproperties prefix="program." destfile="${project.build.directory}/version.properties"/>
               </target>
             </configuration>
           </execution>
@@ -477,6 +501,25 @@
                   <fileset dir="${project.build.directory}" includes="shaded/*.jar"/>
                 </move>
               </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Reads the programs' version. Ant could export it, but would warn about every other property. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
+        <version>1.3.0</version>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>read-project-properties</goal>
+            </goals>
+            <configuration>
+              <files>
+                <file>${project.build.directory}/version.properties</file>
+              </files>
             </configuration>
           </execution>
         </executions>
