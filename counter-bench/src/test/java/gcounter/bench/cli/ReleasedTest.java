@@ -6,12 +6,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The flags, results and exit statuses of the releases b89b819 and ca01803 still work. */
+/** The flags, results and exit statuses of the releases b89b819, ca01803 and 20e1b48 still work. */
 class ReleasedTest {
     @TempDir
     private Path directory;
@@ -34,14 +35,15 @@ class ReleasedTest {
         "report --out dir results.json", "compare old.json new.json", "compare --threshold 5 old.json new.json",
         "compare --all old.json new.json", "readme --table speed --table add-path",
         "readme --from a.json --from b.json", "full --budget 30m", "resume dir",
-        "calibrate --same 20 --slower 10 --percent 5 --budget 90s --out dir"})
+        "calibrate --same 20 --slower 10 --percent 5 --budget 90s --out dir", "calibrate --explained 1",
+        "compare --out dir old.json new.json"})
     void takesEachFlag(String line) {
         assertThat(bench(line.replaceFirst(" |$", " --unknown ").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("Unknown option: '--unknown'");
     }
 
     @ParameterizedTest
-    @CsvSource({"b89b819,1", "ca01803,2"})
+    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2"})
     void comparesResults(String release, int slower) {
         assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
                 directory.toString())).isEqualTo(1);
@@ -50,10 +52,18 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b89b819", "ca01803"})
+    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48"})
     void reportsOnResults(String release) {
         assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(text.toString())
                 .isZero();
         assertThat(directory.resolve("report.txt")).content().contains(release);
+    }
+
+    @Test
+    void reportsOnAnExperiment() {
+        int status = bench("report", "--out", directory.toString(), results("20e1b48", "experiment"));
+
+        assertThat(status).as(text.toString()).isZero();
+        assertThat(directory.resolve("report.txt")).content().contains("while cold", "once warm", "of c1", "20e1b48");
     }
 }

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +54,8 @@ class ReleasedSweepTest {
     /** The program is there, but it is no node: a test that ran again would fail. */
     @ParameterizedTest
     @CsvSource({"b89b819,true,0,51.5,38.6", "b89b819,false,1,51.5,38.6", "b89b819,\"unknown\",2,51.5,38.6",
-        "ca01803,true,0,54.5,3.21", "ca01803,false,1,54.5,3.21", "ca01803,\"unknown\",2,54.5,3.21"})
+        "ca01803,true,0,54.5,3.21", "ca01803,false,1,54.5,3.21", "ca01803,\"unknown\",2,54.5,3.21",
+        "20e1b48,true,0,56.5,8.81"})
     void sweepKeepsThePointsThatWereRun(String release, String valid, int status, String rate, String latency)
             throws IOException, InterruptedException {
         copyStore(RELEASES.resolve(release));
@@ -101,7 +101,7 @@ class ReleasedSweepTest {
     private void copyStore(Path release) throws IOException {
         try (Stream<Path> files = Files.walk(release.resolve("store"))) {
             for (Path file : files.toList()) {
-                Files.copy(file, directory.resolve(release.relativize(file)), LinkOption.NOFOLLOW_LINKS);
+                Files.copy(file, directory.resolve(release.relativize(file)));
             }
         }
     }

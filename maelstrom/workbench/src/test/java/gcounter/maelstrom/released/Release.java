@@ -6,23 +6,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A release, named by its commit. Its directory records what it offered and stored, which later versions keep. */
 enum Release {
-    B89B819("g-counter/20261217T224213.567Z"),
-    CA01803("g-counter/20261224T231057.810Z");
+    B89B819("b89b819", "g-counter/20261217T224213.567Z"),
+    CA01803("ca01803", "g-counter/20261224T231057.810Z"),
+    R20E1B48("20e1b48", "g-counter/20261225T112342.170Z");
 
     /** The directory of its stored test, below the store. */
     final String test;
+    private final String commit;
 
-    Release(String test) {
+    Release(String commit, String test) {
+        this.commit = commit;
         this.test = test;
     }
 
     private Path path(String file) {
-        return Path.of("../src/test/released", name().toLowerCase(Locale.ROOT), file).toAbsolutePath();
+        return Path.of("../src/test/released", commit, file).toAbsolutePath();
     }
 
     List<String> lines(String file) throws IOException {

@@ -42,7 +42,9 @@ class ResultsIT {
         JsonNode today = new ObjectMapper().readTree(directory.resolve("store/latest/results.json").toFile());
         for (Release release : Release.values()) {
             JsonNode released = release.json("store/" + release.test + "/results.json");
-            assertThat(fields("", today)).as(release.name()).containsAll(fields("", released).toList());
+            // This test's node is in no repository, so it has no commit.
+            Stream<String> expected = fields("", released).filter(field -> !field.equals("/conditions/commit"));
+            assertThat(fields("", today)).as(release.name()).containsAll(expected.toList());
         }
     }
 }
