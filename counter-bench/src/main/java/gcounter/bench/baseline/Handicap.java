@@ -16,7 +16,8 @@ import org.objectweb.asm.Type;
 /**
  * A Java agent that slows the node's hot path down by a known share, to calibrate experiments. With
  * {@code -javaagent:counter-bench-app.jar=0.05}, the node takes 5 % more CPU time. The agent inserts a call before each
- * read of the node's input, so the handler's thread spends that time.
+ * read of the node's input, so the handler's thread spends that time. With {@code =0.05,bursts}, it spends the time in
+ * one burst each second, as a collector would.
  */
 public final class Handicap implements ClassFileTransformer {
     /** The function that a profile should blame. */
@@ -24,11 +25,14 @@ public final class Handicap implements ClassFileTransformer {
 
     /** The CPU time of a process advances in steps of this length. */
     private static final long INTERVAL_NANOS = 10_000_000;
+    private static final long BURST_INTERVAL_NANOS = 1_000_000_000;
+    private static final String BURSTS = ",bursts";
     /** Some 20 µs of work: much more than reading the clock takes. */
     private static final int STEPS = 20_000;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private static double share;
+    private static long intervalNanos = INTERVAL_NANOS;
     private static long lastCall = System.nanoTime();
     private static long wastedNanos;
     /** Keeps the compiler from removing the work. */
@@ -38,19 +42,22 @@ public final class Handicap implements ClassFileTransformer {
     }
 
     /** Returns the JVM option that loads the agent from the jar of this class. */
-    public static String option(double extraShare) {
-        return "-javaagent:" + Home.code() + "=" + extraShare;
+    public static String option(double extraShare, boolean inBursts) {
+        return "-javaagent:" + Home.code() + "=" + extraShare + (inBursts ? BURSTS : "");
     }
 
-    /** @param extraShare the time to waste, as a share of the time that the node takes otherwise */
-    public static void premain(String extraShare, Instrumentation instrumentation) {
-        share = Double.parseDouble(extraShare);
+    /** @param argument the time to waste, as a share of the time that the node takes otherwise */
+    public static void premain(String argument, Instrumentation instrumentation) {
+        share = Double.parseDouble(argument.replace(BURSTS, ""));
+        if (argument.endsWith(BURSTS)) {
+            intervalNanos = BURST_INTERVAL_NANOS;
+        }
         instrumentation.addTransformer(new Handicap());
     }
 
     /** Wastes the time that is due. Handler's thread only. */
     public static void beforeRead() {
-        if (System.nanoTime() - lastCall >= INTERVAL_NANOS) {
+        if (System.nanoTime() - lastCall >= intervalNanos) {
             lastCall = System.nanoTime();
             long useful = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos() - wastedNanos;
             long start = THREADS.getCurrentThreadCpuTime() - wastedNanos;
@@ -82,7 +89,7 @@ public final class Handicap implements ClassFileTransformer {
         return writer.toByteArray();
     }
 
-    /** Inserts {@link #beforeRead} before each call of {@code InputStream.read}. */
+    /** Inserts {@link #beforeRead} before each read from a stream or a channel. */
     private static final class ReadHook extends MethodVisitor {
         ReadHook(MethodVisitor next) {
             super(Opcodes.ASM9, next);
@@ -90,7 +97,8 @@ public final class Handicap implements ClassFileTransformer {
 
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String type, boolean isInterface) {
-            if (owner.endsWith("InputStream") && name.equals("read")) {
+            boolean isInput = owner.endsWith("InputStream") || owner.endsWith("Channel");
+            if (isInput && name.equals("read")) {
                 super.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(Handicap.class), "beforeRead", "()V",
                         false);
             }

@@ -1,62 +1,75 @@
 package gcounter.bench.catalog;
 
-import gcounter.bench.results.Score;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A question that the report answers in one section, by comparing variants in one or more cases. Immutable.
+ * A question that the report answers in one section, by comparing the product with its baselines. Immutable.
  *
- * @param id        the file name of its plot
- * @param label     its name in the overview, where {@code %s} stands for the case
- * @param benchmark the start of the benchmark's name
- * @param only      the values that parameters must have
- * @param figures   the figure that is compared; if there are several, they are the cases
- * @param cases     the name of a case, with parameters or {@code threads} in braces
- * @param unit      JMH's unit to which the scores are converted; empty to leave them as they are
- * @param headlines the cases that a run decides first; the section's sentence is about the first one
+ * @param id      the file name of its plot
+ * @param label   its name in the overview, where {@code %s} stands for the case
+ * @param figures the figure that is compared; if there are several, they are the cases
+ * @param unit    JMH's unit to which the figures are converted; empty to leave them as they are
  */
-public record Question(String id, String heading, String label, String benchmark, Map<String, String> only,
-        List<String> figures, Baselines baselines, String cases, String unit, List<String> headlines) {
+public record Question(String id, String heading, String label, Description benchmark, List<String> figures,
+        String unit, Cases cases) {
     private static final Pattern PARAM = Pattern.compile("\\{(\\w+)}");
 
     /**
-     * The baselines with which a benchmark compares the product.
+     * The combinations of parameters that a question is about.
      *
-     * @param param   the parameter that selects a variant
-     * @param ours    the variant that the product uses
-     * @param subject what sentences call ours
-     * @param names   the baselines that ours should beat
-     * @param best    what the overview calls the best of those; empty if it shows each of them
+     * @param name      the name of a case, with parameters or {@code threads} in braces
+     * @param only      the values that parameters must have
+     * @param headlines the cases that a run decides first; the section's sentence is about the first one
      */
-    public record Baselines(String param, String ours, String subject, List<String> names, String best) {}
+    public record Cases(String name, Map<String, String> only, List<Map<String, String>> headlines) {
+        /** A single case, which is a headline. */
+        static final Cases ONE = named("").headline(Map.of());
 
-    /** A question for a score that fits none of the usual ones, for example because {@code -bm} changed its mode. */
-    public static Question about(Score score) {
-        Baselines baselines = Catalog.baselinesOf(score);
-        Map<String, String> only = new TreeMap<>(score.params());
-        only.remove(baselines.param());
-        only.putAll(Map.of("threads", score.param("threads"), "mode", score.mode(), "name", score.name()));
-        String heading = score.keyWithout(baselines.param()) + " (" + score.mode() + ")";
-        return new Question(heading.replaceAll("\\W+", "-") + score.threads(), heading, heading + " %s", score.name(),
-                only, score.isSampled() ? Catalog.TAIL : List.of(score.figure()), baselines, "", "", List.of());
+        static Cases named(String name) {
+            return new Cases(name, Map.of(), List.of());
+        }
+
+        Cases where(String param, String value) {
+            return new Cases(name, Map.of(param, value), headlines);
+        }
+
+        Cases headline(Map<String, String> params) {
+            return new Cases(name, only, Stream.concat(headlines.stream(), Stream.of(params)).toList());
+        }
     }
 
-    public boolean asks(Score score) {
-        return score.isOf(benchmark, only);
+    /** Returns a question for results that fit none of the usual ones, for example because of {@code -bm}. */
+    public static Question about(ResultKey key, String figure, String name) {
+        List<String> figures = key.isSampled() && Questions.TAIL.contains(figure) ? Questions.TAIL : List.of(figure);
+        String detail = key.description().counter(figure).map(AuxCounter::meaning).orElse(key.mode());
+        String heading = name + " (" + detail + ")";
+        String id = key.fileName() + "-" + key.threads() + "-" + figure;
+        return new Question(id, heading, heading + " %s", key.description(), figures, "",
+                Cases.named("").where("mode", key.mode()));
     }
 
-    public boolean isHeadline(Score score) {
-        return figures.size() > 1 || headlines.contains(caseOf(score, figures.get(0)));
+    public Baselines baselines() {
+        return benchmark.baselines();
     }
 
-    public String caseOf(Score score, String figure) {
-        return figures.size() > 1 ? figure
-                : PARAM.matcher(cases).replaceAll(param -> Matcher.quoteReplacement(score.param(param.group(1))))
-                        .replaceFirst("^1 handlers$", "1 handler");
+    public boolean asks(ResultKey key) {
+        return key.description().equals(benchmark) && key.has(cases.only);
+    }
+
+    public boolean isHeadline(ResultKey key) {
+        return asks(key) && cases.headlines.stream().anyMatch(key::has);
+    }
+
+    public String caseOf(ResultKey key, String figure) {
+        if (figures.size() > 1) {
+            return figure;
+        }
+        String name = PARAM.matcher(cases.name).replaceAll(hole -> Matcher.quoteReplacement(key.param(hole.group(1))));
+        return name.replaceFirst("\\b(1 handler|one core)s", "$1");
     }
 
     /** The name of one of its cases, outside of its section. */

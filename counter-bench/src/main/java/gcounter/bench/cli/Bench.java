@@ -5,7 +5,9 @@ import gcounter.bench.report.BenchReport;
 import gcounter.bench.results.Environment;
 import gcounter.bench.results.Results;
 import gcounter.bench.runner.Experiment;
+import gcounter.bench.runner.FileErrors;
 import gcounter.bench.runner.MachineLock;
+import gcounter.maelstrom.cli.CommandText;
 import gcounter.maelstrom.cli.OptionRules;
 import gcounter.node.ProgramVersion;
 import java.io.IOException;
@@ -14,6 +16,8 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
@@ -37,8 +41,9 @@ public final class Bench {
     private static final int BAD_ARGUMENTS = 254;
     private static final int FAILED = 255;
     /** A few combinations for each question, and as few forks as give an interval. */
-    private static final String[] QUICK = {".", "-f", "3", "-wi", "1", "-i", "1", "-p", "window=4096", "-p",
-        "storeMicros=1000", "-p", "requests=900"};
+    private static final List<String> QUICK = List.of(
+            "^(?!.*(Flood|Arrival)) -f 3 -wi 1 -i 1 -p window=4096 -p storeMicros=1000 -p requests=900",
+            "FloodBenchmark -p mix=mixed -p node=counter,mutex", "ArrivalBenchmark");
 
     private final BenchContext context;
 
@@ -71,35 +76,56 @@ public final class Bench {
         commandLine.setOut(new PrintWriter(context.out(), true, Charset.defaultCharset()))
                 .setErr(new PrintWriter(err, true, Charset.defaultCharset()));
         commandLine.setParameterExceptionHandler((e, given) -> {
-            err.println("bench: " + e.getMessage() + "; see bench --help");
+            err.println("bench: " + e.getMessage() + "; " + advice(commandLine, given));
             return BAD_ARGUMENTS;
         });
-        commandLine.setExecutionExceptionHandler((e, command, parsed) -> {
-            boolean isMistake = e instanceof CommandLineOptionException
-                    || e instanceof OptionRules.InvalidOptionException;
-            if (!(isMistake || e instanceof IOException)) {
-                throw e;
-            }
-            err.println("bench: " + e.getMessage());
-            return isMistake ? BAD_ARGUMENTS : FAILED;
-        });
+        commandLine.setExecutionExceptionHandler((e, command, parsed) -> fail(e, err));
+        commandLine.setExitCodeExceptionMapper(e -> FAILED);
         if (args.length == 0) {
             commandLine.usage(err);
             return BAD_ARGUMENTS;
         }
-        return commandLine.execute(args);
+        try {
+            return commandLine.execute(args);
+        } catch (Error e) {
+            return fail(e, err);
+        }
+    }
+
+    private static String advice(CommandLine commandLine, String... args) {
+        if (Stream.of(args).anyMatch(commandLine.getSubcommands()::containsKey)) {
+            return "see bench --help";
+        }
+        String quoted = Stream.of(args).map(CommandText::quoted).collect(Collectors.joining(" "));
+        return "see bench --help. JMH's patterns and options come after 'run': bench run " + quoted;
+    }
+
+    /** No failure may exit with 1 as the JVM would, because a script takes that for "slower". */
+    private static int fail(Throwable failure, PrintStream err) {
+        if (failure instanceof CommandLineOptionException || failure instanceof OptionRules.InvalidOptionException) {
+            err.println("bench: " + failure.getMessage());
+            return BAD_ARGUMENTS;
+        }
+        if (failure instanceof IOException e) {
+            err.println("bench: " + FileErrors.describe(e));
+        } else {
+            err.println("bench: an internal error ended the command, so there is no verdict:");
+            failure.printStackTrace(err);
+        }
+        return FAILED;
     }
 
     @Command(name = "quick", mixinStandardHelpOptions = true, sortOptions = false,
             description = "Every question, with few combinations and three forks: five minutes on two cores.")
     int quick(@Option(names = "--out", paramLabel = "DIR", description = OUT_HELP) Path directory) throws Exception {
-        context.measure(context.directory(directory), new Experiment(List.of("quick"),
-                List.of(new CommandLineOptions(QUICK)), null));
+        Experiment experiment = new Experiment(List.of("quick"), Experiment.parse(QUICK), null);
+        context.answer(context.directory(directory), experiment);
         return 0;
     }
 
     @Command(name = "resume", mixinStandardHelpOptions = true,
-            description = "Goes on with a run that was interrupted, or that failed, and keeps what it has measured.")
+            description = "Goes on with a run that was interrupted, or that failed, and keeps what it has measured."
+                + " Refuses if the commit, the sources or the machine have changed.")
     int resume(@Parameters(paramLabel = "DIR", description = "The run's directory.") Path directory) throws Exception {
         Environment environment = Environment.read(Results.environmentOf(Results.fileOf(directory)));
         if (environment == null || environment.arguments().isEmpty()) {
@@ -125,7 +151,13 @@ public final class Bench {
                     description = "Where the report goes; beside the results when not given.") Path directory)
             throws Exception {
         Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
-        BenchReport.write(Results.read(results), target);
+        Results stored = Results.read(results);
+        try {
+            BenchReport.write(stored, target);
+        } catch (IOException e) {
+            throw new IOException("the report can't be written to " + target + ": " + FileErrors.describe(e)
+                    + "; choose another directory with --out", e);
+        }
         context.out().println("Report: " + target.resolve("report.html"));
         return 0;
     }

@@ -33,11 +33,10 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed) {
 
     /** Runs an experiment, and prints the path of its report and then its answer. */
     ExperimentResult answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
-        Results results = new BenchmarkRun(experiment, home, directory, err).measure();
-        ExperimentResult answers = results.answers(directory.path());
+        ExperimentResult answers = new BenchmarkRun(experiment, home, directory, err).measure();
         out.println("Report: " + directory.path().resolve("report.html"));
         if (answers.all().isEmpty()) {
-            new Overview(ChartData.of(results.scores())).sentences().forEach(out::println);
+            new Overview(ChartData.of(Results.read(directory.path()).scores())).sentences().forEach(out::println);
         }
         out.print(answers.text());
         out.flush();

@@ -1,7 +1,6 @@
 package gcounter.bench.cli;
 
 import gcounter.bench.baseline.Handicap;
-import gcounter.bench.experiment.Conclusion;
 import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
 import gcounter.bench.results.Results;
@@ -28,9 +27,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalInt;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
@@ -43,11 +43,14 @@ import picocli.CommandLine.Option;
             + " with a node that takes more CPU time on purpose.",
             "Each is an experiment as 'bench run NodeBenchmark --rev' makes it. The same command with the same --out"
             + " keeps the experiments that are done.",
-            "Exits 0 when the node equalled itself in 19 of 20 experiments, and the slower one and its guilty"
-            + " function were each found in 9 of 10. Exits 1 otherwise.", ""})
+            "Exits 0 when the node equalled itself in 19 of 20 experiments, and the slower one, its guilty"
+            + " function and the bursts were each found in 9 of 10. With fewer experiments, all have to be right."
+            + " Exits 1 otherwise.", ""})
 final class CalibrateCommand implements Callable<Integer> {
     private static final int NOT_PASSED = 1;
-    private static final int EXPLAINED_PERCENT = 10;
+    private static final Calibration SAME = new Calibration(Calibration.Kind.STEADY, 0);
+    private static final Calibration EXPLAINED = new Calibration(Calibration.Kind.EXPLAINED, 10);
+    private static final Calibration BURSTS = new Calibration(Calibration.Kind.BURSTS, 10);
     private static final double PERCENT = 100;
     private static final String BENCHMARK = "NodeBenchmark -p node=counter -p mix=mixed -p window=4096"
             + " -jvmArgsAppend -D" + NodeBenchmark.WARM_ONLY + "=true";
@@ -71,7 +74,12 @@ final class CalibrateCommand implements Callable<Integer> {
                 + " function in the first three rows of --profile cpu. Default: ${DEFAULT-VALUE}")
     private int explained;
 
-    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "90s", converter = TimeSpan.class,
+    @Option(names = "--bursts", paramLabel = "N",
+            description = "How often to compare it with a node that takes 10 %% more, in one burst each second."
+                + " Default: as often as --slower")
+    private Integer bursts;
+
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "3m", converter = TimeSpan.class,
             description = "How long the rounds of each experiment may take. Default: ${DEFAULT-VALUE}")
     private Duration budget;
 
@@ -86,25 +94,31 @@ final class CalibrateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException, CommandLineOptionException {
-        OptionRules.require(Math.min(same, Math.min(slower, explained)) >= 0 && same + slower + explained > 0,
-                "--same, --slower and --explained can't be negative, and one of them has to be more than 0");
+        bursts = Objects.requireNonNullElse(bursts, slower);
+        List<Integer> counts = List.of(same, slower, explained, bursts);
+        OptionRules.require(Collections.min(counts) >= 0 && Collections.max(counts) > 0,
+                "--same, --slower, --explained and --bursts can't be negative, and one of them has to be more than 0");
         OptionRules.requireRange("--percent", percent, 0, Integer.MAX_VALUE);
         Path directory = context.directory(wanted).path();
-        EnvironmentProbe surroundings = new EnvironmentProbe(context.home());
+        EnvironmentProbe probe = new EnvironmentProbe(context.home());
         List<Score> scores = new ArrayList<>();
         // The kinds take turns, so that a noisy hour affects all alike.
-        for (int number = 1; number <= Math.max(same, Math.max(slower, explained)); number++) {
+        for (int number = 1; number <= Collections.max(counts); number++) {
             if (number <= same) {
-                scores.add(experiment("same", 0, null, number, directory));
+                scores.add(experiment("same", SAME, number, directory));
             }
             if (number <= slower) {
-                scores.add(experiment("slower", percent, null, number, directory));
+                Calibration steady = new Calibration(Calibration.Kind.STEADY, percent);
+                scores.add(experiment("slower-by-" + percent, steady, number, directory));
             }
             if (number <= explained) {
-                scores.add(experiment("explained", EXPLAINED_PERCENT, Profile.cpu, number, directory));
+                scores.add(experiment("explained", EXPLAINED, number, directory));
+            }
+            if (number <= bursts) {
+                scores.add(experiment("bursts", BURSTS, number, directory));
             }
         }
-        new Results(scores, surroundings.environment(command(), List.of(), List.of(), Duration.ZERO))
+        new Results(scores, probe.environment(command(), List.of(), List.of(), Duration.ZERO))
                 .write(directory.resolve(Results.FILE));
         List<List<String>> rows = Calibration.rows(scores);
         context.out().println("\n" + TextTable.of(rows.get(0), rows.subList(1, rows.size()))
@@ -114,41 +128,48 @@ final class CalibrateCommand implements Callable<Integer> {
 
     private String command() {
         return "bench calibrate --same " + same + " --slower " + slower + " --percent " + percent + " --explained "
-                + explained + " --budget " + budget.toSeconds() + "s";
+                + explained + " --bursts " + bursts + " --budget " + budget.toSeconds() + "s";
     }
 
-    private Score experiment(String kind, int handicap, Profile profile, int number, Path directory)
+    private Score experiment(String kind, Calibration calibration, int number, Path directory)
             throws IOException, InterruptedException, CommandLineOptionException {
         String name = String.format(Locale.ROOT, "%s-%02d", kind, number);
-        ExperimentResult answers = measure(handicap, profile, directory.resolve(name));
+        ExperimentResult answers = measure(calibration, directory.resolve(name));
         Ratio ratio = answers.all().get(0).decisive().ratio();
         int row = 1 + answers.explanations().stream().flatMap(why -> why.changes().stream())
                 .map(Explanation.Change::function).toList().indexOf(Handicap.FUNCTION);
-        String blame = profile == null ? "" : "; " + Handicap.FUNCTION + (row > 0 ? " in row " + row : " is missing");
+        String blame = "";
+        if (calibration.equals(EXPLAINED)) {
+            blame = "; " + Handicap.FUNCTION + (row > 0 ? " in row " + row : " is missing");
+        }
         context.out().printf(Locale.ROOT, "%s: %s, %.3f times (%.3f to %.3f) after %d rounds%s%n", name,
-                Calibration.word(Conclusion.of(ratio).kind()), ratio.value(), ratio.low(), ratio.high(),
+                Calibration.word(ratio.direction()), ratio.value(), ratio.low(), ratio.high(),
                 ratio.rounds(), blame);
-        return Calibration.score(handicap, number, ratio, profile == null ? OptionalInt.empty() : OptionalInt.of(row));
+        return calibration.score(number, ratio, row);
     }
 
     /** Runs an experiment silently. One that is done already is resumed without a budget, which only reads it. */
-    private ExperimentResult measure(int handicap, Profile profile, Path place)
+    private ExperimentResult measure(Calibration calibration, Path place)
             throws IOException, InterruptedException, CommandLineOptionException {
         Path unfinished = Files.createDirectories(place).resolve("unfinished");
         boolean isDone = Files.exists(place.resolve("report.html")) && !Files.exists(unfinished);
+        Profile profile = calibration.equals(EXPLAINED) ? Profile.cpu : null;
         String[] jmh = (profile == null ? BENCHMARK : SHORT_BENCHMARK).split(" ");
         Experiment experiment = new Experiment(List.of(), List.of(new CommandLineOptions(jmh)),
-                List.of(variant("a", 0), variant("b", handicap)), profile,
+                List.of(variant("a", SAME), variant("b", calibration)), profile,
                 StoppingRule.within(isDone ? Duration.ZERO : budget));
         PrintStream silence = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        Files.writeString(unfinished, "");
+        if (!isDone) {
+            Files.writeString(unfinished, "");
+        }
         BenchmarkRun run = new BenchmarkRun(experiment, context.home(), new RunDirectory(place, true), silence);
-        Results results = run.measure();
-        Files.delete(unfinished);
-        return results.answers(place);
+        ExperimentResult answers = run.measure();
+        Files.deleteIfExists(unfinished);
+        return answers;
     }
 
-    private static BuiltVariant variant(String name, int handicap) {
-        return new BuiltVariant(name, null, new NodeJvm(null, Handicap.option(handicap / PERCENT)));
+    private static BuiltVariant variant(String name, Calibration calibration) {
+        String agent = Handicap.option(calibration.percent() / PERCENT, calibration.equals(BURSTS));
+        return new BuiltVariant(name, null, new NodeJvm(null, agent));
     }
 }

@@ -23,13 +23,14 @@ import picocli.CommandLine.Option;
 final class FullCommand implements Callable<Integer> {
     /** The files of a run that are committed. */
     private static final List<String> KEPT = List.of(Results.FILE, "results.environment.json", "report.txt",
-            "report.html", "plots/add-path.svg", "plots/node.svg");
+            "report.html", "plots/add-path.svg", "plots/flood.svg", "plots/node.svg");
 
     @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
     private Path wanted;
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "30m", converter = TimeSpan.class,
-            description = "How long the benchmarks may take; the workbench and the daemon take 4m more. Default: 30m")
+            description = "How long the benchmarks may take; the workbench and the daemon take 4m more. The rows of"
+                + " the README's picture get their seven rounds first. Default: 30m")
     private Duration budget;
 
     private final BenchContext context;
@@ -46,7 +47,7 @@ final class FullCommand implements Callable<Integer> {
         List<Results> results = ReadmeCommand.measure(context, directory,
                 Stream.concat(Stream.of(FigureTable.QUESTIONS), tables.stream()).toList(),
                 List.of("full", "--budget", budget.toSeconds() + "s"), StoppingRule.forMany(budget));
-        readmes.draw(tables.stream().filter(table -> results.stream().anyMatch(table::isIn)).toList(), results,
+        readmes.draw(tables.stream().filter(table -> table.isIn(results)).toList(), results,
                 context.out());
         Path kept = context.home().resolve(Readmes.RESULTS);
         Files.createDirectories(kept.resolve("plots"));

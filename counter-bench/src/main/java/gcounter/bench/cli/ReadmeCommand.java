@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.Options;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -50,7 +50,7 @@ final class ReadmeCommand implements Callable<Integer> {
             results.addAll(measure(context, context.directory(null), tables, arguments, null));
         }
         if (names.isEmpty()) {
-            tables = tables.stream().filter(table -> results.stream().anyMatch(table::isIn)).toList();
+            tables = tables.stream().filter(table -> table.isIn(results)).toList();
         }
         if (tables.isEmpty()) {
             throw new IOException(files + " has figures for none of the READMEs' tables");
@@ -66,10 +66,8 @@ final class ReadmeCommand implements Callable<Integer> {
      */
     static List<Results> measure(BenchContext context, RunDirectory directory, List<FigureTable> tables,
             List<String> arguments, StoppingRule rule) throws Exception {
-        List<CommandLineOptions> selections = new ArrayList<>();
-        for (String line : tables.stream().flatMap(table -> table.selections().stream()).distinct().toList()) {
-            selections.add(new CommandLineOptions(line.split(" ")));
-        }
+        List<Options> selections =
+                Experiment.parse(tables.stream().flatMap(table -> table.selections().stream()).toList());
         List<Results> results = new ArrayList<>();
         if (!selections.isEmpty()) {
             results.add(context.measure(directory, new Experiment(arguments, selections, rule)));

@@ -6,7 +6,6 @@ import gcounter.bench.experiment.Variant;
 import gcounter.bench.experiment.VariantFlags;
 import gcounter.bench.runner.BuiltVariant;
 import gcounter.bench.runner.Experiment;
-import gcounter.bench.runner.RunDirectory;
 import gcounter.bench.stats.StoppingRule;
 import gcounter.maelstrom.cli.ExitStatus;
 import gcounter.maelstrom.cli.OptionRules;
@@ -18,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
@@ -75,6 +76,7 @@ final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         CommandLineOptions options = new CommandLineOptions(jmh.toArray(String[]::new));
+        checkPatterns(options);
         if (help) {
             spec.commandLine().usage(context.out());
             context.out().println("\nJMH's options:\n");
@@ -98,6 +100,18 @@ final class RunCommand implements Callable<Integer> {
         return 0;
     }
 
+    @SuppressWarnings("ReturnValueIgnored") // compiling is the check
+    private static void checkPatterns(CommandLineOptions options) throws CommandLineOptionException {
+        try {
+            options.getIncludes().forEach(Pattern::compile);
+            options.getExcludes().forEach(Pattern::compile);
+            options.getWarmupIncludes().forEach(Pattern::compile);
+        } catch (PatternSyntaxException e) {
+            throw new CommandLineOptionException("'" + e.getPattern() + "' is not a regular expression: "
+                    + e.getDescription() + ". A part of a name is enough, such as AddPath; bench list shows all", e);
+        }
+    }
+
     private int run(CommandLineOptions options) throws Exception {
         List<Variant> wanted = variants.variants();
         OptionRules.require(!bisect || wanted.size() > 1, "--bisect needs a variant to compare with, such as --rev");
@@ -105,17 +119,17 @@ final class RunCommand implements Callable<Integer> {
             throw new CommandLineOptionException("-f 0 is not possible with --rev, --jdk or --java-opts, because each"
                     + " variant needs processes of its own");
         }
-        RunDirectory files = context.directory(directory);
-        List<BuiltVariant> built;
+        List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
+        StoppingRule rule = budget == null ? null : StoppingRule.within(budget);
+        Experiment experiment = new Experiment(typed, List.of(options), List.of(BuiltVariant.NONE), profile, rule);
+        experiment.check(line -> context.err().println("bench: " + line));
         try {
-            built = BuiltVariant.of(wanted, context.home(), context.err()::println);
+            experiment = experiment.with(wanted, context.home(), context.err()::println);
         } catch (Revision.BuildException e) {
             context.err().println("bench: " + e.getMessage());
             return bisect && e.isBrokenRevision() ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
         }
-        List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
-        ExperimentResult answers = context.answer(files, new Experiment(typed, List.of(options), built, profile,
-                budget == null ? null : StoppingRule.within(budget)));
+        ExperimentResult answers = context.answer(context.directory(directory), experiment);
         if (profile == null) {
             answers.profileHint("counter-bench/bench", typed).ifPresent(context.err()::println);
         }

@@ -56,7 +56,7 @@ public record Explanation(Answer answer, List<Change> changes, Path graph) {
             variant.drawAgainst(reference, title(answer), graph);
             return new Explanation(answer, List.of(), graph);
         }
-        Difference cpu = answer.cpu();
+        Comparison cpu = answer.cpu();
         if (cpu.phase() == Phase.WARM) {
             reference = reference.withoutCompiling();
             variant = variant.withoutCompiling();

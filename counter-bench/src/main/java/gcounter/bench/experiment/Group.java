@@ -23,13 +23,12 @@ public interface Group<V> {
     /** Measures variants once, in this order, and stores their figures. Rounds count from 0. */
     void measure(List<V> variants, int round) throws IOException, InterruptedException;
 
-    /** Compares a variant with its reference. Both must have a stored round. */
-    Answer answer(V variant);
-
     /** Returns whether the comparison of a variant with its reference needs no more rounds. */
-    default boolean isDecided(V variant, StoppingRule rule) {
-        Difference decisive = answer(variant).decisive();
-        return rule.isDecided(decisive.reference(), decisive.variant());
+    boolean isDecided(V variant, StoppingRule rule);
+
+    /** Returns the number of rounds that a variant gets early on, even if it is decided sooner. */
+    default int reservedRounds(V variant, StoppingRule rule) {
+        return 0;
     }
 
     /** Returns whether the report begins with this group, which then gets its rounds before others. */
@@ -40,9 +39,5 @@ public interface Group<V> {
     /** Returns the variants that have an answer. */
     default List<V> compared() {
         return variants().stream().skip(1).filter(each -> rounds(each) > 0 && rounds(reference(each)) > 0).toList();
-    }
-
-    default List<Answer> answers() {
-        return compared().stream().map(this::answer).toList();
     }
 }

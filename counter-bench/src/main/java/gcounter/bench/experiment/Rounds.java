@@ -13,13 +13,15 @@ import java.util.function.Supplier;
  * Runs an experiment: decides which variants are measured next, and when to stop.
  *
  * <p>Variants take turns, because the speed of a machine drifts. A variant drops out when all comparisons that it takes
- * part in are decided, which leaves the time to the others. Every group gets a few rounds first. Then the headline
- * groups go on until they are decided, and then the rest. Main thread.
+ * part in are decided, which leaves the time to the others. Every group gets one round first. Then come the reserved
+ * rounds, and a few for every group. Then the headline groups go on until they are decided, and then the rest. Main
+ * thread.
  */
 public final class Rounds {
     /** This many rounds give an interval, though a wide one. */
     public static final int FIRST_ROUNDS = 3;
 
+    private static final int FIRST_PRIORITY = Integer.MAX_VALUE;
     private static final RoundOrder ORDER = new RoundOrder(1);
 
     private final int count;
@@ -34,10 +36,9 @@ public final class Rounds {
         this.rule = rule;
     }
 
-    /** Plans a fixed number of rounds, or fewer if there is a budget (null for none) and it runs out. */
-    public static Rounds exactly(int count, Duration budget) {
-        Duration unlimited = Duration.ofNanos(Long.MAX_VALUE);
-        return new Rounds(count, false, StoppingRule.within(budget == null ? unlimited : budget));
+    /** Plans a fixed number of rounds, however long they take. */
+    public static Rounds exactly(int count) {
+        return new Rounds(count, false, StoppingRule.within(Duration.ofNanos(Long.MAX_VALUE)));
     }
 
     /** Plans a number of rounds regardless of the budget, and more until the rule is met. */
@@ -78,9 +79,18 @@ public final class Rounds {
         return open.stream().filter(round -> priority(round) == highest).toList();
     }
 
-    private int priority(Round<?> round) {
+    private <V> int priority(Round<V> round) {
+        if (round.number == 0) {
+            return FIRST_PRIORITY;
+        }
+        if (round.variants.stream().anyMatch(each -> round.number < round.group.reservedRounds(each, rule))) {
+            return FIRST_PRIORITY - round.number;
+        }
         int lacking = Math.max(count, FIRST_ROUNDS) - round.number;
-        return lacking > 0 ? lacking : round.group.isHeadline() ? 0 : -1;
+        if (lacking > 0) {
+            return lacking;
+        }
+        return round.group.isHeadline() ? 0 : -1;
     }
 
     /** Picks the open variants with the fewest rounds. After an interruption, these complete the broken round. */
@@ -95,7 +105,8 @@ public final class Rounds {
         if (!addsRounds) {
             return group.rounds(variant) < count;
         }
-        return group.rounds(variant) < Math.max(count, rule.leastRounds()) || group.compared().stream()
+        int least = Math.max(rule.leastRounds(), group.reservedRounds(variant, rule));
+        return group.rounds(variant) < Math.max(count, least) || group.compared().stream()
                 .filter(other -> other.equals(variant) || group.reference(other).equals(variant))
                 .anyMatch(other -> !group.isDecided(other, rule));
     }

@@ -1,11 +1,15 @@
 package gcounter.bench.readme;
 
-import gcounter.bench.catalog.Catalog;
+import gcounter.bench.catalog.PictureRow;
+import gcounter.bench.catalog.Questions;
+import gcounter.bench.experiment.Comparison;
 import gcounter.bench.report.ChartData;
 import gcounter.bench.report.Overview;
+import gcounter.bench.report.RatioLabel;
 import gcounter.bench.results.Environment;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Score;
+import gcounter.bench.results.ScoreGroup;
 import gcounter.bench.runner.Calibration;
 import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.plot.DataTable;
@@ -16,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +28,7 @@ import java.util.stream.Stream;
 /** The list of the tables that the READMEs quote. Each names the benchmarks it needs and turns them into Markdown. */
 public enum FigureTable {
     /** A picture in place of a table. */
-    SPEED("wholenode.(Cold|Node|OneAdd)Benchmark"),
+    SPEED("gcounter.bench"),
     ADD_PATH("AddPathBenchmark"),
     QUESTIONS("gcounter.bench"),
     WORKBENCH(WorkbenchRuns.TEST),
@@ -43,20 +48,34 @@ public enum FigureTable {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    public boolean isIn(Results results) {
-        return results.scores().stream().map(Score::benchmark).anyMatch(Pattern.compile(benchmarks).asPredicate());
+    private boolean isIn(Results results) {
+        Pattern pattern = Pattern.compile(benchmarks);
+        return results.scores().stream().anyMatch(score -> pattern.matcher(score.key().benchmark()).find());
+    }
+
+    /** Returns whether these runs are meant for this table. Of the picture's benchmarks, the flood stands for all. */
+    public boolean isIn(List<Results> results) {
+        if (this == SPEED) {
+            return scores(results).stream().map(Score::key).anyMatch(PictureRow.ALL.get(0)::needs);
+        }
+        return results.stream().anyMatch(this::isIn);
     }
 
     /** The JMH runs that measure it. More combinations would leave too little time for each comparison. */
     public List<String> selections() {
         return switch (this) {
             case ADD_PATH -> List.of("AddPathBenchmark -p burst=1");
-            case SPEED, QUESTIONS -> List.of("AddPathBenchmark -p burst=1", "AddPathBenchmark.handlers4 -p burst=64",
-                    "NodeBenchmark -p window=4096 -p mix=adds",
-                    "NodeBenchmark -p window=4096 -p mix=mixed -p node=counter,mutex,locked",
+            case SPEED -> List.of("FloodBenchmark -p cores=all -p node=counter,mutex",
+                    "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex", "ArrivalBenchmark",
+                    "ColdBenchmark -p requests=3000 -p node=counter,mutex",
+                    "AddPathBenchmark.handlers4 -p path=node,lock,synchronized",
+                    "StoreBenchmark -p storeMicros=1000 -p node=counter,cas_per_add");
+            case QUESTIONS -> List.of("AddPathBenchmark -p burst=1",
+                    "AddPathBenchmark.handlers(2|4|16)$ -p burst=64 -p path=node,lock,synchronized",
+                    "FloodBenchmark -p cores=all", "FloodBenchmark -p cores=one -p mix=mixed", "ArrivalBenchmark",
                     "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex,locked",
-                    "StoreBenchmark -p storeMicros=1000", "OneAddBenchmark", "ColdBenchmark -p requests=3000",
-                    "IdleBenchmark");
+                    "StoreBenchmark -p storeMicros=1000", "OneAddBenchmark -p node=counter,mutex,floor",
+                    "ColdBenchmark -p requests=3000", "ParserBenchmark", "IdleBenchmark");
             case WORKBENCH, DAEMON, CALIBRATION -> List.of();
         };
     }
@@ -75,8 +94,8 @@ public enum FigureTable {
     String markdown(List<Results> results, Path plots) throws IOException {
         List<Score> scores = scores(results);
         String table = switch (this) {
-            case SPEED -> picture(ChartData.of(scores), plots);
-            case ADD_PATH -> table(ranges(new ChartData(Catalog.ADD_PATH, scores)));
+            case SPEED -> picture(scores, plots);
+            case ADD_PATH -> table(ranges(new ChartData(Questions.ADD_PATH, ScoreGroup.of(scores))));
             case QUESTIONS -> table(headlines(ChartData.of(scores)));
             case WORKBENCH -> table(WorkbenchRuns.testRows(scores));
             case DAEMON -> table(WorkbenchRuns.daemonRows(scores));
@@ -101,27 +120,18 @@ public enum FigureTable {
         return new DataTable(row(head.get(0), head.stream().skip(1).map(name -> "#" + name)), rows).markdown();
     }
 
-    private String picture(List<ChartData> charts, Path plots) throws IOException {
-        for (String benchmark : List.of("NodeBenchmark", "OneAddBenchmark", "ColdBenchmark")) {
-            if (charts.stream().noneMatch(chart -> chart.question().benchmark().equals(benchmark)
-                    && chart.variants().containsAll(List.of("counter", "mutex", "cas_per_add", "floor")))) {
-                throw missing(benchmark + ", for one of counter, mutex, cas_per_add and floor");
-            }
-        }
+    private static String picture(List<Score> scores, Path plots) throws IOException {
         return Html.of("""
-                %1$s
-
                 <picture>
-                <source media="(max-width: 700px)" srcset="%2$s-narrow.svg">
-                <img src="%2$s.svg" alt="The counter's ratios to its baselines">
+                <source media="(max-width: 700px)" srcset="%1$s-narrow.svg">
+                <img src="%1$s.svg" alt="%2$s">
                 </picture>
 
                 %3$s
-                """, String.join("\n", new Overview(charts).sentences()), plots.resolve(Overview.ID), Overview.CAPTION)
-                .text();
+                """, plots.resolve(Overview.ID), SpeedPicture.alternativeText(scores), Overview.CAPTION).text();
     }
 
-    private IOException missing(String figure) {
+    IOException missing(String figure) {
         return new IOException("the table " + this + " lacks a figure: " + figure
                 + "; measure it with 'bench readme --table " + this + "'");
     }
@@ -136,12 +146,22 @@ public enum FigureTable {
     private static List<List<String>> headlines(List<ChartData> charts) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("question", "ours is", "against", "ours", "theirs", "unit"));
-        charts.forEach(chart -> chart.againstBest(chart.headline())
-                .filter(pair -> pair.variant().equals(chart.question().baselines().ours()))
-                .ifPresent(pair -> rows.add(row(chart.question().heading()
-                        + (chart.headline().isEmpty() ? "" : ": " + chart.headline()), Stream.of(pair.advantage(),
-                        "`" + pair.baseline() + "`", pair.variantForks(), pair.baselineForks(), chart.unit())))));
+        for (ChartData chart : charts) {
+            Optional<Comparison> best = chart.againstBest(chart.headline());
+            if (best.isPresent() && best.get().variant().name().equals(chart.question().baselines().ours())) {
+                rows.add(headlineRow(chart, best.get()));
+            }
+        }
         return rows;
+    }
+
+    private static List<String> headlineRow(ChartData chart, Comparison comparison) {
+        String question = chart.question().heading();
+        if (!chart.headline().isEmpty()) {
+            question += ": " + chart.headline();
+        }
+        return row(question, Stream.of(RatioLabel.of(comparison), "`" + comparison.reference().name() + "`",
+                comparison.variant().values(), comparison.reference().values(), chart.unit()));
     }
 
     private static List<String> row(String first, Stream<?> others) {

@@ -1,6 +1,5 @@
 package gcounter.bench.readme;
 
-import gcounter.bench.report.ChartData;
 import gcounter.bench.report.Overview;
 import gcounter.bench.results.Results;
 import java.io.IOException;
@@ -24,7 +23,9 @@ public final class Readmes {
     /** The directory of the committed results. */
     public static final String RESULTS = "counter-bench/results";
 
-    private static final int DEPTH = 3;
+    private static final int DEPTH = 4;
+    /** These directories may hold copies of the pages. */
+    private static final Pattern NOT_SOURCES = Pattern.compile("(^|/)(target|store|\\.[^/]+)/");
     private static final Pattern FIGURES =
             Pattern.compile("(?ms)^<!-- figures: (\\S+) -->$(.*?)(^<!-- end -->$|^<!-- figures: |\\z)");
 
@@ -37,7 +38,7 @@ public final class Readmes {
         if (!Files.exists(home.resolve("README.md"))) {
             return; // not a repository: a jar that was copied elsewhere must not rewrite the files around it
         }
-        try (Stream<Path> files = Files.find(home, DEPTH, (file, attributes) -> file.toString().endsWith(".md"))) {
+        try (Stream<Path> files = Files.find(home, DEPTH, (file, attributes) -> isPage(home.relativize(file)))) {
             for (Path file : files.toList()) {
                 for (MatchResult marker : FIGURES.matcher(Files.readString(file)).results().toList()) {
                     if (!marker.group(3).contains("end")) {
@@ -49,6 +50,10 @@ public final class Readmes {
                 }
             }
         }
+    }
+
+    private static boolean isPage(Path relative) {
+        return relative.toString().endsWith(".md") && !NOT_SOURCES.matcher(relative.toString()).find();
     }
 
     private static FigureTable table(String name, String source) throws IOException {
@@ -85,7 +90,7 @@ public final class Readmes {
             texts.put(file, text);
         }
         if (tables.contains(FigureTable.SPEED)) {
-            new Overview(ChartData.of(FigureTable.SPEED.scores(results))).writePlots(plots);
+            Overview.write(SpeedPicture.of(FigureTable.SPEED.scores(results)), plots);
         }
         for (Map.Entry<Path, String> text : texts.entrySet()) {
             if (!text.getValue().equals(Files.readString(text.getKey()))) {

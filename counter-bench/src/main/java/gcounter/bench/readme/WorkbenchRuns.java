@@ -2,6 +2,8 @@ package gcounter.bench.readme;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.bench.catalog.AuxCounter;
+import gcounter.bench.catalog.Description;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Score;
 import gcounter.bench.runner.EnvironmentProbe;
@@ -44,13 +46,13 @@ public final class WorkbenchRuns {
     private final Path home;
     private final Path directory;
     private final PrintStream err;
-    private final EnvironmentProbe surroundings;
+    private final EnvironmentProbe probe;
 
     public WorkbenchRuns(Path home, Path directory, PrintStream err) {
         this.home = home.toAbsolutePath();
         this.directory = directory.toAbsolutePath();
         this.err = err;
-        this.surroundings = new EnvironmentProbe(home);
+        this.probe = new EnvironmentProbe(home);
     }
 
     static List<List<String>> testRows(List<Score> scores) {
@@ -62,13 +64,14 @@ public final class WorkbenchRuns {
     static List<List<String>> daemonRows(List<Score> scores) {
         return List.of(List.of("`maelstrom/maelstrom load`, the store in memory, and", "operations/s, a third adds",
                 "add p50 / p99", "CPU of `counterd` per operation, start included"),
-                row(scores, LOAD, LOAD_FLAGS, Score.CPU, " µs"));
+                row(scores, LOAD, LOAD_FLAGS, AuxCounter.CPU, " µs"));
     }
 
     private static List<String> row(List<Score> scores, String benchmark, String flags, String last, String unit) {
-        return scores.stream().filter(score -> score.isOf(benchmark, Map.of("flags", flags))
-                        && score.figures().keySet().containsAll(List.of(Score.MEAN, "p50", "p99", last))).findFirst()
-                .map(score -> List.of("`" + flags + "`", score.values(Score.MEAN).toString(),
+        return scores.stream()
+                .filter(score -> score.key().benchmark().equals(benchmark) && score.param("flags").equals(flags))
+                .filter(score -> Stream.of(Description.SCORE, "p50", "p99", last).allMatch(score::has)).findFirst()
+                .map(score -> List.of("`" + flags + "`", score.values(Description.SCORE).toString(),
                         score.values("p50") + " / " + score.values("p99") + " ms", score.values(last) + unit))
                 .orElse(List.of("`" + flags + "`", "", "", ""));
     }
@@ -92,7 +95,7 @@ public final class WorkbenchRuns {
             String output = workbench(List.of("load", "--connect", "n0=" + address), LOAD_FLAGS, DAEMON + "-load");
             JsonNode results = JSON.readTree(output.substring(output.indexOf("\n{"), output.lastIndexOf("\n}") + 2));
             double cpu = daemon.toHandle().info().totalCpuDuration().orElseThrow().toNanos() / NANOS_PER_MICRO;
-            score = score(LOAD, LOAD_FLAGS, results, Score.CPU, cpu / results.at("/stats/ok-count").asDouble());
+            score = score(LOAD, LOAD_FLAGS, results, AuxCounter.CPU, cpu / results.at("/stats/ok-count").asDouble());
         } finally {
             daemon.destroy();
             if (!daemon.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
@@ -117,7 +120,7 @@ public final class WorkbenchRuns {
 
     private Results write(List<Score> scores, String name, String command) throws IOException {
         Results results = new Results(scores,
-                surroundings.environment(command, List.of(), List.of("-XX:+UseSerialGC"), Duration.ZERO));
+                probe.environment(command, List.of(), List.of("-XX:+UseSerialGC"), Duration.ZERO));
         results.write(directory.resolve(name + ".json"));
         return results;
     }

@@ -2,6 +2,8 @@ package gcounter.bench.report;
 
 import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
+import gcounter.bench.results.Figure;
+import gcounter.bench.results.Labels;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Score;
 import gcounter.bench.results.ScoreGroup;
@@ -9,16 +11,17 @@ import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.cli.CommandText;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.Drawing;
-import gcounter.maelstrom.plot.Html;
 import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.plot.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,50 +36,69 @@ public final class BenchReport {
             + "trimmed geometric mean over the rounds, with its 95 % confidence interval in parentheses. After "
             + "\"equal\" and \"can't tell\", above 1 is better.";
 
-    private final Results results;
-    private final Page page;
-    private final StringBuilder text = new StringBuilder();
-    private final Map<String, Drawing> plots = new LinkedHashMap<>();
-    private final Overview overview;
+    private static final String SCORES = "A score covers all iterations of all forks. The range is that of the forks.";
+    /** More sentences would push the picture off the first screen. */
+    private static final int MAX_LEADS = 2;
 
-    public static void write(Results results, Path directory) throws IOException {
-        new BenchReport(results, results.answers(directory)).writeFiles(directory);
+    private final Results results;
+    private final Labels labels;
+    private final List<ChartData> charts;
+    private final VariantSection variants;
+    private final Overview overview;
+    private final List<Block> blocks = new ArrayList<>();
+    private final Map<String, Drawing> plots = new LinkedHashMap<>();
+
+    /** Writes the report, and returns its answers about variants. */
+    public static ExperimentResult write(Results results, Path directory) throws IOException {
+        ExperimentResult answers = results.answers(directory);
+        new BenchReport(results, answers).writeFiles(directory);
+        return answers;
     }
 
     private BenchReport(Results results, ExperimentResult answers) {
         this.results = results;
-        boolean hasVariants = !ScoreGroup.variantsOf(results.scores()).isEmpty();
-        List<ChartData> charts = hasVariants ? List.of() : ChartData.of(results.scores());
-        VariantSection variants = new VariantSection(hasVariants ? results.scores() : List.of());
+        List<ScoreGroup> groups = ScoreGroup.of(results.scores());
+        labels = new Labels(results.scores());
+        charts = ChartData.of(results.scores());
+        variants = new VariantSection(groups, labels);
         overview = new Overview(charts);
-        List<String> sentences = hasVariants ? answers.sentences() : overview.sentences();
-        String title = hasVariants ? "The experiment" : charts.isEmpty() ? "Benchmarks" : Overview.TITLE;
-        page = new Page(title);
-        text.append(title).append("\n\n");
-        sentences.forEach(sentence -> text.append(sentence).append('\n'));
-        boolean isBrief = sentences.size() <= 2; // more would push the picture off the first screen
-        if (isBrief) {
-            sentences.forEach(page::lead);
+
+        summary(answers);
+        groups.stream().flatMap(group -> group.differentConditions().stream()).distinct().forEach(this::paragraph);
+        warnIfBusy();
+        blocks.add(new Block.Reasons(answers));
+        variants.details().forEach(this::variants);
+        if (!variants.isEmpty()) {
+            command(List.of());
         }
-        if (hasVariants) {
-            plot("experiment", variants.ratios(), Advantage.CAPTION);
-        } else if (!overview.isEmpty()) {
-            page.drawing(overview.plot(), Overview.CAPTION);
+        charts.forEach(this::question);
+        otherFigures(groups);
+        method();
+    }
+
+    private String title() {
+        if (!variants.isEmpty()) {
+            return "The experiment";
+        }
+        return charts.isEmpty() ? "Benchmarks" : Overview.TITLE;
+    }
+
+    private void summary(ExperimentResult answers) {
+        List<String> sentences = new ArrayList<>(answers.sentences());
+        sentences.addAll(overview.sentences());
+        boolean isBrief = sentences.size() <= MAX_LEADS;
+        if (isBrief) {
+            sentences.forEach(sentence -> blocks.add(new Block.Lead(sentence)));
+        }
+        if (!variants.isEmpty()) {
+            plot("experiment", variants.ratios(), RatioLabel.CAPTION);
+        }
+        if (!overview.isEmpty()) {
+            blocks.add(new Block.Plot(overview.plot(), Overview.CAPTION));
         }
         if (!isBrief) {
-            sentences.forEach(page::paragraph);
+            sentences.forEach(this::paragraph);
         }
-        warnIfBusy();
-        answers.explainOn(page);
-        answers.explanations().forEach(why -> text.append('\n').append(why.text()).append('\n'));
-        charts.forEach(this::question);
-        variants.details().forEach(this::variants);
-        if (hasVariants) {
-            command(List.of());
-        } else {
-            others(results.scores().stream().filter(score -> charts.stream().noneMatch(chart -> chart.has(score))));
-        }
-        method();
     }
 
     private void writeFiles(Path directory) throws IOException {
@@ -86,18 +108,17 @@ public final class BenchReport {
                     plot.getValue().svg(Drawing.Screen.WIDE).text());
         }
         if (!overview.isEmpty()) {
-            overview.writePlots(pictures);
+            Overview.write(overview.plot(), pictures);
         }
         linkFlameGraphs(directory.resolve(Explanation.DIRECTORY));
-        Files.writeString(directory.resolve("report.txt"), text);
-        page.write(directory.resolve("report.html"));
+        Files.writeString(directory.resolve("report.txt"), title() + "\n\n" + TextRenderer.render(blocks) + "\n");
+        HtmlRenderer.render(title(), blocks).write(directory.resolve("report.html"));
     }
 
     private void warnIfBusy() {
         if (results.environment() != null && !results.environment().disturbances().isEmpty()) {
             String reasons = String.join(" ", results.environment().disturbances());
-            page.verdict("unknown", "A busy machine: take the figures with care", reasons);
-            text.append("A busy machine: ").append(reasons).append('\n');
+            blocks.add(new Block.Warning("A busy machine", reasons));
         }
     }
 
@@ -112,23 +133,58 @@ public final class BenchReport {
 
     private void variants(VariantSection.Details details) {
         heading(details.heading());
-        page.drawing(details.forks(), FORKS);
+        blocks.add(new Block.Plot(details.forks(), FORKS));
         table(details.table());
     }
 
-    /** Lists the scores that belong to no question. */
-    private void others(Stream<Score> scores) {
+    /** Lists the figures that no section has. For our benchmarks, it only names those that JMH and profilers add. */
+    private void otherFigures(List<ScoreGroup> groups) {
         List<List<?>> rows = new ArrayList<>();
-        scores.forEach(score -> score.compared().forEach(figure -> {
-            ForkValues forks = score.values(figure);
-            rows.add(List.of(score.key(figure, results.scores()), Numbers.format(forks.mean()), score.unit(figure),
-                    forks, forks.forks(), score.allocation()));
-        }));
-        if (!rows.isEmpty()) {
-            heading(plots.isEmpty() ? "All figures" : "Other figures");
-            table(new DataTable(List.of("benchmark", "#mean", "unit", "#range", "#forks", "#bytes/op"), rows)
-                    .withoutEmptyColumns());
+        Set<String> named = new TreeSet<>();
+        for (ScoreGroup group : groups) {
+            for (Score score : group.scores()) {
+                for (String figure : remainingFigures(group, score)) {
+                    boolean isMain = figure.equals(score.decisive()) || score.described().contains(figure);
+                    if (isMain || score.key().description().isForeign()) {
+                        rows.add(row(score, figure));
+                    } else {
+                        named.add(figure);
+                    }
+                }
+            }
         }
+        if (rows.isEmpty() && named.isEmpty()) {
+            return;
+        }
+        heading(plots.isEmpty() ? "All figures" : "Other figures");
+        if (!rows.isEmpty()) {
+            table(new DataTable(List.of("benchmark", "#score", "unit", "#range", "#forks", "#bytes/op"), rows)
+                    .withoutEmptyColumns());
+            paragraph(SCORES);
+        }
+        if (!named.isEmpty()) {
+            paragraph("The file of results also has " + String.join(", ", named) + ".");
+        }
+    }
+
+    private Set<String> remainingFigures(ScoreGroup group, Score score) {
+        Set<String> figures = new LinkedHashSet<>(score.judged());
+        figures.addAll(score.figures().keySet());
+        figures.removeIf(figure -> charts.stream().anyMatch(chart -> chart.shows(score, figure)));
+        if (group.hasVariants()) {
+            score.described().forEach(figures::remove);
+        }
+        if (!score.allocation().isEmpty()) {
+            figures.remove(Score.ALLOCATION);
+        }
+        return figures;
+    }
+
+    private List<?> row(Score score, String name) {
+        Figure figure = score.figure(name);
+        String allocation = name.equals(score.decisive()) ? score.allocation() : "";
+        return List.of(labels.of(score, name), Numbers.format(figure.score()), figure.unitText(), figure.forks(),
+                figure.forks().forks(), allocation);
     }
 
     private void method() {
@@ -153,43 +209,38 @@ public final class BenchReport {
         if (!arguments.isEmpty()) {
             String command = "counter-bench/bench "
                     + arguments.stream().map(CommandText::quoted).collect(Collectors.joining(" "));
-            page.listing(command);
-            text.append("$ ").append(command).append('\n');
+            blocks.add(new Block.ShellCommand(command));
         }
     }
 
     private void linkFlameGraphs(Path graphs) throws IOException {
         if (Files.isDirectory(graphs)) {
-            page.section("Flame graphs");
+            heading("Flame graphs");
             try (Stream<Path> files = Files.list(graphs)) {
-                files.map(file -> file.getFileName().toString()).sorted().forEach(name -> page.html(
-                        Html.of("<p><a href=\"%s\">%s</a></p>", Html.link(Explanation.DIRECTORY + "/" + name), name)));
+                files.map(file -> file.getFileName().toString()).sorted()
+                        .forEach(name -> blocks.add(new Block.Link(name, Explanation.DIRECTORY + "/" + name)));
             }
         }
     }
 
     private void heading(String heading) {
-        page.section(heading);
-        text.append("\n## ").append(heading).append('\n');
+        blocks.add(new Block.Heading(heading));
     }
 
     private void paragraph(String paragraph) {
-        page.paragraph(paragraph);
-        text.append(paragraph).append('\n');
+        blocks.add(new Block.Paragraph(paragraph));
     }
 
     private void plot(String id, Drawing plot, String caption) {
         plots.put(id, plot);
-        page.drawing(plot, caption);
+        blocks.add(new Block.Plot(plot, caption));
     }
 
     private void table(DataTable table) {
-        boolean needsFootnote = text.indexOf("†") < 0 && table.text().contains("†");
-        page.table(table);
-        text.append('\n').append(table.text()).append('\n');
-        if (needsFootnote) {
-            page.html(Html.of("<p><small>%s</small></p>", ForkValues.FOOTNOTE));
-            text.append(ForkValues.FOOTNOTE).append('\n');
+        blocks.add(new Block.Table(table));
+        Block footnote = new Block.Footnote(ForkValues.FOOTNOTE);
+        if (table.text().contains("†") && !blocks.contains(footnote)) {
+            blocks.add(footnote);
         }
     }
 }

@@ -1,9 +1,14 @@
 package gcounter.bench.report;
 
-import gcounter.bench.catalog.Catalog;
 import gcounter.bench.catalog.Question;
+import gcounter.bench.catalog.Questions;
+import gcounter.bench.experiment.Comparison;
+import gcounter.bench.experiment.Phase;
 import gcounter.bench.experiment.Quantity;
+import gcounter.bench.results.Figure;
+import gcounter.bench.results.Labels;
 import gcounter.bench.results.Score;
+import gcounter.bench.results.ScoreGroup;
 import gcounter.bench.stats.ForkValues;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,49 +25,53 @@ public final class ChartData {
     private static final double CLOSE = 1.25;
 
     private final Question question;
-    /** By case, and then by variant. */
-    private final Map<String, Map<String, Score>> cells = new LinkedHashMap<>();
+    /** By case. */
+    private final Map<String, ScoreGroup> cells = new LinkedHashMap<>();
     private final List<Score> scores = new ArrayList<>();
+    /** As JMH spells it. */
+    private String unit;
 
-    /** Takes the scores that belong to the question. */
-    public ChartData(Question question, List<Score> candidates) {
+    /** Takes the groups that belong to the question: the first one for each case. */
+    public ChartData(Question question, List<ScoreGroup> groups) {
         this.question = question;
-        for (Score score : candidates) {
-            if (question.asks(score)) {
-                add(score.in(scores.isEmpty() ? question.unit() : scores.get(0).unit()));
+        this.unit = question.unit();
+        for (ScoreGroup group : groups) {
+            if (hasBaselines(group) && question.asks(group.key())) {
+                question.figures().forEach(figure -> add(group, figure));
             }
         }
     }
 
     /** The data of all questions that these scores answer. */
     public static List<ChartData> of(List<Score> scores) {
+        List<ScoreGroup> groups = ScoreGroup.of(scores).stream().filter(ChartData::hasBaselines).toList();
+        Labels labels = new Labels(scores);
         List<ChartData> charts = new ArrayList<>();
-        Catalog.all().forEach(question -> charts.add(new ChartData(question, scores)));
-        for (Score score : scores) {
-            if (!Catalog.baselinesOf(score).param().isEmpty()
-                    && charts.stream().noneMatch(chart -> chart.has(score))) {
-                charts.add(new ChartData(Question.about(score), scores));
+        Questions.ALL.forEach(question -> charts.add(new ChartData(question, groups)));
+        for (ScoreGroup group : groups) {
+            Score first = group.first();
+            for (String figure : first.judged()) {
+                if (charts.stream().noneMatch(chart -> chart.shows(first, figure))) {
+                    charts.add(new ChartData(Question.about(group.key(), figure, labels.of(group)), List.of(group)));
+                }
             }
         }
         return charts.stream().filter(chart -> !chart.scores.isEmpty()).toList();
     }
 
-    private void add(Score score) {
-        if (!question.unit().isEmpty() && !question.unit().equals(score.unit())) {
-            return;
+    private static boolean hasBaselines(ScoreGroup group) {
+        return !group.param().isEmpty() && group.param().equals(group.key().description().baselines().param());
+    }
+
+    private void add(ScoreGroup group, String figure) {
+        if (unit.isEmpty()) {
+            unit = group.first().figure(figure).unit();
         }
-        String param = question.baselines().param();
-        for (String figure : question.figures()) {
-            if (score.values(figure) == null) {
-                continue;
-            }
-            Map<String, Score> peers = cells.computeIfAbsent(question.caseOf(score, figure),
-                    unseen -> new LinkedHashMap<>());
-            if (peers.values().stream().allMatch(peer -> peer.identityWithout(param)
-                    .equals(score.identityWithout(param)))) {
-                peers.put(score.param(param), score);
-                scores.add(score);
-            }
+        List<Score> measured = group.scores().stream().filter(one -> one.valuesIn(figure, unit).forks() > 0).toList();
+        String caseName = question.caseOf(group.key(), figure);
+        if (!measured.isEmpty() && !cells.containsKey(caseName)) {
+            cells.put(caseName, new ScoreGroup(group.param(), measured));
+            scores.addAll(measured);
         }
     }
 
@@ -74,8 +83,8 @@ public final class ChartData {
         return scores;
     }
 
-    boolean has(Score score) {
-        return scores.stream().map(Score::identity).anyMatch(score.identity()::equals);
+    boolean shows(Score score, String figure) {
+        return question.figures().contains(figure) && scores.contains(score);
     }
 
     /** The measured variants: ours, its usual baselines, and then the rest. */
@@ -107,19 +116,24 @@ public final class ChartData {
 
     /** The most important of the measured cases, preferably one with several variants. */
     public String headline() {
-        return Stream.concat(question.headlines().stream(), cases().stream()).filter(cells::containsKey)
-                .min(Comparator.comparing(name -> pairs(name).isEmpty())).orElseThrow();
+        List<String> ranked = new ArrayList<>();
+        for (Map<String, String> params : question.cases().headlines()) {
+            cases().stream().filter(name -> cells.get(name).key().has(params)).forEach(ranked::add);
+        }
+        ranked.addAll(cases());
+        return ranked.stream().filter(name -> !comparisons(name).isEmpty()).findFirst().orElse(ranked.get(0));
     }
 
     /** Null if this was not measured. */
     Score score(String variant, String caseName) {
-        return cells.get(caseName).get(variant);
+        ScoreGroup group = cells.get(caseName);
+        return group.scores().stream().filter(one -> one.param(group.param()).equals(variant)).findFirst().orElse(null);
     }
 
     /** Null if this was not measured. */
     public ForkValues forks(String variant, String caseName) {
         Score score = score(variant, caseName);
-        return score == null ? null : score.values(figure(caseName));
+        return score == null ? null : score.valuesIn(figure(caseName), unit);
     }
 
     private String figure(String caseName) {
@@ -127,7 +141,7 @@ public final class ChartData {
     }
 
     public String unit() {
-        return scores.isEmpty() ? "" : scores.get(0).unit(question.figures().get(0));
+        return Figure.unitText(unit);
     }
 
     Quantity quantity(String caseName) {
@@ -135,24 +149,31 @@ public final class ChartData {
     }
 
     /** The subject against each other variant that was measured in a case. */
-    List<Pair> pairs(String caseName) {
+    List<Comparison> comparisons(String caseName) {
         ForkValues own = forks(subject(), caseName);
-        return variants().stream().skip(1).filter(other -> own != null && score(other, caseName) != null)
-                .map(other -> new Pair(subject(), own, other, forks(other, caseName), quantity(caseName))).toList();
+        List<Comparison> comparisons = new ArrayList<>();
+        for (String other : variants()) {
+            ForkValues theirs = forks(other, caseName);
+            if (own != null && theirs != null && !other.equals(subject())) {
+                comparisons.add(new Comparison(quantity(caseName), Phase.UNNAMED, new Comparison.Side(subject(), own),
+                        new Comparison.Side(other, theirs)));
+            }
+        }
+        return comparisons;
     }
 
     /**
      * The subject against the best of its usual baselines, or of any others if the run has none of those. Ratios
      * decide which is best. Means would mislead, because the variants have run in different numbers of rounds.
      */
-    public Optional<Pair> againstBest(String caseName) {
-        List<Pair> usual = pairs(caseName).stream()
-                .filter(pair -> question.baselines().names().contains(pair.baseline())).toList();
-        List<Pair> ranked = (usual.isEmpty() ? pairs(caseName) : usual).stream()
-                .sorted(Comparator.comparingDouble(pair -> pair.advantage().value())).toList();
+    public Optional<Comparison> againstBest(String caseName) {
+        List<Comparison> usual = comparisons(caseName).stream()
+                .filter(pair -> question.baselines().names().contains(pair.reference().name())).toList();
+        List<Comparison> ranked = (usual.isEmpty() ? comparisons(caseName) : usual).stream()
+                .sorted(Comparator.comparingDouble(pair -> pair.gain().value())).toList();
         // A close runner-up may really be the best, so a win has to hold against it too.
-        return ranked.stream().filter(pair -> !pair.advantage().kind().isWin()
-                        && pair.advantage().value() <= CLOSE * ranked.get(0).advantage().value())
+        return ranked.stream().filter(pair -> !pair.verdict().isWin()
+                        && pair.gain().value() <= CLOSE * ranked.get(0).gain().value())
                 .findFirst().or(() -> ranked.stream().findFirst());
     }
 }

@@ -1,7 +1,10 @@
 package gcounter.bench.report;
 
-import gcounter.bench.catalog.Catalog;
+import gcounter.bench.catalog.Baselines;
 import gcounter.bench.catalog.Question;
+import gcounter.bench.catalog.Questions;
+import gcounter.bench.experiment.Comparison;
+import gcounter.bench.stats.Verdict;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Drawing;
 import java.io.IOException;
@@ -12,8 +15,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The first screen of a report: the main ratios of a run, grouped by baseline. It shows every case against the closest
@@ -23,11 +24,10 @@ public final class Overview {
     /** The file name of the plot. */
     public static final String ID = "overview";
     public static final String TITLE = "How fast the counter is";
-    public static final String CAPTION = Advantage.CAPTION + " Arrows are off scale.";
+    public static final String CAPTION = RatioLabel.CAPTION + " Arrows are off scale.";
 
     /** A larger factor would squeeze the close comparisons together. */
     private static final double LIMIT = 6;
-    private static final List<String> KEY_QUESTIONS = List.of("add-path", "node", "cold");
     private static final int SENTENCES = 2;
 
     private final Map<Heading, List<Line>> groups = new LinkedHashMap<>();
@@ -35,16 +35,20 @@ public final class Overview {
     private record Heading(String subject, String baseline) {
         @Override
         public String toString() {
-            return subject.replaceFirst("^the ", "The ") + " against " + Catalog.describe(baseline);
+            return Baselines.heading(subject, baseline);
         }
     }
 
-    private record Line(String label, Advantage advantage, boolean isKey) {}
+    private record Line(String label, RatioLabel ratio, boolean isKey) {
+        String words() {
+            return ratio.words() + " (" + label + ")";
+        }
+    }
 
     public Overview(List<ChartData> charts) {
         for (ChartData chart : charts) {
             (chart.question().figures().size() > 1 ? List.of(chart.headline()) : chart.cases())
-                    .forEach(caseName -> chart.pairs(caseName).forEach(pair -> add(chart, caseName, pair)));
+                    .forEach(caseName -> chart.comparisons(caseName).forEach(pair -> add(chart, caseName, pair)));
         }
         List<Heading> closest = closest();
         groups.forEach((heading, lines) -> {
@@ -54,21 +58,23 @@ public final class Overview {
         });
     }
 
-    private void add(ChartData chart, String caseName, Pair pair) {
+    private void add(ChartData chart, String caseName, Comparison pair) {
         Question question = chart.question();
-        Question.Baselines baselines = question.baselines();
-        boolean isUsual = baselines.names().contains(pair.baseline());
-        boolean isMerged = isUsual && !baselines.best().isEmpty() && pair.variant().equals(baselines.ours())
+        Baselines baselines = question.baselines();
+        String rival = pair.reference().name();
+        boolean isOurs = pair.variant().name().equals(baselines.ours());
+        boolean isUsual = baselines.names().contains(rival);
+        boolean isMerged = isUsual && isOurs && !baselines.best().isEmpty()
                 && chart.variants().containsAll(baselines.names());
-        if (isMerged && !chart.againstBest(caseName).orElseThrow().equals(pair)) {
+        if (isMerged && !chart.againstBest(caseName).orElseThrow().reference().name().equals(rival)) {
             return;
         }
-        boolean isKey = (caseName.equals(chart.headline()) && KEY_QUESTIONS.contains(question.id()))
-                || (isUsual && pair.advantage().kind().isLoss());
-        Heading heading = new Heading(pair.variant().equals(baselines.ours()) ? baselines.subject() : pair.variant(),
-                isMerged ? baselines.best() : Catalog.nameOf(baselines, pair.baseline()));
+        boolean isKey = (caseName.equals(chart.headline()) && Questions.KEY.contains(question))
+                || (isUsual && pair.verdict().isLoss());
+        String subject = isOurs ? baselines.subject() : pair.variant().name();
+        Heading heading = new Heading(subject, isMerged ? baselines.best() : baselines.nameOf(rival));
         groups.computeIfAbsent(heading, unseen -> new ArrayList<>())
-                .add(new Line(question.label(caseName), pair.advantage(), isKey));
+                .add(new Line(question.label(caseName), RatioLabel.of(pair), isKey));
     }
 
     /** The first group of each subject. */
@@ -82,41 +88,48 @@ public final class Overview {
         return groups.isEmpty();
     }
 
-    /** Counts the wins and losses against the closest baselines, and gives their size. */
+    /** Names the best and the worst case against the closest baselines. */
     public List<String> sentences() {
         return closest().stream().limit(SENTENCES).map(heading -> "Compared with " + heading.baseline + ", "
-                + heading.subject + " is " + tally(groups.get(heading)).replace("can't tell", "undecided") + ".")
-                .toList();
+                + heading.subject + " is " + span(groups.get(heading)) + ".").toList();
     }
 
-    private static String tally(List<Line> lines) {
+    private static String span(List<Line> lines) {
         if (lines.size() == 1) {
-            return lines.get(0).advantage.toString();
+            return lines.get(0).ratio.toString().replace("can't tell", "undecided");
         }
-        Map<Advantage.Kind, List<Advantage>> kinds = lines.stream().map(Line::advantage)
-                .sorted(Comparator.comparingDouble(Advantage::factor))
-                .collect(Collectors.groupingBy(Advantage::kind, TreeMap::new, Collectors.toList()));
-        List<String> parts = new ArrayList<>();
-        for (List<Advantage> same : kinds.values()) {
-            Advantage smallest = same.get(0);
-            String largest = same.get(same.size() - 1).words();
-            parts.add((smallest.words().equals(largest) ? "" : Advantage.number(smallest.factor()) + " to ") + largest
-                    + " in " + same.size() + (parts.isEmpty() ? " of " + lines.size() + " cases" : ""));
+        List<Line> decided = lines.stream().filter(line -> line.ratio.verdict() != Verdict.UNDECIDED)
+                .sorted(Comparator.comparingDouble(line -> line.ratio.gain().value())).toList();
+        if (decided.isEmpty()) {
+            return "undecided in every case";
         }
-        return String.join(", ", parts).replaceFirst("(.*), ", "$1, and ");
+        Line worst = decided.get(0);
+        Line best = decided.get(decided.size() - 1);
+        String doubt = decided.size() < lines.size() ? ". Other cases are undecided" : "";
+        if (decided.size() == 1) {
+            return best.words() + doubt;
+        }
+        if (worst.ratio.words().equals(best.ratio.words())) {
+            return best.ratio.words() + doubt;
+        }
+        return "between " + worst.words() + " and " + best.words() + doubt;
+    }
+
+    public static DotPlot emptyPlot() {
+        return DotPlot.ofRatios(TITLE, LIMIT);
     }
 
     public Drawing plot() {
-        DotPlot plot = DotPlot.ofRatios(TITLE, LIMIT);
+        DotPlot plot = emptyPlot();
         groups.forEach((heading, lines) ->
-                lines.forEach(line -> plot.add(heading.toString(), line.advantage.row(line.label))));
+                lines.forEach(line -> plot.add(heading.toString(), line.ratio.row(line.label))));
         return plot;
     }
 
-    /** Writes the plot for wide and for narrow screens. */
-    public void writePlots(Path directory) throws IOException {
+    /** Writes an overview for wide and for narrow screens. */
+    public static void write(Drawing plot, Path directory) throws IOException {
         Files.createDirectories(directory);
-        Files.writeString(directory.resolve(ID + ".svg"), plot().svg(Drawing.Screen.WIDE).text());
-        Files.writeString(directory.resolve(ID + "-narrow.svg"), plot().svg(Drawing.Screen.NARROW).text());
+        Files.writeString(directory.resolve(ID + ".svg"), plot.svg(Drawing.Screen.WIDE).text());
+        Files.writeString(directory.resolve(ID + "-narrow.svg"), plot.svg(Drawing.Screen.NARROW).text());
     }
 }

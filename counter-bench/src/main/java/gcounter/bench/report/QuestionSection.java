@@ -1,7 +1,6 @@
 package gcounter.bench.report;
 
 import gcounter.bench.experiment.Quantity;
-import gcounter.bench.results.Score;
 import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.DotPlot;
@@ -44,8 +43,14 @@ record QuestionSection(ChartData data) {
     private Drawing dots(String title) {
         DotPlot plot = DotPlot.ofValues(title);
         forEachCell((variant, caseName) -> plot.add(data.cases().size() > 1 ? caseName : "",
-                data.forks(variant, caseName).row(variant, color(variant))));
+                row(data.forks(variant, caseName), variant, color(variant))));
         return plot;
+    }
+
+    /** The forks as points around their mean. */
+    static DotPlot.Row row(ForkValues forks, String label, String color) {
+        double mean = forks.mean();
+        return new DotPlot.Row(label, color, Double.NaN, mean, Double.NaN, forks.points(), Numbers.brief(mean), "");
     }
 
     /** A usual baseline keeps its colour in every plot, whichever others were measured. */
@@ -59,9 +64,10 @@ record QuestionSection(ChartData data) {
         List<List<?>> rows = new ArrayList<>();
         forEachCell((variant, caseName) -> {
             ForkValues forks = data.forks(variant, caseName);
-            Object advantage = data.pairs(caseName).stream().filter(pair -> pair.baseline().equals(variant))
-                    .<Object>map(pair -> pair.advantage().cell()).findFirst().orElse("");
-            rows.add(List.of(caseName, variant, advantage, Numbers.format(forks.mean()), forks, forks.forks(),
+            Object verdict = data.comparisons(caseName).stream()
+                    .filter(pair -> pair.reference().name().equals(variant))
+                    .<Object>map(pair -> RatioLabel.of(pair).cell()).findFirst().orElse("");
+            rows.add(List.of(caseName, variant, verdict, Numbers.format(forks.mean()), forks, forks.forks(),
                     data.score(variant, caseName).allocation()));
         });
         return new DataTable(List.of("case", "variant", "against it, " + data.subject() + " is",
@@ -77,15 +83,15 @@ record QuestionSection(ChartData data) {
 
     /** The arguments of {@code bench} that select these benchmarks and parameters. */
     List<String> arguments() {
-        List<String> names = data.scores().stream().map(Score::name).distinct().toList();
-        List<String> arguments = new ArrayList<>(List.of("run", names.size() > 1 ? data.question().benchmark()
+        List<String> names = data.scores().stream().map(score -> score.key().name()).distinct().toList();
+        List<String> arguments = new ArrayList<>(List.of("run", names.size() > 1 ? data.question().benchmark().name()
                 : names.get(0).replaceFirst("1$", "1\\$"))); // handlers1 would also match handlers16
-        for (String param : data.scores().get(0).params().keySet()) {
+        for (String param : data.scores().get(0).key().params().keySet()) {
             arguments.addAll(List.of("-p", data.scores().stream().map(score -> score.param(param)).distinct()
                     .collect(Collectors.joining(",", param + "=", ""))));
         }
-        if (data.question().only().containsKey("mode")) {
-            arguments.addAll(List.of("-bm", data.question().only().get("mode")));
+        if (data.question().cases().only().containsKey("mode")) {
+            arguments.addAll(List.of("-bm", data.question().cases().only().get("mode")));
         }
         return arguments;
     }

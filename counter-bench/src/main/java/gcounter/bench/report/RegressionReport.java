@@ -1,9 +1,9 @@
 package gcounter.bench.report;
 
-import gcounter.bench.report.Advantage.Kind;
 import gcounter.bench.results.Regressions;
 import gcounter.bench.results.Regressions.Change;
 import gcounter.bench.stats.ForkValues;
+import gcounter.bench.stats.Verdict;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Numbers;
@@ -17,64 +17,68 @@ import java.util.stream.Stream;
 public record RegressionReport(Regressions regressions) {
     /** So many undecided rows are always printed, because a collapse may hide behind too few forks. */
     private static final int SUSPECTS = 3;
+    private static final String METHOD = "The verdicts come from Welch's test on the logarithms of the forks, with "
+            + "Holm's correction for the number of benchmarks. So an interval can miss 1, and still not decide. After "
+            + "\"not slower\" and \"can't tell\", above 1 is faster.";
 
     /** @param all whether to list every benchmark */
     public String text(boolean all) {
-        List<Change> undecided = regressions.changes(Kind.UNDECIDED);
-        List<Change> shown = Stream.of(changed(), all ? regressions.changes(Kind.NOT_SLOWER) : List.<Change>of(),
+        List<Change> undecided = regressions.changes(Verdict.UNDECIDED);
+        List<Change> shown = Stream.of(changed(), all ? regressions.changes(Verdict.NOT_SLOWER) : List.<Change>of(),
                 all ? undecided : undecided.stream().limit(SUSPECTS).toList()).flatMap(List::stream).toList();
-        List<String> lines = new ArrayList<>();
+        List<Block> blocks = new ArrayList<>();
         if (!shown.isEmpty()) {
-            lines.add(table(shown).text());
+            blocks.add(new Block.Table(table(shown)));
         }
-        if (!all && undecided.size() > SUSPECTS) {
-            lines.add("Can't tell for " + (undecided.size() - SUSPECTS) + " more; --all lists them.");
+        int hidden = undecided.size() - SUSPECTS;
+        if (!all && hidden > 0) {
+            blocks.add(new Block.Paragraph("Can't tell for " + hidden + " more; --all lists them."));
         }
-        lines.addAll(remarks(shown));
-        lines.add(tally());
-        return String.join("\n", lines);
+        remarks(shown).forEach(remark -> blocks.add(new Block.Paragraph(remark)));
+        blocks.add(new Block.Lead(tally()));
+        return TextRenderer.render(blocks);
     }
 
     public Page page(Path old, Path now) {
-        Page page = new Page("The new run against the old one").lead(tally());
-        List<Change> notSlower = regressions.changes(Kind.NOT_SLOWER);
-        List<Change> undecided = regressions.changes(Kind.UNDECIDED);
-        add(page, changed(), "Changed", false);
-        add(page, notSlower, "Not slower", !changed().isEmpty());
-        add(page, undecided, "Can't tell", true);
-        page.section("How it was compared").paragraph("Old: " + old).paragraph("New: " + now)
-                .paragraph("The verdicts come from Welch's test on the logarithms of the forks, with Holm's correction "
-                        + "for the number of benchmarks. So an interval can miss 1, and still not decide. After \"not "
-                        + "slower\" and \"can't tell\", above 1 is faster.");
-        remarks(regressions.changes()).forEach(page::paragraph);
-        return page;
+        List<Block> blocks = new ArrayList<>();
+        blocks.add(new Block.Lead(tally()));
+        blocks.addAll(section(changed(), "Changed", false));
+        blocks.addAll(section(regressions.changes(Verdict.NOT_SLOWER), "Not slower", !changed().isEmpty()));
+        blocks.addAll(section(regressions.changes(Verdict.UNDECIDED), "Can't tell", true));
+        blocks.add(new Block.Heading("How it was compared"));
+        blocks.add(new Block.Paragraph("Old: " + old));
+        blocks.add(new Block.Paragraph("New: " + now));
+        blocks.add(new Block.Paragraph(METHOD));
+        remarks(regressions.changes()).forEach(remark -> blocks.add(new Block.Paragraph(remark)));
+        return HtmlRenderer.render("The new run against the old one", blocks);
     }
 
-    private static void add(Page page, List<Change> changes, String title, boolean isFolded) {
+    private static List<Block> section(List<Change> changes, String title, boolean isFolded) {
         if (changes.isEmpty()) {
-            return;
+            return List.of();
         }
         DotPlot plot = DotPlot.ofRatios(title, Double.POSITIVE_INFINITY);
         for (Change change : changes) {
-            String[] nameAndParams = change.key().split(" ", 2);
-            plot.add(nameAndParams[0], change.advantage().row(nameAndParams.length > 1 ? nameAndParams[1] : "score"));
+            String[] nameAndParams = change.label().split(" ", 2);
+            plot.add(nameAndParams[0], label(change).row(nameAndParams.length > 1 ? nameAndParams[1] : "score"));
         }
-        Runnable content = () -> page.drawing(plot, "Dots are ratios, lines are their 95 % confidence intervals.")
-                .table(table(changes));
-        if (isFolded) {
-            page.folded(title + ": " + changes.size(), content);
-        } else {
-            content.run();
-        }
+        List<Block> content = List.of(
+                new Block.Plot(plot, "Dots are ratios, lines are their 95 % confidence intervals."),
+                new Block.Table(table(changes)));
+        return isFolded ? List.of(new Block.Folded(title + ": " + changes.size(), content)) : content;
+    }
+
+    private static RatioLabel label(Change change) {
+        return new RatioLabel(change.verdict(), change.gain());
     }
 
     private List<Change> changed() {
-        return Stream.of(Kind.SLOWER, Kind.FASTER).map(regressions::changes).flatMap(List::stream).toList();
+        return Stream.of(Verdict.SLOWER, Verdict.FASTER).map(regressions::changes).flatMap(List::stream).toList();
     }
 
     private static DataTable table(List<Change> changes) {
         return new DataTable(List.of("benchmark", "the new run is", "#old", "#new", "unit"), changes.stream()
-                .map(change -> List.of(change.key(), change.advantage().cell(), change.before(), change.now(),
+                .map(change -> List.of(change.label(), label(change).cell(), change.before(), change.now(),
                         change.unit())).toList());
     }
 
@@ -85,15 +89,18 @@ public record RegressionReport(Regressions regressions) {
     }
 
     private String tally() {
-        if (regressions.changes().isEmpty()) {
+        if (!regressions.haveBenchmarksInCommon()) {
             return "The runs have no benchmark in common: can't tell.";
         }
-        return count(Kind.SLOWER) + " slower, " + count(Kind.FASTER) + " faster, " + count(Kind.NOT_SLOWER)
-                + " not slower by more than " + Numbers.format(regressions.percent()) + " %, " + count(Kind.UNDECIDED)
-                + " can't tell." + (regressions.isDecided() ? "" : " To find out, measure both with more forks (-f).");
+        boolean needsForks = regressions.changes(Verdict.UNDECIDED).stream()
+                .anyMatch(change -> change.gain().rounds() > 0);
+        String advice = needsForks ? " To find out, measure both with more forks (-f)." : "";
+        return count(Verdict.SLOWER) + " slower, " + count(Verdict.FASTER) + " faster, " + count(Verdict.NOT_SLOWER)
+                + " not slower by more than " + Numbers.format(regressions.percent()) + " %, "
+                + count(Verdict.UNDECIDED) + " can't tell." + advice;
     }
 
-    private int count(Kind kind) {
-        return regressions.changes(kind).size();
+    private int count(Verdict verdict) {
+        return regressions.changes(verdict).size();
     }
 }

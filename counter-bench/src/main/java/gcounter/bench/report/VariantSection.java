@@ -1,5 +1,7 @@
 package gcounter.bench.report;
 
+import gcounter.bench.results.Figure;
+import gcounter.bench.results.Labels;
 import gcounter.bench.results.Score;
 import gcounter.bench.results.ScoreGroup;
 import gcounter.bench.stats.ForkValues;
@@ -9,57 +11,70 @@ import gcounter.maelstrom.plot.Drawing;
 import gcounter.maelstrom.plot.Numbers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Presents an experiment: each variant of the node against its baseline, in every figure that was measured. */
+/** Presents an experiment: each variant of the node against its reference, in every figure that was measured. */
 final class VariantSection {
-    private final String param;
     private final DotPlot ratios = DotPlot.ofRatios("The variants against their baselines", Double.POSITIVE_INFINITY);
     private final List<Details> details = new ArrayList<>();
 
     /** The forks and the table of one benchmark. */
     record Details(String heading, Drawing forks, DataTable table) {}
 
-    /** @param scores those of a run with variants */
-    VariantSection(List<Score> scores) {
-        this.param = ScoreGroup.variantsOf(scores);
-        ScoreGroup.of(scores).forEach(this::add);
+    /** Takes the groups that have variants. */
+    VariantSection(List<ScoreGroup> groups, Labels labels) {
+        groups.stream().filter(ScoreGroup::hasVariants).forEach(group -> add(group, labels.of(group)));
     }
 
-    private void add(ScoreGroup comparison) {
-        Score first = comparison.first();
-        String heading = first.keyWithout(param);
-        String decisive = comparison.decisive(first);
-        DotPlot plot = DotPlot.ofValues(first.quantity(decisive).name() + " in " + first.unit(decisive));
+    private void add(ScoreGroup group, String heading) {
+        List<String> figures = group.scores().stream().flatMap(score -> score.described().stream()).distinct().toList();
         List<List<?>> rows = new ArrayList<>();
-        for (String figure : Stream.concat(Stream.of(decisive), first.compared().stream()).distinct().toList()) {
-            for (Score score : comparison.scores()) {
-                ForkValues forks = score.in(first.unit()).values(figure);
-                if (forks == null) {
-                    continue;
+        for (String figure : figures) {
+            for (Score score : group.scores()) {
+                if (score.has(figure)) {
+                    rows.add(addRow(group, score, figure, heading));
                 }
-                String name = comparison.name(score);
-                Optional<Pair> pair = pair(comparison, score, figure);
-                pair.ifPresent(one -> ratios.add(one.variant() + " against " + one.baseline() + ": " + heading,
-                        one.advantage().row(one.quantity().name())));
-                if (figure.equals(decisive)) {
-                    plot.add("", forks.row(name, pair.isPresent() ? "blue" : "slate"));
-                }
-                rows.add(List.of(first.quantity(figure).name(), name, pair.map(Pair::baseline).orElse(""),
-                        pair.<Object>map(one -> one.advantage().cell()).orElse(""), Numbers.format(forks.mean()),
-                        first.unit(figure), forks, forks.forks(), score.allocation()));
             }
         }
-        details.add(new Details(heading, plot, new DataTable(List.of("figure", param, "against", "it is", "#mean",
-                "unit", "#range", "#forks", "#bytes/op"), rows).withoutEmptyColumns()));
+        List<String> head =
+                List.of("figure", group.param(), "against", "it is", "#mean", "unit", "#range", "#forks", "#bytes/op");
+        details.add(new Details(heading, forks(group), new DataTable(head, rows).withoutEmptyColumns()));
     }
 
-    private Optional<Pair> pair(ScoreGroup comparison, Score score, String figure) {
-        return Optional.of(score).filter(one -> !one.equals(comparison.first())).map(comparison::reference)
-                .filter(baseline -> baseline.values(figure) != null)
-                .map(baseline -> new Pair(comparison.name(score), score.in(baseline.unit()).values(figure),
-                        comparison.name(baseline), baseline.values(figure), score.quantity(figure)));
+    /** Adds a score's ratio to the plot, and returns its row in the table. */
+    private List<?> addRow(ScoreGroup group, Score score, String name, String heading) {
+        String quantity = score.quantity(name).name();
+        String against = "";
+        Object verdict = "";
+        Score reference = group.reference(score);
+        if (!score.equals(reference) && reference.has(name)) {
+            RatioLabel label = RatioLabel.of(group.compare(score, reference, name));
+            against = group.name(reference);
+            verdict = label.cell();
+            ratios.add(group.name(score) + " against " + against + ": " + heading, label.row(quantity));
+        }
+        Figure own = score.figure(name);
+        Figure figure = own.in(group.first().figure(name).unit()).orElse(own);
+        return List.of(quantity, group.name(score), against, verdict, Numbers.format(figure.score()),
+                figure.unitText(), figure.forks(), figure.forks().forks(), score.allocation());
+    }
+
+    private static Drawing forks(ScoreGroup group) {
+        Score first = group.first();
+        String decisive = first.decisive();
+        Figure figure = first.figure(decisive);
+        DotPlot plot = DotPlot.ofValues(first.quantity(decisive).name() + " in " + figure.unitText());
+        for (Score score : group.scores()) {
+            ForkValues forks = score.valuesIn(decisive, figure.unit());
+            if (forks.forks() > 0) {
+                String color = score.equals(first) ? "slate" : "blue";
+                plot.add("", QuestionSection.row(forks, group.name(score), color));
+            }
+        }
+        return plot;
+    }
+
+    boolean isEmpty() {
+        return details.isEmpty();
     }
 
     Drawing ratios() {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * The record of a run's machine, time and command. Shares are from 0 to 1, of all cores over the whole run, or -1 if
@@ -23,10 +24,11 @@ import java.util.Locale;
  * @param stealShare  the share that the hypervisor gave to other guests
  * @param throttledSeconds for how long a quota stopped this run
  * @param arguments   the arguments of {@code bench} that repeat the run; empty if it can't be repeated
+ * @param sources     a hash of the uncommitted changes and of the revisions that were compared; empty if unknown
  */
 public record Environment(String command, String commit, String date, long seconds, String machine,
         List<String> flags, String jmh, double loadBefore, double loadAfter, double othersShare, double stealShare,
-        double throttledSeconds, List<String> arguments) {
+        double throttledSeconds, List<String> arguments, String sources) {
     private static final double BUSY_LOAD = 1;
     private static final double BUSY_OTHERS = 0.05;
     private static final double BUSY_STEAL = 0.01;
@@ -43,6 +45,7 @@ public record Environment(String command, String commit, String date, long secon
         machine = machine == null ? "an unknown machine" : machine;
         flags = flags == null ? List.of() : flags;
         arguments = arguments == null ? List.of() : arguments;
+        sources = Objects.requireNonNullElse(sources, "");
     }
 
     /** Null if the file is missing or unreadable. */
@@ -55,7 +58,7 @@ public record Environment(String command, String commit, String date, long secon
     }
 
     public void write(Path file) throws IOException {
-        JSON.writeValue(file.toFile(), this);
+        AtomicFile.write(file, JSON.writeValueAsString(this));
     }
 
     /** The facts, as lines for a report. */
@@ -92,6 +95,18 @@ public record Environment(String command, String commit, String date, long secon
         difference("JVM options", String.join(" ", other.flags), String.join(" ", flags), differences);
         difference("commit", other.commit, commit, differences);
         return differences;
+    }
+
+    /** A sentence for each reason why the rounds of an earlier start can't be pooled with new ones. */
+    public List<String> changesSince(Environment earlier) {
+        List<String> changes = new ArrayList<>();
+        difference("machine", earlier.machine, machine, changes);
+        // The mark for uncommitted changes also appears when only a page has changed.
+        difference("commit", earlier.commit.replace("+", ""), commit.replace("+", ""), changes);
+        if (changes.isEmpty() && !earlier.sources.isEmpty() && !earlier.sources.equals(sources)) {
+            changes.add("The working tree or a revision of --rev has changed.");
+        }
+        return changes;
     }
 
     private static void difference(String what, String before, String now, List<String> differences) {

@@ -6,22 +6,30 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import gcounter.bench.stats.ForkValues;
+import gcounter.bench.catalog.Description;
+import gcounter.bench.catalog.ResultKey;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * Reads and writes JMH's JSON: an array of entries, or several arrays that {@code cat} has joined. Entries of the same
- * benchmark are merged. Only one entry at a time is in memory. Stateless.
+ * Reads and writes JMH's JSON: an array of entries, or several arrays that {@code cat} has joined. Entries with the
+ * same key and conditions are pooled. Only one entry at a time is in memory. Stateless.
  */
 final class JmhFile {
+    /** The start of JMH's formats csv, scsv, text and latex, and of its log. */
+    private static final Pattern OTHER_FORMAT = Pattern.compile("[^\\w\\[{]*(Benchmark|begin|JMH)\\b");
+    private static final int START_BYTES = 64;
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    private record Pool(ResultKey key, RunConditions conditions) {}
 
     private JmhFile() {}
 
@@ -31,7 +39,8 @@ final class JmhFile {
             throw new IOException(Files.exists(file) ? file + " is not a file of results"
                     : file + " can't be read: there is no such file");
         }
-        Map<Object, Score> scores = new LinkedHashMap<>();
+        rejectOtherFormats(file);
+        Map<Pool, Score> scores = new LinkedHashMap<>();
         int entry = 0;
         try (JsonParser parser = JSON.createParser(file.toFile())) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
@@ -42,9 +51,8 @@ final class JmhFile {
                 }
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
                     entry++;
-                    Score score = Optional.ofNullable(JSON.readValue(parser, JmhEntry.class))
-                            .orElseThrow(() -> new IllegalArgumentException("is null")).score();
-                    scores.merge(score.identity(), score, Score::and);
+                    Score score = JmhEntry.read(JSON.readTree(parser));
+                    scores.merge(new Pool(score.key(), score.conditions()), score, Score::pooledWith);
                 }
             }
         } catch (JsonProcessingException e) {
@@ -59,6 +67,16 @@ final class JmhFile {
         return List.copyOf(scores.values());
     }
 
+    private static void rejectOtherFormats(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            String start = new String(in.readNBytes(START_BYTES), StandardCharsets.UTF_8);
+            if (OTHER_FORMAT.matcher(start).lookingAt()) {
+                throw new IOException(file + " is a table or a log of JMH, but an interval needs the figures of each"
+                        + " fork: run JMH with -rf json");
+            }
+        }
+    }
+
     private static String where(int entry, JsonProcessingException e) {
         return (entry == 0 ? "" : "in result " + entry + ", ")
                 + (e.getLocation() == null ? "" : "on line " + e.getLocation().getLineNr());
@@ -68,23 +86,24 @@ final class JmhFile {
     static void write(Path file, List<Score> scores) throws IOException {
         ArrayNode entries = JSON.createArrayNode();
         for (Score score : scores) {
-            ObjectNode entry = entries.addObject().put("benchmark", score.benchmark()).put("mode", score.mode())
-                    .put("threads", score.threads());
-            entry.set("params", JSON.valueToTree(score.params()));
-            metric(entry.putObject("primaryMetric"), score.unit(), score.values(Score.MEAN));
+            ResultKey key = score.key();
+            ObjectNode entry = entries.addObject().put("benchmark", key.benchmark()).put("mode", key.mode())
+                    .put("threads", key.threads());
+            entry.set("params", JSON.valueToTree(key.params()));
+            metric(entry.putObject("primaryMetric"), score.figure(Description.SCORE));
             ObjectNode secondary = entry.putObject("secondaryMetrics");
-            score.figures().forEach((name, forks) -> {
-                if (!name.equals(Score.MEAN)) {
-                    metric(secondary.putObject(name), "", forks);
+            score.figures().forEach((name, figure) -> {
+                if (!name.equals(Description.SCORE)) {
+                    metric(secondary.putObject(name), figure);
                 }
             });
         }
-        JSON.writeValue(file.toFile(), entries);
+        AtomicFile.write(file, entries.toString());
     }
 
-    private static void metric(ObjectNode node, String unit, ForkValues forks) {
-        JmhEntry.putScore(node.put("scoreUnit", unit), forks);
+    private static void metric(ObjectNode node, Figure figure) {
+        JmhCorrections.putScore(node.put("scoreUnit", figure.unit()), figure.forks());
         ArrayNode rawData = node.putArray("rawData");
-        forks.observations().forEach(fork -> rawData.addArray().add(fork));
+        figure.forks().byRound().forEach(fork -> rawData.addArray().add(fork));
     }
 }

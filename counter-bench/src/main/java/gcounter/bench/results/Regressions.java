@@ -1,120 +1,169 @@
 package gcounter.bench.results;
 
-import gcounter.bench.report.Advantage;
-import gcounter.bench.report.Advantage.Kind;
+import gcounter.bench.catalog.Description;
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.stats.ForkValues;
-import gcounter.bench.stats.Slowdown;
+import gcounter.bench.stats.Ratio;
+import gcounter.bench.stats.Verdict;
+import gcounter.bench.stats.Welch;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Finds the benchmarks that got slower from one run to another. A benchmark is slower if its slowdown exceeds the
  * threshold and is significant at 5 %, with Holm's correction for the number of benchmarks. It is not slower if its
- * interval rules out such a slowdown. Otherwise the runs can't tell. Immutable.
+ * interval rules out such a slowdown. Otherwise the runs can't tell, and neither can they if the new run lacks it.
+ * Immutable.
  */
 public final class Regressions {
     private static final double SIGNIFICANCE = 0.05;
     private static final double PERCENT = 100;
-    private static final List<String> PERCENTILES = List.of("p50", "p99");
     private static final int NAMES_SHOWN = 5;
 
     /**
-     * One benchmark in both runs.
+     * One figure of a benchmark, in both runs.
      *
-     * @param slowdown above 1 if a time has grown or a rate has fallen
+     * @param test its ratio is above 1 if a time has fallen or a rate has grown
      */
-    public record Change(String key, ForkValues before, ForkValues now, String unit, Slowdown slowdown, Kind verdict) {
-        public Advantage advantage() {
-            return new Advantage(verdict, slowdown.value(), slowdown.low(), slowdown.high()).inverse();
+    public record Change(String label, ForkValues before, ForkValues now, String unit, Welch test, Verdict verdict) {
+        public Ratio gain() {
+            return test.ratio();
         }
 
-        private Change judged(Kind result) {
-            return new Change(key, before, now, unit, slowdown, result);
+        private Change judged(Verdict result) {
+            return new Change(label, before, now, unit, test, result);
         }
     }
 
+    private final Labels labels;
     private final double percent;
     private final double threshold;
     private final List<Change> changes;
-    private final List<String> remarks = new ArrayList<>();
+    private final Set<String> remarks = new LinkedHashSet<>();
+    private final Set<String> unjudged = new TreeSet<>();
+    private int shared;
 
     /** @param percent the largest acceptable slowdown; 0 or more */
     public Regressions(Results before, Results now, double percent) {
         this.percent = percent;
         this.threshold = 1 + percent / PERCENT;
-        this.changes = judge(pairs(before, now));
+        this.labels = new Labels(before.scores(), now.scores());
+        this.changes = judge(pair(before.scores(), now.scores()));
+        remarkOn("Figures without a verdict", unjudged);
         remark(before.environment(), now.environment());
     }
 
-    private List<Change> pairs(Results before, Results now) {
-        Map<Object, Score> known = new LinkedHashMap<>();
-        before.scores().forEach(score -> known.put(score.identity(), score));
+    private List<Change> pair(List<Score> before, List<Score> now) {
+        Map<ResultKey, List<Score>> oldByKey = before.stream().collect(Collectors.groupingBy(Score::key));
+        Map<ResultKey, List<Score>> newByKey = now.stream().collect(Collectors.groupingBy(Score::key));
+        Set<Score> added = new LinkedHashSet<>(now);
+        List<String> missing = new ArrayList<>();
         List<Change> pairs = new ArrayList<>();
-        List<Score> fresh = new ArrayList<>();
-        for (Score score : now.scores()) {
-            Score old = known.remove(score.identity());
-            if (old == null) {
-                fresh.add(score);
+        for (Score old : before) {
+            List<Score> candidates = newByKey.getOrDefault(old.key(), List.of());
+            boolean isUnique = candidates.size() == 1 && oldByKey.get(old.key()).size() == 1;
+            Optional<Score> partner = candidates.stream()
+                    .filter(score -> isUnique || score.conditions().equals(old.conditions())).findFirst();
+            if (partner.isPresent()) {
+                shared++;
+                added.remove(partner.get());
+                pairs.addAll(compare(old, partner.get()));
             } else {
-                for (String figure : score.isSampled() ? PERCENTILES : List.of(score.figure())) {
-                    pairs.add(change(score.key(figure, now.scores()), old.in(score.unit()), score, figure));
-                }
+                missing.add(labels.of(old));
+                pairs.add(withoutRatio(old, Score.unmeasured(old.key()), old.decisive()));
             }
         }
-        remarkUnpaired(fresh, "new");
-        remarkUnpaired(List.copyOf(known.values()), "old");
+        remarkOn("Only in the new run", added.stream().map(labels::of).toList());
+        remarkOn("Only in the old run", missing);
         return pairs;
     }
 
-    private void remarkUnpaired(List<Score> scores, String run) {
-        if (!scores.isEmpty()) {
-            remarks.add("Only in the " + run + " run: "
-                    + String.join(", ", scores.stream().limit(NAMES_SHOWN).map(Score::key).toList())
-                    + (scores.size() > NAMES_SHOWN ? " and " + (scores.size() - NAMES_SHOWN) + " more" : "") + ".");
+    private void remarkOn(String subject, Collection<String> names) {
+        String shown = names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "));
+        if (names.size() > NAMES_SHOWN) {
+            remarks.add(subject + ": " + shown + " and " + (names.size() - NAMES_SHOWN) + " more.");
+        } else if (!names.isEmpty()) {
+            remarks.add(subject + ": " + shown + ".");
         }
     }
 
-    private Change change(String key, Score old, Score score, String figure) {
-        ForkValues before = Objects.requireNonNullElse(old.values(figure), new ForkValues());
-        ForkValues now = Objects.requireNonNullElse(score.values(figure), new ForkValues());
-        if (!old.unit(figure).equals(score.unit(figure))) {
-            remarks.add(key + " can't be compared: the old run is in " + old.unit(figure) + ", the new one in "
-                    + score.unit(figure) + ".");
-            before = new ForkValues();
-        } else if (score.contradictsItsMode()) {
-            remarks.add(key + " has the mode " + score.mode() + ", but the unit " + score.unit()
-                    + ". The unit decides: " + (score.isRate() ? "more" : "less") + " is better.");
+    private List<Change> compare(Score old, Score now) {
+        for (String condition : old.conditions().differences(now.conditions())) {
+            remarks.add("Different " + condition + ": " + old.conditions().get(condition) + ", then "
+                    + now.conditions().get(condition) + ".");
         }
-        return new Change(key, before, now, score.unit(figure),
-                score.isRate() ? Slowdown.of(before, now) : Slowdown.of(now, before), Kind.UNDECIDED);
+        Optional<String> obstacle = old.conditions().obstacle(now.conditions());
+        if (obstacle.isPresent()) {
+            remarks.add(labels.of(old) + " can't be compared, because the runs differ in " + obstacle.get()
+                    + ": measure both with the same command.");
+            return List.of(withoutRatio(old, now, old.decisive()));
+        }
+        List<String> judged = old.judged();
+        now.figures().keySet().stream().filter(figure -> !judged.contains(figure)).forEach(unjudged::add);
+        return judged.stream().map(figure -> change(old, now, figure)).toList();
+    }
+
+    private Change change(Score old, Score now, String name) {
+        String label = labels.of(old, name);
+        if (!old.has(name) || !now.has(name)) {
+            remarks.add(label + " can't be compared: one of the runs has no value for it.");
+            return withoutRatio(old, now, name);
+        }
+        Figure figure = now.figure(name);
+        if (old.figure(name).in(figure.unit()).isEmpty()) {
+            remarks.add(label + " can't be compared: the old run is in " + old.figure(name).unitText()
+                    + ", the new one in " + figure.unitText() + ".");
+            return withoutRatio(old, now, name);
+        }
+        boolean moreIsBetter = now.quantity(name).moreIsBetter();
+        String mode = now.key().mode();
+        if (name.equals(Description.SCORE) && moreIsBetter != mode.equals(ResultKey.THROUGHPUT)) {
+            remarks.add(label + " has the mode " + mode + ", but the unit " + figure.unit() + ". The unit decides: "
+                    + (moreIsBetter ? "more" : "less") + " is better.");
+        }
+        ForkValues before = old.valuesIn(name, figure.unit());
+        Welch test = moreIsBetter ? Welch.of(figure.forks(), before) : Welch.of(before, figure.forks());
+        return new Change(label, before, figure.forks(), figure.unitText(), test, Verdict.UNDECIDED);
+    }
+
+    private Change withoutRatio(Score old, Score now, String name) {
+        Figure figure = old.figure(name);
+        Welch none = new Welch(Ratio.withoutInterval(Double.NaN, 0), Double.NaN);
+        return new Change(labels.of(old, name), figure.forks(), now.valuesIn(name, figure.unit()), figure.unitText(),
+                none, Verdict.UNDECIDED);
     }
 
     /** Holm's step-down: the smallest p against 5 % of all, the next against 5 % of the rest, until one fails. */
     private List<Change> judge(List<Change> pairs) {
-        List<Change> byP = pairs.stream().sorted(Comparator.comparingDouble(change -> change.slowdown().p())).toList();
+        List<Change> byP = pairs.stream().sorted(Comparator.comparingDouble(change -> change.test.p())).toList();
+        long remaining = pairs.stream().filter(change -> !Double.isNaN(change.test.p())).count();
         List<Change> judged = new ArrayList<>();
         boolean significant = true;
-        for (int i = 0; i < byP.size(); i++) {
-            Slowdown slowdown = byP.get(i).slowdown();
-            significant &= slowdown.p() <= SIGNIFICANCE / (byP.size() - i);
-            judged.add(byP.get(i).judged(verdict(slowdown, significant)));
+        for (Change change : byP) {
+            significant &= change.test.p() * remaining <= SIGNIFICANCE;
+            remaining--;
+            judged.add(change.judged(verdict(change.gain(), significant)));
         }
-        judged.sort(Comparator.comparingDouble((Change change) -> change.slowdown().value()).reversed());
+        judged.sort(Comparator.comparingDouble(change -> change.gain().value()));
         return List.copyOf(judged);
     }
 
-    private Kind verdict(Slowdown slowdown, boolean significant) {
-        if (significant && slowdown.value() > threshold) {
-            return Kind.SLOWER;
+    private Verdict verdict(Ratio gain, boolean significant) {
+        if (significant && gain.value() < 1 / threshold) {
+            return Verdict.SLOWER;
         }
-        if (significant && slowdown.value() < 1 / threshold) {
-            return Kind.FASTER;
+        if (significant && gain.value() > threshold) {
+            return Verdict.FASTER;
         }
-        return slowdown.high() <= threshold ? Kind.NOT_SLOWER : Kind.UNDECIDED;
+        return gain.low() >= 1 / threshold ? Verdict.NOT_SLOWER : Verdict.UNDECIDED;
     }
 
     private void remark(Environment before, Environment now) {
@@ -133,22 +182,26 @@ public final class Regressions {
         return changes;
     }
 
-    public List<Change> changes(Kind verdict) {
+    public List<Change> changes(Verdict verdict) {
         return changes.stream().filter(change -> change.verdict() == verdict).toList();
     }
 
     public boolean isSlower() {
-        return !changes(Kind.SLOWER).isEmpty();
+        return !changes(Verdict.SLOWER).isEmpty();
     }
 
-    /** Whether the runs have benchmarks in common, and each of those has a verdict. */
+    public boolean haveBenchmarksInCommon() {
+        return shared > 0;
+    }
+
+    /** Whether each benchmark of the old run has a verdict. */
     public boolean isDecided() {
-        return !changes.isEmpty() && changes(Kind.UNDECIDED).isEmpty();
+        return changes(Verdict.UNDECIDED).isEmpty();
     }
 
     /** Notes on missing benchmarks, units and machines. */
     public List<String> remarks() {
-        return remarks;
+        return List.copyOf(remarks);
     }
 
     public double percent() {

@@ -1,5 +1,6 @@
 package gcounter.bench.results;
 
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.experiment.Answer;
 import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The scores of a run, with the record of its environment.
@@ -47,23 +49,36 @@ public record Results(List<Score> scores, Environment environment) {
      * @param directory the report's directory; the flame graphs in it explain the differences
      */
     public ExperimentResult answers(Path directory) throws IOException {
-        List<ScoreGroup> comparisons = ScoreGroup.of(scores);
+        List<ScoreGroup> groups = ScoreGroup.of(scores);
+        Labels labels = new Labels(scores);
         List<Answer> answers = new ArrayList<>();
         List<Explanation> explanations = new ArrayList<>();
-        for (ScoreGroup comparison : comparisons) {
-            for (Score variant : comparison.scores().subList(1, comparison.scores().size())) {
-                Score reference = comparison.reference(variant);
-                Answer answer = comparison.answer(variant, reference, comparisons.size() > 1);
-                if (comparison.hasVariants()) {
+        for (ScoreGroup group : groups) {
+            String context = groups.size() > 1 ? labels.of(group) + ": " : "";
+            for (Score variant : group.others()) {
+                Answer answer = group.answer(variant, context);
+                if (group.hasVariants()) {
                     answers.add(answer);
                 }
                 for (Profile profile : Profile.values()) {
-                    Explanation.find(answer, profile, directory, reference.fileName(), variant.fileName())
+                    explain(answer, profile, directory, group.reference(variant).key(), variant.key())
                             .ifPresent(explanations::add);
                 }
             }
         }
         return new ExperimentResult(answers, explanations);
+    }
+
+    private static Optional<Explanation> explain(Answer answer, Profile profile, Path directory, ResultKey reference,
+            ResultKey variant) throws IOException {
+        Optional<Explanation> found =
+                Explanation.find(answer, profile, directory, reference.fileName(), variant.fileName());
+        String oldReference = reference.fileNameWithoutHash();
+        String oldVariant = variant.fileNameWithoutHash();
+        if (found.isPresent() || oldReference.equals(oldVariant)) {
+            return found;
+        }
+        return Explanation.find(answer, profile, directory, oldReference, oldVariant);
     }
 
     /** Writes the scores, and the environment beside them. */

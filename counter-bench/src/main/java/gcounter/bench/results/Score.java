@@ -1,43 +1,26 @@
 package gcounter.bench.results;
 
 import gcounter.bench.catalog.AuxCounter;
-import gcounter.bench.experiment.Difference;
-import gcounter.bench.experiment.Phase;
+import gcounter.bench.catalog.Description;
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.experiment.Quantity;
 import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.plot.Numbers;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The result of one benchmark with one set of parameters, reduced to one value for each figure and fork. Immutable.
  *
- * @param benchmark class and method
- * @param mode      JMH's short name for it, such as {@code thrpt}
- * @param unit      of the score
- * @param figures   what was measured, by name: {@link #MEAN}, percentiles such as {@code p99} where single operations
- *                  were sampled, and JMH's secondary metrics
+ * @param figures by name: JMH's score, percentiles where single operations were sampled, and the secondary metrics
  */
-public record Score(String benchmark, String mode, int threads, Map<String, String> params, String unit,
-        Map<String, ForkValues> figures) {
-    /** The figure that is JMH's score. */
-    public static final String MEAN = "mean";
-    /** CPU time, in benchmarks that measure it in place of JMH's score. */
-    public static final String CPU = "cpu";
-    /** The CPU time that a whole node takes for a request, where the score is its throughput. */
-    public static final String NODE_CPU = "nodeCpu";
-    /** The same over the first requests of a node, its start included. */
-    public static final String COLD_CPU = "coldCpu";
+public record Score(ResultKey key, RunConditions conditions, Map<String, Figure> figures) {
     /** Bytes that an operation allocates. */
     public static final String ALLOCATION = "gc.alloc.rate.norm";
-
-    static final String THROUGHPUT = "thrpt";
-    static final List<String> PERCENTILES = List.of("p50", "p90", "p99", "p99.9");
-
-    private static final String SAMPLED = "sample";
-    private static final String MEDIAN = "p50";
 
     /**
      * Makes a score from a single measurement that did not come from JMH.
@@ -46,182 +29,109 @@ public record Score(String benchmark, String mode, int threads, Map<String, Stri
      */
     public static Score single(String benchmark, Map<String, String> params, String unit, double value,
             Map<String, Double> others) {
-        Map<String, ForkValues> figures = new TreeMap<>();
-        others.forEach((name, other) -> figures.put(name, new ForkValues(other)));
-        figures.put(MEAN, new ForkValues(value));
-        return new Score(benchmark, THROUGHPUT, 1, params, unit, figures);
+        Map<String, Figure> figures = new TreeMap<>();
+        others.forEach((name, other) -> figures.put(name, new Figure("", new ForkValues(other))));
+        figures.put(Description.SCORE, new Figure(unit, new ForkValues(value)));
+        return new Score(new ResultKey(benchmark, ResultKey.THROUGHPUT, 1, params), RunConditions.UNKNOWN, figures);
     }
 
-    /** Identifies the benchmark across runs. It leaves the package out, because that may have changed. */
-    public Object identity() {
-        return identityWithout("");
-    }
-
-    public Object identityWithout(String param) {
-        Map<String, String> others = new TreeMap<>(params);
-        others.remove(param);
-        return List.of(name(), mode, threads, others);
-    }
-
-    /** Converts the score to another of JMH's units. Returns it unchanged if that is not possible. */
-    public Score in(String otherUnit) {
-        return Unit.conversion(unit, otherUnit).map(conversion -> {
-            Map<String, ForkValues> converted = new TreeMap<>(figures);
-            converted.replaceAll((name, forks) -> name.equals(MEAN) || (isSampled() && PERCENTILES.contains(name))
-                    ? forks.map(conversion) : forks);
-            return new Score(benchmark, mode, threads, params, otherUnit, converted);
-        }).orElse(this);
+    /** Returns the score of a benchmark that has yet to run. */
+    public static Score unmeasured(ResultKey key) {
+        return new Score(key, RunConditions.UNKNOWN, Map.of());
     }
 
     /**
-     * Appends the forks of a later run of the same benchmark.
+     * Appends the forks of a later run with the same key and conditions.
      *
-     * @throws IllegalArgumentException if its unit can't be converted
+     * @throws IllegalArgumentException if a unit can't be converted
      */
-    Score and(Score later) {
-        Score more = later.in(unit);
-        if (!more.unit(figure()).equals(unit(figure()))) {
-            throw new IllegalArgumentException("is in " + more.unit + ", but an earlier one of " + key() + " is in "
-                    + unit);
-        }
-        ForkValues none = new ForkValues();
-        Map<String, ForkValues> all = new TreeMap<>(figures);
-        all.putAll(more.figures);
-        all.replaceAll((name, unused) -> figures.getOrDefault(name, none)
-                .and(rounds(), more.figures.getOrDefault(name, none).and(more.rounds(), none)));
-        return new Score(benchmark, mode, threads, params, unit, all);
+    Score pooledWith(Score later) {
+        Map<String, Figure> pooled = new TreeMap<>(later.figures);
+        pooled.putAll(figures);
+        pooled.replaceAll((name, first) -> {
+            if (later.has(name) && later.figure(name).in(first.unit()).isEmpty()) {
+                throw new IllegalArgumentException("is in " + later.figure(name).unit() + ", but an earlier one of "
+                        + key + " is in " + first.unit());
+            }
+            return new Figure(first.unit(), values(name).followedBy(later.valuesIn(name, first.unit())));
+        });
+        return new Score(key, conditions, pooled);
     }
 
     public int rounds() {
-        return figures.values().stream().mapToInt(forks -> (int) forks.observations().count()).max().orElse(0);
+        return figures.values().stream().mapToInt(figure -> figure.forks().rounds()).max().orElse(0);
     }
 
-    /** Whether the benchmark's name starts with this text, and its parameters include these. */
-    public boolean isOf(String benchmarkName, Map<String, String> some) {
-        return name().startsWith(benchmarkName)
-                && some.entrySet().stream().allMatch(one -> param(one.getKey()).equals(one.getValue()));
-    }
-
-    /** The benchmark's class, without its package, and method. */
-    public String name() {
-        return benchmark.substring(benchmark.lastIndexOf('.', benchmark.lastIndexOf('.') - 1) + 1);
-    }
-
-    /** The name and the parameters, for people. */
-    public String key() {
-        return keyWithout("");
-    }
-
-    /** The start of the names of its profiles. The parameters are sorted, because their order varies. */
-    public String fileName() {
-        return (name() + new TreeMap<>(params)).replaceAll("[^A-Za-z0-9.+]+", "-").replaceFirst("-$", "");
-    }
-
-    public String keyWithout(String param) {
-        StringBuilder key = new StringBuilder(name());
-        params.forEach((name, value) -> key.append(name.equals(param) ? "" : " " + name + "=" + value));
-        return key.toString();
-    }
-
-    /** The key of a figure, with the number of threads if nothing else distinguishes it from another score. */
-    public String key(String figure, List<Score> others) {
-        boolean isAmbiguous = others.stream().anyMatch(other -> other.threads != threads
-                && other.benchmark.equals(benchmark) && other.params.equals(params));
-        return key() + (isAmbiguous ? " threads=" + threads : "") + (figure.equals(figure()) ? "" : " " + figure);
-    }
-
-    /** The value of a parameter, or of {@code threads}, {@code mode} or {@code name}; empty if there is none. */
     public String param(String param) {
-        return params.getOrDefault(param, switch (param) {
-            case "threads" -> String.valueOf(threads);
-            case "mode" -> mode;
-            case "name" -> name();
-            default -> "";
-        });
+        return key.param(param);
     }
 
-    /** Whether the single times of operations were sampled, so that there are percentiles. */
-    public boolean isSampled() {
-        return mode.equals(SAMPLED);
+    public boolean has(String figure) {
+        return figures.containsKey(figure);
     }
 
-    /** The benchmark's main figure. */
-    public String figure() {
-        return figures.containsKey(CPU) && AuxCounter.of(this, CPU).isPresent() ? CPU : MEAN;
+    /** Returns a figure. One that was not measured has no forks. */
+    public Figure figure(String name) {
+        return figures.getOrDefault(name, new Figure("", new ForkValues()));
     }
 
-    /** The figure that decides a comparison. */
+    /** Returns one value for each round: NaN if that round's fork lacks the figure. */
+    public ForkValues values(String figure) {
+        return figure(figure).forks().resized(rounds());
+    }
+
+    /** Returns the same in another unit. All values are NaN if they can't be converted. */
+    public ForkValues valuesIn(String figure, String unit) {
+        return figure(figure).in(unit).map(Figure::forks).orElse(new ForkValues()).resized(rounds());
+    }
+
+    /** Returns the measured figures that must not get worse, the decisive one first. There is at least one. */
+    public List<String> judged() {
+        List<String> wanted = key.description().judgedFigures(key.isSampled());
+        List<String> measured = wanted.stream().filter(this::has).toList();
+        return measured.isEmpty() ? wanted.subList(0, 1) : measured;
+    }
+
+    /** Returns the figure that decides a comparison. */
     public String decisive() {
-        return isSampled() ? MEDIAN : figure();
+        return judged().get(0);
     }
 
-    /** The measured figures that a table shows. */
-    public List<String> compared() {
-        return Stream.concat(isSampled() ? Stream.of(MEDIAN, "p99", MEAN) : Stream.of(figure()),
-                AuxCounter.of(this).map(AuxCounter::name)).distinct().filter(figures::containsKey).toList();
-    }
-
-    /** Whether more of the main figure is better. */
-    public boolean isRate() {
-        return quantity(figure()).moreIsBetter();
-    }
-
-    /** Whether the mode says rate and the unit says time, or the reverse. */
-    boolean contradictsItsMode() {
-        return figure().equals(MEAN) && isRate() != mode.equals(THROUGHPUT);
-    }
-
-    /** The meaning of a figure. The unit decides whether the score is a rate; the mode does if the unit is unknown. */
-    public Quantity quantity(String figure) {
-        if (figure.equals(MEAN) && Unit.parse(unit).map(Unit::isRate).orElse(mode.equals(THROUGHPUT))) {
-            return Quantity.SPEED;
+    /** Returns the measured figures whose meaning is known, the decisive one first. */
+    public List<String> described() {
+        Set<String> names = new LinkedHashSet<>(judged());
+        if (key.description().hasScore()) {
+            names.add(Description.SCORE);
         }
-        String name = AuxCounter.of(this, figure).map(AuxCounter::meaning)
-                .orElse(figure.equals(MEAN) ? "time per operation" : figure + " latency");
-        return new Quantity(name, name.endsWith("latency") ? "has" : "takes", "more " + name, "less " + name, false);
+        key.description().counters().forEach(counter -> names.add(counter.name()));
+        return names.stream().filter(this::has).toList();
     }
 
-    /** The unit of a figure, for people. */
-    public String unit(String figure) {
-        return AuxCounter.of(this, figure).map(AuxCounter::unit).orElse(unit).replaceAll("\\bus\\b", "µs");
+    /** Returns whether JMH's score is a rate. The unit decides; the mode does if the unit is unknown. */
+    boolean isRate() {
+        Optional<Unit> unit = Unit.parse(figure(Description.SCORE).unit());
+        return unit.map(Unit::isRate).orElse(key.mode().equals(ResultKey.THROUGHPUT));
     }
 
-    boolean isWholeNode() {
-        return benchmark.contains(".wholenode.");
+    /** Returns the meaning of one of the {@link #described()} figures, or of a percentile. */
+    public Quantity quantity(String figure) {
+        if (figure.equals(Description.SCORE)) {
+            return isRate() ? Quantity.SPEED : cost("time per operation");
+        }
+        return cost(key.description().counter(figure).map(AuxCounter::meaning).orElse(figure + " latency"));
+    }
+
+    private static Quantity cost(String name) {
+        String verb = name.endsWith("latency") ? "has" : "takes";
+        return new Quantity(name, verb, "more " + name, "less " + name, false);
     }
 
     /** The bytes that an operation allocates. Empty for a whole node, because JMH sees only the driver's. */
     public String allocation() {
-        return !figures.containsKey(ALLOCATION) || isWholeNode() ? ""
-                : Numbers.format(Math.rint(figures.get(ALLOCATION).mean()));
-    }
-
-    /**
-     * The values of a figure, one for each fork.
-     *
-     * @return null when there is no such figure
-     */
-    public ForkValues values(String figure) {
-        return figures.get(figure);
-    }
-
-    /** Returns one value for each round: NaN if that round's fork lacks the figure. */
-    public List<Double> byRound(String figure) {
-        return padded(figure).observations().boxed().toList();
-    }
-
-    /** Returns the same, for a comparison with a reference: see {@link ForkValues#pairedWith}. */
-    public List<Double> pairedWith(Score reference, String figure) {
-        return padded(figure).pairedWith(reference.padded(figure));
-    }
-
-    private ForkValues padded(String figure) {
-        ForkValues none = new ForkValues();
-        return figures.getOrDefault(figure, none).and(rounds(), none);
-    }
-
-    Difference against(Score reference, String figure, Quantity quantity, Phase phase) {
-        Score converted = reference.in(unit);
-        return new Difference(quantity, phase, converted.byRound(figure), pairedWith(converted, figure));
+        if (!has(ALLOCATION) || key.description().isWholeNode()) {
+            return "";
+        }
+        // Fractions of a byte are JMH's own allocations, spread over the operations.
+        return Numbers.format(Math.rint(figure(ALLOCATION).score()));
     }
 }

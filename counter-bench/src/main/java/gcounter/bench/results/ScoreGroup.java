@@ -1,116 +1,101 @@
 package gcounter.bench.results;
 
-import gcounter.bench.catalog.Catalog;
-import gcounter.bench.catalog.Question;
+import gcounter.bench.catalog.AuxCounter;
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.experiment.Answer;
-import gcounter.bench.experiment.Difference;
+import gcounter.bench.experiment.Comparison;
 import gcounter.bench.experiment.Phase;
 import gcounter.bench.experiment.Quantity;
 import gcounter.bench.experiment.Variant;
+import gcounter.bench.stats.ForkValues;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The scores that are compared with each other, because they differ in one parameter only: the variant, the node's
- * options, or the implementation. Immutable.
+ * The scores that are compared with each other, because their keys differ in one parameter only: the variant, the
+ * node's options, or the implementation. Immutable.
  *
  * @param param  the parameter in which they differ; empty when nothing is to be compared
- * @param scores one or more
+ * @param scores one or more; the first variant or the product comes first
  */
 public record ScoreGroup(String param, List<Score> scores) {
     /** The parameter with the name of a variant of the node, such as another revision. */
     public static final String VARIANT = "variant";
-
     /** The parameters that select a variant of the node. */
     private static final List<String> CHANGES = List.of(VARIANT, "options");
 
-    /** Sorts a run's scores into comparisons, in their order. */
+    /** Sorts a run's scores into groups, in their order. */
     public static List<ScoreGroup> of(List<Score> scores) {
-        String variants = variantsOf(scores);
-        Map<Object, List<Score>> comparisons = new LinkedHashMap<>();
-        Map<Object, String> params = new LinkedHashMap<>();
-        for (Score score : scores) {
-            String param = variants.isEmpty() ? Catalog.baselinesOf(score).param() : variants;
-            Map<String, String> others = new TreeMap<>(score.params());
-            others.remove(param);
-            Object key = List.of(score.name(), score.mode(), others);
-            comparisons.computeIfAbsent(key, unseen -> new ArrayList<>()).add(score);
-            params.put(key, param);
+        List<ScoreGroup> groups = new ArrayList<>();
+        Set<ResultKey> taken = new HashSet<>();
+        for (String change : CHANGES) {
+            List<Score> open = scores.stream().filter(score -> !taken.contains(score.key())).toList();
+            for (List<Score> variants : partition(open, score -> score.key().without(change))) {
+                if (countKeys(variants) > 1) {
+                    groups.addAll(separateRuns(change, variants));
+                    variants.forEach(score -> taken.add(score.key()));
+                }
+            }
         }
-        List<ScoreGroup> all = new ArrayList<>();
-        comparisons.forEach((key, group) -> {
-            // The sort is stable: the first variant stays the first.
-            group.sort(Comparator.comparing(score -> !isOurs(score) || !variants.isEmpty()));
-            all.add(new ScoreGroup(params.get(key), List.copyOf(group)));
-        });
-        return all;
+        List<Score> rest = scores.stream().filter(score -> !taken.contains(score.key())).toList();
+        for (List<Score> rivals : partition(rest, score -> score.key().without(baselineParam(score)))) {
+            List<Score> productFirst = rivals.stream()
+                    .sorted(Comparator.comparing(score -> !score.key().isProduct())).toList();
+            groups.addAll(separateRuns(baselineParam(rivals.get(0)), productFirst));
+        }
+        return groups;
     }
 
-    /** The parameter in which the run has several variants of the node; else empty. */
-    public static String variantsOf(List<Score> scores) {
-        return CHANGES.stream().filter(param -> differ(scores, param)).findFirst().orElse("");
+    private static String baselineParam(Score score) {
+        return score.key().description().baselines().param();
     }
 
-    /** Whether some benchmark ran with several values. One without the parameter is not a variant of anything. */
-    private static boolean differ(List<Score> scores, String param) {
-        return scores.stream().collect(Collectors.groupingBy(Score::name, Collectors.mapping(
-                score -> score.param(param), Collectors.toSet()))).values().stream()
-                .anyMatch(values -> values.size() > 1);
+    /** A key occurs twice in a file that was joined from runs under different conditions. Each gets its own group. */
+    private static List<ScoreGroup> separateRuns(String param, List<Score> scores) {
+        if (countKeys(scores) == scores.size()) {
+            return List.of(new ScoreGroup(param, scores));
+        }
+        return partition(scores, Score::conditions).stream().map(run -> new ScoreGroup(param, run)).toList();
     }
 
-    private static boolean isOurs(Score score) {
-        Question.Baselines baselines = Catalog.baselinesOf(score);
-        return score.param(baselines.param()).equals(baselines.ours());
+    private static long countKeys(List<Score> scores) {
+        return scores.stream().map(Score::key).distinct().count();
+    }
+
+    private static <K> Collection<List<Score>> partition(List<Score> scores, Function<Score, K> by) {
+        return scores.stream().collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList())).values();
     }
 
     public Score first() {
         return scores.get(0);
     }
 
+    /** Returns the scores that have a reference. */
+    public List<Score> others() {
+        return scores.subList(1, scores.size());
+    }
+
+    /** Returns the part of the key that all scores share. */
+    public ResultKey key() {
+        return first().key().without(param);
+    }
+
     /** Returns the score that another is compared with, which differs from it in one thing only. */
     public Score reference(Score score) {
-        return scores.get(Variant.referenceOf(scores.indexOf(score),
-                scores.stream().map(each -> each.param(VARIANT)).toList()));
+        List<String> names = scores.stream().map(this::name).toList();
+        return scores.get(Variant.referenceOf(names.indexOf(name(score)), names));
     }
 
     /** Returns whether it compares variants of our node, and not our node with baselines. */
     public boolean hasVariants() {
-        return !variantsOf(scores).isEmpty();
-    }
-
-    /**
-     * The figure in which scores are compared first. For variants of a node this is its CPU time, where it is
-     * known, because the driver takes part in the throughput.
-     *
-     * @param measured one of the scores, with its results
-     */
-    public String decisive(Score measured) {
-        return variantsOf(scores).isEmpty() || measured.values(Score.NODE_CPU) == null ? measured.decisive()
-                : Score.NODE_CPU;
-    }
-
-    /**
-     * Compares two of the scores, given with their results.
-     *
-     * @param isOneOfSeveral whether the run has other comparisons, so that each sentence has to name its benchmark
-     */
-    public Answer answer(Score variant, Score reference, boolean isOneOfSeveral) {
-        String figure = decisive(variant);
-        Quantity cpuTime = variant.quantity(Score.NODE_CPU);
-        Difference warm = variant.against(reference, Score.NODE_CPU, cpuTime, Phase.WARM);
-        Difference cold = variant.against(reference, Score.COLD_CPU, cpuTime, Phase.COLD);
-        Difference decisive = figure.equals(Score.NODE_CPU) ? warm
-                : variant.against(reference, figure, variant.quantity(figure), Phase.UNNAMED);
-        // The profile of a cold node includes its start.
-        Difference profiled = warm.isMeasured() ? warm : variant.against(reference, "started", cpuTime, Phase.COLD);
-        return new Answer(isOneOfSeveral ? first().keyWithout(param) + ": " : "", name(variant), name(reference),
-                decisive, cold, profiled);
+        return CHANGES.contains(param) && scores.size() > 1;
     }
 
     /** Returns the value that sets a score apart from the others. */
@@ -118,28 +103,46 @@ public record ScoreGroup(String param, List<Score> scores) {
         return score.param(param).isEmpty() ? "(none)" : score.param(param);
     }
 
-    /** Whether one of the headlines is about these scores. */
-    public boolean isHeadline() {
-        return hasVariants() || headlines() > 0;
+    /** Compares a figure of two scores, in the reference's unit. */
+    public Comparison compare(Score variant, Score reference, String figure) {
+        return compare(variant, reference, figure, variant.quantity(figure), Phase.UNNAMED);
     }
 
-    /** How many questions have a headline about these scores. */
-    public long headlines() {
-        return headlineQuestions().count();
+    private Comparison compare(Score variant, Score reference, String figure, Quantity quantity, Phase phase) {
+        ForkValues converted = variant.valuesIn(figure, reference.figure(figure).unit());
+        return new Comparison(quantity, phase, new Comparison.Side(name(variant), converted),
+                new Comparison.Side(name(reference), reference.values(figure)));
     }
 
-    /**
-     * The figures that the comparison has to decide: those of all its headlines, or the decisive one.
-     *
-     * @param measured one of the scores, with its results
-     */
-    public List<String> figures(Score measured) {
-        List<String> asked = headlineQuestions().map(question -> question.figures().get(0))
-                .filter(figure -> measured.values(figure) != null).distinct().toList();
-        return asked.isEmpty() || hasVariants() ? List.of(decisive(measured)) : asked;
+    /** @param context the words before each sentence */
+    Answer answer(Score variant, String context) {
+        Score reference = reference(variant);
+        Comparison warm = cpuTime(variant, AuxCounter.NODE_CPU, Phase.WARM);
+        Comparison cold = cpuTime(variant, AuxCounter.COLD_CPU, Phase.COLD);
+        String figure = variant.decisive();
+        Comparison decisive = figure.equals(AuxCounter.NODE_CPU) ? warm : compare(variant, reference, figure);
+        // The profile of a cold node includes its start.
+        Comparison profiled = warm.isMeasured() ? warm : cpuTime(variant, AuxCounter.STARTED, Phase.COLD);
+        return new Answer(context, decisive, cold, profiled);
     }
 
-    private Stream<Question> headlineQuestions() {
-        return Catalog.all().stream().filter(question -> question.asks(first()) && question.isHeadline(first()));
+    /** A foreign benchmark may have a counter of the same name, with another meaning. */
+    private Comparison cpuTime(Score variant, String counter, Phase phase) {
+        boolean isOurs = variant.key().description().counter(counter).isPresent();
+        Score measured = isOurs ? variant : Score.unmeasured(variant.key());
+        return compare(measured, reference(variant), counter, variant.quantity(AuxCounter.NODE_CPU), phase);
+    }
+
+    /** Returns a sentence for each condition in which a score differs from its reference. */
+    public List<String> differentConditions() {
+        List<String> sentences = new ArrayList<>();
+        for (Score score : others()) {
+            Score reference = reference(score);
+            for (String condition : score.conditions().differences(reference.conditions())) {
+                sentences.add("Different " + condition + ": " + reference.conditions().get(condition) + " for "
+                        + name(reference) + ", " + score.conditions().get(condition) + " for " + name(score) + ".");
+            }
+        }
+        return sentences;
     }
 }

@@ -1,8 +1,9 @@
 package gcounter.bench.runner;
 
+import gcounter.bench.catalog.Catalog;
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.results.Score;
 import gcounter.bench.results.ScoreGroup;
-import gcounter.bench.wholenode.DrivenBenchmark;
 import gcounter.bench.wholenode.NodeSettings;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
@@ -22,8 +23,6 @@ import org.openjdk.jmh.runner.options.Options;
 
 /** One benchmark with one set of parameters, and one variant of the node. Immutable. */
 record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, BuiltVariant variant) {
-    private static final String WHOLE_NODES = DrivenBenchmark.class.getPackageName() + ".";
-
     /**
      * Returns the cases that JMH's options select, in JMH's order, each with every variant.
      *
@@ -62,7 +61,7 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
 
     /** Whether it measures a node in a process of its own, and not the node's classes in the fork. */
     boolean isWholeNode() {
-        return benchmark.startsWith(WHOLE_NODES);
+        return Catalog.describe(benchmark).isWholeNode();
     }
 
     /** Whether it can share a fork with other cases, which requires a node that uses no CPU while idle. */
@@ -91,17 +90,15 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
         }
     }
 
-    /** Returns a score without figures, which identifies this case in the file of results. */
-    Score resultKey() {
-        int threads = annotation(Threads.class).map(Threads::value).orElse(1);
-        return new Score(benchmark, mode.shortLabel(), threads, resultParams(), "", Map.of());
+    /** Identifies this case in the file of results. */
+    ResultKey resultKey() {
+        return resultKey(annotation(Threads.class).map(Threads::value).orElse(1));
     }
 
-    private Map<String, String> resultParams() {
+    private ResultKey resultKey(int threads) {
         Map<String, String> all = new LinkedHashMap<>(params);
         all.put(ScoreGroup.VARIANT, variant.name());
-        all.values().removeIf(String::isEmpty);
-        return all;
+        return new ResultKey(benchmark, mode.shortLabel(), threads, all);
     }
 
     /** Returns a copy with one more JVM option. */
@@ -113,14 +110,13 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
         return resultKey().fileName();
     }
 
-    /** Whether a score belongs to this case. */
+    /** Whether a score belongs to this case. JMH's {@code -t} may have changed the threads of the whole run. */
     boolean isOf(Score score) {
-        return benchmark.endsWith("." + score.name()) && mode.shortLabel().equals(score.mode())
-                && resultParams().equals(score.params());
+        return score.key().equals(resultKey(score.key().threads()));
     }
 
     @Override
     public String toString() {
-        return resultKey().key();
+        return resultKey().toString();
     }
 }

@@ -1,7 +1,9 @@
 package gcounter.bench.runner;
 
-import gcounter.bench.catalog.Catalog;
-import gcounter.bench.experiment.Answer;
+import gcounter.bench.catalog.PictureRow;
+import gcounter.bench.catalog.Question;
+import gcounter.bench.catalog.Questions;
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.experiment.Group;
 import gcounter.bench.experiment.Rounds;
 import gcounter.bench.results.Score;
@@ -17,9 +19,11 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
     /** A baseline that trails the best by more than this factor after the first rounds will not end up the best. */
     private static final double HOPELESS = 1.25;
 
-    private final ScoreGroup comparison;
+    private final ScoreGroup group;
     private final List<BenchmarkCase> cases;
     private final Instrument instrument;
+    /** The questions that have a headline about these cases. */
+    private final List<Question> headlines;
 
     /** Measures cases, and keeps their scores. */
     interface Instrument {
@@ -28,17 +32,18 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         void measure(List<BenchmarkCase> cases, int round) throws IOException, InterruptedException;
     }
 
-    private BenchmarkGroup(ScoreGroup comparison, List<BenchmarkCase> all, Instrument instrument) {
-        this.comparison = comparison;
-        this.cases = comparison.scores().stream()
+    private BenchmarkGroup(ScoreGroup group, List<BenchmarkCase> all, Instrument instrument) {
+        this.group = group;
+        this.cases = group.scores().stream()
                 .flatMap(key -> all.stream().filter(one -> one.isOf(key)).limit(1)).toList();
         this.instrument = instrument;
+        this.headlines = Questions.ALL.stream().filter(question -> question.isHeadline(group.key())).toList();
     }
 
     /** Sorts the cases of a run into groups. */
     static List<BenchmarkGroup> of(List<BenchmarkCase> cases, Instrument instrument) {
-        return ScoreGroup.of(cases.stream().map(BenchmarkCase::resultKey).toList()).stream()
-                .map(comparison -> new BenchmarkGroup(comparison, cases, instrument)).toList();
+        return ScoreGroup.of(cases.stream().map(BenchmarkCase::resultKey).map(Score::unmeasured).toList()).stream()
+                .map(group -> new BenchmarkGroup(group, cases, instrument)).toList();
     }
 
     @Override
@@ -48,7 +53,8 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     @Override
     public BenchmarkCase reference(BenchmarkCase one) {
-        return cases.get(comparison.scores().indexOf(comparison.reference(one.resultKey())));
+        Score planned = group.scores().get(cases.indexOf(one));
+        return cases.get(group.scores().indexOf(group.reference(planned)));
     }
 
     @Override
@@ -58,17 +64,26 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     @Override
     public void measure(List<BenchmarkCase> variants, int round) throws IOException, InterruptedException {
-        instrument.measure(variants, round);
+        if (cases.stream().allMatch(BenchmarkCase::canTakeTurns)) {
+            instrument.measure(variants, round);
+            return;
+        }
+        // Cases that began in forks of their own stay there, because a shared fork would pin them.
+        for (BenchmarkCase one : variants) {
+            instrument.measure(List.of(one), round);
+        }
     }
 
     @Override
     public boolean isHeadline() {
-        return comparison.isHeadline();
+        return group.hasVariants() || !headlines.isEmpty();
     }
 
     @Override
-    public Answer answer(BenchmarkCase one) {
-        return comparison.answer(score(one).orElseThrow(), score(reference(one)).orElseThrow(), false);
+    public int reservedRounds(BenchmarkCase one, StoppingRule rule) {
+        ResultKey key = one.resultKey();
+        boolean isPictured = PictureRow.ALL.stream().anyMatch(row -> row.needs(key));
+        return rule.isForMany() && isPictured ? PictureRow.ROUNDS : 0;
     }
 
     /** A comparison is decided when all figures of its headlines are. */
@@ -80,35 +95,42 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         Score score = score(one).orElseThrow();
         Score theirs = score(reference(one)).orElseThrow();
         int shared = Math.min(score.rounds(), theirs.rounds());
-        return comparison.figures(score).stream().allMatch(figure -> {
-            List<Double> reference = theirs.byRound(figure).subList(0, shared);
-            List<Double> own = score.pairedWith(theirs, figure).subList(0, shared);
-            return rule.isDecided(reference, own) && !isVague(reference, rule) && !isVague(own, rule);
-        });
+        return figures(score).stream().allMatch(figure -> group.compare(score, theirs, figure).isDecided(rule)
+                && !isVague(score.values(figure).resized(shared), rule)
+                && !isVague(theirs.values(figure).resized(shared), rule));
+    }
+
+    /** Returns the figures that the rounds have to decide: those of all headlines, or the decisive one. */
+    private List<String> figures(Score score) {
+        List<String> asked = headlines.stream().map(question -> question.figures().get(0)).filter(score::has).toList();
+        return asked.isEmpty() || group.hasVariants() ? List.of(score.decisive()) : asked;
     }
 
     /** Returns whether a mean is too uncertain to be quoted without its ratio. */
-    private static boolean isVague(List<Double> values, StoppingRule rule) {
-        ForkValues forks = new ForkValues(values.stream().mapToDouble(Double::doubleValue).toArray());
+    private static boolean isVague(ForkValues forks, StoppingRule rule) {
         return forks.error() > rule.widest() * forks.mean();
     }
 
     /** Returns the cases that a headline may name: the baselines that can still turn out to be the best. */
     private List<BenchmarkCase> favourites() {
-        List<String> names = Catalog.baselinesOf(comparison.first()).names();
+        List<String> names = group.key().description().baselines().names();
         List<BenchmarkCase> baselines = cases.stream()
-                .filter(one -> names.contains(comparison.name(one.resultKey()))).toList();
+                .filter(one -> names.contains(one.resultKey().param(group.param()))).toList();
         double best = baselines.stream().mapToDouble(this::earlySpeed).max().orElse(0);
         // Each of several headlines may have another best baseline.
         return baselines.isEmpty() ? cases : baselines.stream()
-                .filter(one -> comparison.headlines() > 1 || earlySpeed(one) * HOPELESS >= best).toList();
+                .filter(one -> headlines.size() > 1 || earlySpeed(one) * HOPELESS >= best).toList();
     }
 
     /** Later rounds don't count, because a case that has missed them must not come back. */
     private double earlySpeed(BenchmarkCase one) {
-        return score(one).map(score -> score.byRound(comparison.decisive(score)).stream().limit(Rounds.FIRST_ROUNDS)
-                .filter(Double::isFinite).mapToDouble(value -> score.isRate() ? value : 1 / value).average().orElse(0))
-                .orElse(0.0);
+        Score score = score(one).orElseGet(() -> Score.unmeasured(one.resultKey()));
+        String figure = figures(score).get(0);
+        double mean = score.values(figure).resized(Rounds.FIRST_ROUNDS).mean();
+        if (Double.isNaN(mean)) {
+            return 0;
+        }
+        return score.quantity(figure).moreIsBetter() ? mean : 1 / mean;
     }
 
     private Optional<Score> score(BenchmarkCase one) {

@@ -1,5 +1,7 @@
 package gcounter.bench.runner;
 
+import gcounter.bench.experiment.ExperimentException;
+import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Interruption;
 import gcounter.bench.report.BenchReport;
 import gcounter.bench.results.Environment;
@@ -25,43 +27,70 @@ public final class BenchmarkRun {
     private final RunDirectory directory;
     private final Path file;
     private final PrintStream err;
-    private final EnvironmentProbe surroundings;
+    private final EnvironmentProbe probe;
+    /** The record of the run before it was resumed; null for a new run. */
+    private final Environment known;
     /** The time that the run took before it was resumed. */
     private final Duration earlier;
+    private ExperimentResult answers;
 
     /** @param home the repository */
-    public BenchmarkRun(Experiment experiment, Path home, RunDirectory directory, PrintStream err) throws IOException {
+    public BenchmarkRun(Experiment experiment, Path home, RunDirectory directory, PrintStream err) {
         this.experiment = experiment;
         this.directory = directory;
         this.file = directory.path().resolve(Results.FILE);
         this.err = err;
-        this.surroundings = new EnvironmentProbe(home);
-        Environment known = directory.isResumed() ? Environment.read(Results.environmentOf(file)) : null;
+        this.probe = new EnvironmentProbe(home, experiment.variants());
+        this.known = directory.isResumed() ? Environment.read(Results.environmentOf(file)) : null;
         this.earlier = Duration.ofSeconds(known == null ? 0 : known.seconds());
     }
 
     /** @throws IOException if a benchmark fails; earlier results are kept */
-    public Results measure() throws IOException, InterruptedException {
+    public ExperimentResult measure() throws IOException, InterruptedException {
+        List<BenchmarkCase> cases = experiment.cases();
+        requireSameProgram();
+        ResultsFile results = new ResultsFile(file, cases, directory.isResumed(), this::replaceEarlierRun);
         MachineLock lock = new MachineLock();
         try (lock; JmhLog log = new JmhLog(experiment.jmh(), directory);
-                Interruption interruption = new Interruption(BenchmarkRun::stopForks, this::sayHowToGoOn)) {
-            List<BenchmarkCase> cases = experiment.cases(log.format());
-            directory.removeEarlierReport();
-            if (!directory.isResumed() || !Files.exists(file)) {
+                Interruption interruption = new Interruption(BenchmarkRun::stopForks, () -> sayHowToGoOn(results))) {
+            if (!Files.exists(file)) {
                 writeEnvironment(List.of()); // now, so that a killed run can be resumed
             }
-            ResultsFile results = new ResultsFile(file, cases, directory.isResumed());
             try {
                 run(cases, new Forks(experiment.jmh(), log, results, directory.path(), interruption, err));
             } finally {
                 finish(results);
             }
-            return Results.read(file);
+        } catch (ExperimentException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException("the run can't be stored in " + directory.path() + ": " + FileErrors.describe(e)
+                    + ". Check the free space and the permissions there. " + howToGoOn(results), e);
+        }
+        if (answers == null) {
+            throw new ExperimentException("the time was over before the first round; --budget gives more");
+        }
+        return answers;
+    }
+
+    private void requireSameProgram() throws ExperimentException {
+        if (known == null || !Files.exists(file)) {
+            return;
+        }
+        List<String> changes = environment(List.of()).changesSince(known);
+        if (!changes.isEmpty()) {
+            throw new ExperimentException("the run in " + directory.path() + " can't go on, because its rounds measured"
+                    + " something else. " + String.join(" ", changes)
+                    + " Go back to that state, or start a new run in another directory.");
         }
     }
 
+    private void replaceEarlierRun() throws IOException {
+        directory.retireEarlierRun();
+        writeEnvironment(List.of());
+    }
+
     private void run(List<BenchmarkCase> cases, Forks forks) throws IOException, InterruptedException {
-        forks.profilers().check();
         List<BenchmarkGroup> groups = BenchmarkGroup.of(cases, forks);
         long start = System.nanoTime();
         experiment.rounds(groups.size()).run(groups, () -> earlier.plusNanos(System.nanoTime() - start),
@@ -78,34 +107,46 @@ public final class BenchmarkRun {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
     }
 
-    private void sayHowToGoOn() {
-        err.println("bench: interrupted; what was measured is in " + directory.path() + ". "
-                + howToGoOn(directory.path()));
+    private void sayHowToGoOn(ResultsFile results) {
+        err.println("bench: interrupted; what was measured is in " + directory.path() + ". " + howToGoOn(results));
+    }
+
+    /** Before its first result, the directory may still describe an earlier run, or none. */
+    private String howToGoOn(ResultsFile results) {
+        boolean holdsThisRun = !results.scores().isEmpty() || !Files.exists(file);
+        if (holdsThisRun && Files.exists(Results.environmentOf(file)) && !experiment.arguments().isEmpty()) {
+            return howToGoOn(directory.path());
+        }
+        return "To go on, repeat the command.";
     }
 
     static String howToGoOn(Path directory) {
         return "To go on: counter-bench/bench resume " + directory;
     }
 
+    private Environment environment(List<String> flags) {
+        return probe.environment(experiment.command(), experiment.arguments(), flags, earlier);
+    }
+
     private void writeEnvironment(List<String> flags) throws IOException {
-        surroundings.environment(experiment.command(), experiment.arguments(), flags, earlier)
-                .write(Results.environmentOf(file));
+        environment(flags).write(Results.environmentOf(file));
     }
 
     /** Writes the environment, the report, and the file that JMH's {@code -rff} names. */
     private void finish(ResultsFile results) throws IOException {
-        if (!results.measured().isEmpty()) {
-            writeEnvironment(results.sharedJvmOptions());
-        }
         if (results.scores().isEmpty()) {
             return;
         }
-        BenchReport.write(Results.read(file), directory.path());
+        if (!results.measured().isEmpty()) {
+            writeEnvironment(results.sharedJvmOptions());
+        }
+        answers = BenchReport.write(Results.read(file), directory.path());
         Options jmh = experiment.jmh();
         if (jmh.getResult().hasValue() || jmh.getResultFormat().hasValue()) {
             ResultFormatType type = jmh.getResultFormat().orElse(Defaults.RESULT_FORMAT);
             String name = jmh.getResult().orElse(Defaults.RESULT_FILE_PREFIX + "."
                     + type.toString().toLowerCase(Locale.ROOT));
+            Files.createDirectories(Path.of(name).toAbsolutePath().getParent());
             if (type == ResultFormatType.JSON) {
                 Files.write(Path.of(name), Files.readAllBytes(file));
             } else {

@@ -25,23 +25,29 @@ import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
  */
 public record BuiltVariant(String name, Path counter, NodeJvm jvm) {
     /** The node as it is, in a run without variants. */
-    static final BuiltVariant NONE = new BuiltVariant("", null, new NodeJvm(null, ""));
+    public static final BuiltVariant NONE = new BuiltVariant("", null, new NodeJvm(null, ""));
 
     private static final String LAUNCHER = "maelstrom/counter";
+    /** One jar has all baselines, and it is built in the same directory as the node. */
+    private static final String BASELINE = "counter-bench/mutex-node";
     private static final String JAR = "counter-node/target/counter-node-app.jar";
     private static final String CLASS_PATH = "java.class.path";
 
     /**
      * Builds the revisions among the variants.
      *
-     * @param home    the repository
-     * @param console takes a line for each build
+     * @param hasBaselines whether the baseline nodes of each revision are needed too
+     * @param home         the repository
+     * @param console      takes a line for each build
      */
-    public static List<BuiltVariant> of(List<Variant> variants, Path home, Consumer<String> console)
+    static List<BuiltVariant> of(List<Variant> variants, boolean hasBaselines, Path home, Consumer<String> console)
             throws IOException, InterruptedException, Revision.BuildException {
         Builds builds = new Builds(variants, console);
         List<BuiltVariant> built = new ArrayList<>();
         for (Variant variant : variants) {
+            if (hasBaselines) {
+                builds.program(home.resolve(BASELINE), variant);
+            }
             built.add(new BuiltVariant(variant.name(), builds.program(home.resolve(LAUNCHER), variant).orElse(null),
                     variant.jvm()));
         }

@@ -1,52 +1,77 @@
 package gcounter.bench.runner;
 
-import gcounter.bench.experiment.Conclusion;
-import gcounter.bench.experiment.Conclusion.Kind;
+import gcounter.bench.catalog.Description;
 import gcounter.bench.results.Score;
 import gcounter.bench.stats.Ratio;
+import gcounter.bench.stats.Ratio.Direction;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /**
- * Judges and tabulates the experiments of a calibration. Each is stored as a JMH result whose score is the measured
- * ratio. Stateless.
+ * One kind of experiment whose result is known beforehand. Each experiment is stored as a JMH result whose score is the
+ * measured ratio. Immutable.
+ *
+ * @param percent how much more CPU time the second node takes on purpose
  */
-public final class Calibration {
+public record Calibration(Kind kind, int percent) {
     /** The name of the table, and of the benchmark in the results. */
     public static final String NAME = "calibration";
-
     private static final String SLOWER = "slower";
     private static final String ROW = "row";
+    private static final String BURSTS = "bursts";
     private static final int FIRST_ROWS = 3;
-    private static final double EQUALS_FOUND = 19.0 / 20;
-    private static final double DIFFERENCES_FOUND = 9.0 / 10;
+    /** One experiment in so many may be wrong. */
+    private static final int EQUALS_PER_ERROR = 20;
+    private static final int DIFFERENCES_PER_ERROR = 10;
 
-    private Calibration() {
+    /** The way in which the extra time is spent and looked for. */
+    public enum Kind {
+        /** The time is spread evenly. */
+        STEADY,
+        /** The same, and a profile has to name the guilty function. */
+        EXPLAINED,
+        /** The time is spent in one burst each second, as by a collector. */
+        BURSTS
     }
 
     /**
      * Returns the stored form of an experiment.
      *
-     * @param percent how much more CPU time the second node took on purpose
-     * @param row     the guilty function's row in the explanation, from 1 on; 0 if missing; empty without a profile
+     * @param row the guilty function's row in the explanation, from 1 on; 0 if it has none
      */
-    public static Score score(int percent, int number, Ratio ratio, OptionalInt row) {
+    public Score score(int number, Ratio ratio, int row) {
         Map<String, String> params =
                 new TreeMap<>(Map.of(SLOWER, Integer.toString(percent), "experiment", Integer.toString(number)));
-        row.ifPresent(found -> params.put(ROW, Integer.toString(found)));
+        if (kind == Kind.EXPLAINED) {
+            params.put(ROW, Integer.toString(row));
+        } else if (kind == Kind.BURSTS) {
+            params.put(BURSTS, "true");
+        }
         return Score.single(NAME, params, "times", ratio.value(),
                 Map.of("low", ratio.low(), "high", ratio.high(), "rounds", (double) ratio.rounds()));
     }
 
-    public static String word(Kind kind) {
-        return switch (kind) {
+    private static Calibration of(Score score) {
+        int percent = Integer.parseInt(score.param(SLOWER));
+        if (!score.param(ROW).isEmpty()) {
+            return new Calibration(Kind.EXPLAINED, percent);
+        }
+        return new Calibration(score.param(BURSTS).isEmpty() ? Kind.STEADY : Kind.BURSTS, percent);
+    }
+
+    private static Ratio ratio(Score score) {
+        return new Ratio(score.figure(Description.SCORE).score(), score.figure("low").score(),
+                score.figure("high").score(), (int) score.figure("rounds").score());
+    }
+
+    public static String word(Direction direction) {
+        return switch (direction) {
             case EQUAL -> "no difference";
             case MORE -> "takes more";
             case LESS -> "takes less";
@@ -54,67 +79,71 @@ public final class Calibration {
         };
     }
 
-    private static Ratio ratio(Score score) {
-        return new Ratio(figure(score, Score.MEAN), figure(score, "low"), figure(score, "high"),
-                (int) figure(score, "rounds"));
-    }
-
-    private static double figure(Score score, String name) {
-        return score.values(name) == null ? Double.NaN : score.values(name).mean();
-    }
-
-    /** Whether a node equals itself in 19 of 20 experiments, and a slower one is found in 9 of 10. */
+    /** Returns whether each kind of experiment was right often enough. */
     public static boolean isPassed(List<Score> scores) {
-        return byHandicap(scores).stream().allMatch(same -> same.stream().filter(Calibration::isRight).count()
-                >= (isEqual(same.get(0)) ? EQUALS_FOUND : DIFFERENCES_FOUND) * same.size());
+        return byCalibration(scores).entrySet().stream()
+                .allMatch(each -> each.getKey().right(each.getValue()) >= each.getKey().required(each.getValue()));
     }
 
-    private static boolean isRight(Score score) {
-        int row = isProfiled(score) ? Integer.parseInt(score.param(ROW)) : 1;
-        return Conclusion.of(ratio(score)).kind() == (isEqual(score) ? Kind.EQUAL : Kind.MORE)
-                && row >= 1 && row <= FIRST_ROWS;
+    private int required(List<Score> experiments) {
+        int perError = percent == 0 ? EQUALS_PER_ERROR : DIFFERENCES_PER_ERROR;
+        return experiments.size() - experiments.size() / perError;
     }
 
-    private static boolean isEqual(Score score) {
-        return score.param(SLOWER).equals("0");
+    private long right(List<Score> experiments) {
+        Direction expected = percent == 0 ? Direction.EQUAL : Direction.MORE;
+        return experiments.stream().filter(score -> ratio(score).direction() == expected)
+                .filter(score -> kind != Kind.EXPLAINED || isExplained(score)).count();
     }
 
-    private static boolean isProfiled(Score score) {
-        return !score.param(ROW).isEmpty();
+    private static boolean isExplained(Score score) {
+        int row = Integer.parseInt(score.param(ROW));
+        return row >= 1 && row <= FIRST_ROWS;
     }
 
     /** A row for each kind of experiment, the head first. */
     public static List<List<String>> rows(List<Score> scores) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("the node, compared with", "experiments", word(Kind.EQUAL), word(Kind.MORE),
-                word(Kind.LESS), word(Kind.UNDECIDED), "measured ratio of CPU times", "rounds"));
-        for (List<Score> same : byHandicap(scores)) {
-            Score first = same.get(0);
-            List<Ratio> ratios = same.stream().map(Calibration::ratio).toList();
-            String explained = !isProfiled(first) ? ""
-                    : ", " + same.stream().filter(Calibration::isRight).count() + " with the guilty function";
-            rows.add(List.of(isEqual(first) ? "itself" : "one that takes " + first.param(SLOWER) + " % more CPU time",
-                    Integer.toString(ratios.size()), Long.toString(count(ratios, Kind.EQUAL)),
-                    count(ratios, Kind.MORE) + explained, Long.toString(count(ratios, Kind.LESS)),
-                    Long.toString(count(ratios, Kind.UNDECIDED)), range("%.3f", ratios.stream().map(Ratio::value)
-                            .sorted().toList()),
-                    range("%.0f", ratios.stream().map(ratio -> (double) ratio.rounds()).sorted().toList())));
-        }
+        rows.add(List.of("the node, compared with", "right", "required", word(Direction.EQUAL), word(Direction.MORE),
+                word(Direction.LESS), word(Direction.UNDECIDED), "measured ratio of CPU times", "rounds"));
+        byCalibration(scores).forEach((calibration, experiments) -> rows.add(calibration.row(experiments)));
         return rows;
     }
 
-    private static String range(String format, List<Double> sorted) {
-        String least = String.format(Locale.ROOT, format, sorted.get(0));
-        String most = String.format(Locale.ROOT, format, sorted.get(sorted.size() - 1));
+    private List<String> row(List<Score> experiments) {
+        List<Ratio> ratios = experiments.stream().map(Calibration::ratio).toList();
+        List<String> row = new ArrayList<>();
+        row.add(rival());
+        row.add(right(experiments) + " of " + experiments.size());
+        row.add(required(experiments) + " of " + experiments.size());
+        for (Direction direction : List.of(Direction.EQUAL, Direction.MORE, Direction.LESS, Direction.UNDECIDED)) {
+            row.add(Long.toString(ratios.stream().filter(ratio -> ratio.direction() == direction).count()));
+        }
+        row.add(range("%.3f", ratios.stream().mapToDouble(Ratio::value)));
+        row.add(range("%.0f", ratios.stream().mapToDouble(Ratio::rounds)));
+        return row;
+    }
+
+    private String rival() {
+        if (percent == 0) {
+            return "itself";
+        }
+        return "one that takes " + percent + " % more" + switch (kind) {
+            case STEADY -> " CPU time";
+            case EXPLAINED -> ", with the guilty function";
+            case BURSTS -> ", in bursts";
+        };
+    }
+
+    private static String range(String format, DoubleStream values) {
+        double[] sorted = values.sorted().toArray();
+        String least = String.format(Locale.ROOT, format, sorted[0]);
+        String most = String.format(Locale.ROOT, format, sorted[sorted.length - 1]);
         return least.equals(most) ? least : least + " to " + most;
     }
 
-    private static Collection<List<Score>> byHandicap(List<Score> scores) {
-        return scores.stream().filter(score -> score.benchmark().equals(NAME)).collect(Collectors.groupingBy(
-                score -> score.param(SLOWER) + isProfiled(score), LinkedHashMap::new, Collectors.toList())).values();
-    }
-
-    private static long count(List<Ratio> ratios, Kind kind) {
-        return ratios.stream().filter(ratio -> Conclusion.of(ratio).kind() == kind).count();
+    private static Map<Calibration, List<Score>> byCalibration(List<Score> scores) {
+        return scores.stream().filter(score -> score.key().benchmark().equals(NAME))
+                .collect(Collectors.groupingBy(Calibration::of, LinkedHashMap::new, Collectors.toList()));
     }
 }

@@ -1,5 +1,6 @@
 package gcounter.bench.runner;
 
+import com.google.common.hash.Hashing;
 import gcounter.bench.results.Environment;
 import gcounter.maelstrom.program.CpuQuota;
 import gcounter.maelstrom.report.Machine;
@@ -12,8 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.openjdk.jmh.util.Version;
 
@@ -38,6 +41,7 @@ public final class EnvironmentProbe {
     private record Ticks(double all, double busy, double stolen, double own) {}
 
     private final String commit;
+    private final String sources;
     private final Instant date = Instant.now();
     private final long start = System.nanoTime();
     private final double loadBefore = load();
@@ -46,7 +50,18 @@ public final class EnvironmentProbe {
 
     /** @param home the repository */
     public EnvironmentProbe(Path home) {
-        this.commit = commit(home); // now, because the run may write to the repository
+        this(home, List.of());
+    }
+
+    /** Reads the state of the repository at once, because the run may write to it. */
+    EnvironmentProbe(Path home, List<BuiltVariant> variants) {
+        String built = ProgramVersion.number().replaceFirst("^[^+]*\\+g", "");
+        commit = git(home, "describe", "--always", "--exclude=*", "--dirty=+").orElse(built);
+        String changes = git(home, "diff", "--no-ext-diff", "HEAD", "--", ".", ":!*.md", ":!counter-bench/results")
+                .orElse("");
+        // The directory of a build is named after the hash of its files.
+        List<Path> builds = variants.stream().map(BuiltVariant::counter).toList();
+        sources = Hashing.farmHashFingerprint64().hashString(changes + builds, StandardCharsets.UTF_8).toString();
     }
 
     /**
@@ -65,7 +80,7 @@ public final class EnvironmentProbe {
                 Version.getPlainVersion(),
                 round(loadBefore, HUNDREDTHS), round(load(), HUNDREDTHS), share(others / all),
                 share((after.stolen - before.stolen) / all), round(throttledSeconds() - throttledBefore, HUNDREDTHS),
-                arguments);
+                arguments, sources);
     }
 
     private static double share(double value) {
@@ -111,19 +126,19 @@ public final class EnvironmentProbe {
         }
     }
 
-    /** Returns the current commit. Without git or a repository, returns the commit that was built. */
-    private static String commit(Path home) {
-        String built = ProgramVersion.number().replaceFirst("^[^+]*\\+g", "");
+    /** Returns git's output; empty without git or a repository. */
+    private static Optional<String> git(Path home, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("git", "-C", home.toAbsolutePath().toString()));
+        command.addAll(List.of(arguments));
         try {
-            Process git = new ProcessBuilder("git", "-C", home.toAbsolutePath().toString(), "describe", "--always",
-                    "--exclude=*", "--dirty=+").redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            String commit = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
-            return git.waitFor() == 0 ? commit : built;
+            Process git = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
+            return git.waitFor() == 0 ? Optional.of(output) : Optional.empty();
         } catch (IOException e) {
-            return built;
+            return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return built;
+            return Optional.empty();
         }
     }
 }

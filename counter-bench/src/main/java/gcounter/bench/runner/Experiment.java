@@ -1,15 +1,23 @@
 package gcounter.bench.runner;
 
-import gcounter.bench.catalog.Catalog;
-import gcounter.bench.catalog.Question;
 import gcounter.bench.experiment.ExperimentException;
 import gcounter.bench.experiment.Rounds;
+import gcounter.bench.experiment.Variant;
 import gcounter.bench.stats.StoppingRule;
 import gcounter.maelstrom.profile.Profile;
+import gcounter.maelstrom.program.Revision;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.openjdk.jmh.runner.format.OutputFormat;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
  * The plan of a run: the benchmarks, the variants and the stopping rule. Immutable.
@@ -29,6 +37,15 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         this(arguments, selections, List.of(BuiltVariant.NONE), null, rule);
     }
 
+    /** Parses selections of benchmarks. Each line has arguments of JMH, separated by spaces. */
+    public static List<Options> parse(List<String> lines) throws CommandLineOptionException {
+        List<Options> selections = new ArrayList<>();
+        for (String line : lines) {
+            selections.add(new CommandLineOptions(line.split(" ")));
+        }
+        return selections;
+    }
+
     /** JMH's options apart from the selection. */
     Options jmh() {
         return selections.get(0);
@@ -38,14 +55,35 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         return "bench " + String.join(" ", arguments);
     }
 
-    /**
-     * Expands the benchmarks' patterns and parameters.
-     *
-     * @param log takes JMH's remarks on the patterns
-     */
-    List<BenchmarkCase> cases(OutputFormat log) throws ExperimentException {
+    /** Fails if JMH's options can't work. It writes no file, so a mistake costs no earlier result. */
+    public void check(Consumer<String> console) throws ExperimentException {
+        List<BenchmarkCase> cases = cases();
+        JmhProfilers.check(jmh().getProfilers());
+        if (jmh().getForkCount().hasValue() && rule != null) {
+            console.accept("-f sets the number of rounds, so --budget has no effect");
+        }
+        for (int i = 1; i < arguments.size(); i++) {
+            String param = arguments.get(i).replaceFirst("=.*", "");
+            if (arguments.get(i - 1).equals("-p") && cases.stream().noneMatch(one -> one.params().containsKey(param))) {
+                console.accept("-p " + param + " has no effect: none of these benchmarks has such a parameter");
+            }
+        }
+    }
+
+    /** Builds the variants, and returns the same plan for all of them. */
+    public Experiment with(List<Variant> wanted, Path home, Consumer<String> console)
+            throws IOException, InterruptedException, Revision.BuildException {
+        boolean hasBaselines = cases().stream().filter(one -> wanted.size() == 1 || isNamed(one))
+                .anyMatch(one -> one.isWholeNode() && one.params().containsKey("node") && !one.resultKey().isProduct());
+        List<BuiltVariant> built = BuiltVariant.of(wanted, hasBaselines, home, console);
+        return new Experiment(arguments, selections, built, profile, rule);
+    }
+
+    /** Expands the benchmarks' patterns and parameters. */
+    List<BenchmarkCase> cases() throws ExperimentException {
+        OutputFormat silent = OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT);
         List<BenchmarkCase> cases = selections.stream()
-                .flatMap(selection -> BenchmarkCase.of(selection, variants, log).stream())
+                .flatMap(selection -> BenchmarkCase.of(selection, variants, silent).stream())
                 .filter(this::isAskedFor).distinct().toList();
         if (cases.isEmpty()) {
             throw new ExperimentException("no benchmark is called " + String.join(" or ", jmh().getIncludes())
@@ -57,7 +95,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     /** JMH's {@code -f} fixes the number of rounds. With {@code -f 0} there is one, in this JVM. */
     Rounds rounds(int comparisons) {
         if (jmh().getForkCount().hasValue()) {
-            return Rounds.exactly(Math.max(1, jmh().getForkCount().get()), rule == null ? null : rule.budget());
+            return Rounds.exactly(Math.max(1, jmh().getForkCount().get()));
         }
         return Rounds.atLeast(0, rule != null ? rule
                 : StoppingRule.within(Duration.ofMinutes(Math.max(LEAST_MINUTES, comparisons))));
@@ -65,8 +103,10 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
 
     /** An experiment with variants of the node runs baselines only if the user names them. */
     private boolean isAskedFor(BenchmarkCase one) {
-        Question.Baselines baselines = Catalog.baselinesOf(one.resultKey());
-        return variants.size() == 1 || jmh().getParameter(baselines.param()).hasValue()
-                || one.resultKey().param(baselines.param()).equals(baselines.ours());
+        return variants.size() == 1 || one.resultKey().isProduct() || isNamed(one);
+    }
+
+    private boolean isNamed(BenchmarkCase one) {
+        return jmh().getParameter(one.resultKey().description().baselines().param()).hasValue();
     }
 }

@@ -1,10 +1,11 @@
 package gcounter.bench.runner;
 
+import gcounter.bench.catalog.Description;
 import gcounter.bench.experiment.ExperimentException;
 import gcounter.bench.experiment.Explanation;
 import gcounter.bench.experiment.Interruption;
+import gcounter.bench.results.Figure;
 import gcounter.bench.results.Score;
-import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.profile.Profile;
 import gcounter.maelstrom.profile.Profiler;
@@ -15,11 +16,11 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -63,14 +64,13 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
     /** Returns a round's figures as the report has them. */
     private String progress(BenchmarkCase one, int round) {
         Score score = scores().stream().filter(one::isOf).findFirst().orElseThrow();
-        return text(score, score.decisive(), round) + (score.values(Score.NODE_CPU) == null ? ""
-                : ", CPU " + text(score, Score.COLD_CPU, round) + " cold, " + text(score, Score.NODE_CPU, round)
-                        + " warm");
-    }
-
-    private static String text(Score score, String figure, int round) {
-        return Numbers.format(Stream.ofNullable(score.values(figure)).flatMapToDouble(ForkValues::observations)
-                .skip(round).findFirst().orElse(Double.NaN)) + " " + score.unit(figure);
+        List<String> figures = new ArrayList<>();
+        for (String name : score.described()) {
+            Figure figure = score.figure(name);
+            String value = Numbers.format(figure.forks().inRound(round)) + " " + figure.unitText();
+            figures.add(name.equals(Description.SCORE) ? value : name + " " + value);
+        }
+        return String.join(", ", figures);
     }
 
     /** Benchmarks of whole nodes profile the node, and the others the fork. A resumed run keeps its graphs. */
@@ -100,7 +100,7 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
                 }
             }
         } catch (Recorder.UnsupportedException e) {
-            throw new IOException(e.getMessage(), e);
+            throw new ExperimentException(e.getMessage());
         }
     }
 
@@ -119,7 +119,8 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
             return (first.isWholeNode() ? runner.run() : first.variant().run(runner)).stream().findFirst()
                     .orElseThrow(() -> new RunnerException(first + " gave no result"));
         } catch (RunnerException e) {
-            throw new ExperimentException(log.explain(e) + ". " + BenchmarkRun.howToGoOn(directory));
+            String advice = scores().isEmpty() ? "" : ". " + BenchmarkRun.howToGoOn(directory);
+            throw new ExperimentException(log.explain(e) + advice);
         }
     }
 }

@@ -28,7 +28,7 @@ record JmhProfilers(List<ProfilerConfig> asked, Path directory) {
     private static final Set<String> WRITERS = Set.of("jfr", "async");
 
     /** Fails with the reason if a profiler can't start. JMH would write the reason only to its log. */
-    void check() throws ExperimentException {
+    static void check(List<ProfilerConfig> asked) throws ExperimentException {
         for (ProfilerConfig profiler : asked) {
             try {
                 ProfilerFactory.getProfilerOrException(profiler);

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import gcounter.bench.results.JmhEntry;
+import gcounter.bench.results.AtomicFile;
+import gcounter.bench.results.JmhCorrections;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Score;
 import gcounter.bench.results.ScoreGroup;
@@ -14,7 +15,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
@@ -37,6 +36,7 @@ final class ResultsFile {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path file;
+    private final Preparation preparation;
     private final List<BenchmarkCase> order;
     private final List<JsonNode> earlier = new ArrayList<>();
     private final Map<BenchmarkCase, RunResult> measured = new LinkedHashMap<>();
@@ -44,19 +44,29 @@ final class ResultsFile {
     private List<JsonNode> entries = earlier;
     private List<Score> scores = List.of();
 
+    /** Runs once, just before the first result is written. */
+    interface Preparation {
+        void run() throws IOException;
+    }
+
+    /** The fields that set the entries of one run apart. */
+    private record Identity(JsonNode benchmark, JsonNode mode, JsonNode measuredMode, JsonNode params) {
+        Identity(JsonNode entry) {
+            this(entry.path("benchmark"), entry.path("mode"), entry.path("measuredMode"), entry.path("params"));
+        }
+    }
+
     /**
      * @param order the order of the cases in the file, which decides their references
      * @param keep  whether to keep the results that are in the file
      */
-    ResultsFile(Path file, List<BenchmarkCase> order, boolean keep) throws IOException {
+    ResultsFile(Path file, List<BenchmarkCase> order, boolean keep, Preparation preparation) throws IOException {
         this.file = file;
         this.order = order;
+        this.preparation = preparation;
         if (keep && Files.exists(file)) {
-            JSON.readTree(file.toFile()).forEach(earlier::add);
-            earlier.forEach(entry -> JmhEntry.correctScores((ObjectNode) entry)); // an older version did not
             scores = Results.read(file).scores();
-        } else {
-            Files.deleteIfExists(file);
+            JSON.readTree(file.toFile()).forEach(earlier::add);
         }
     }
 
@@ -67,17 +77,23 @@ final class ResultsFile {
         }
         // A run that was interrupted in its first round may have stored a later variant, but not its reference.
         List<String> variants = order.stream().map(one -> one.variant().name()).toList();
-        Map<Object, JsonNode> joined = new LinkedHashMap<>();
-        Stream.concat(earlier.stream(), order.stream().filter(lines::containsKey).map(lines::get))
-                .forEach(entry -> joined.merge(identity(entry), entry, ResultsFile::join));
+        List<JsonNode> all = new ArrayList<>(earlier);
+        order.stream().filter(lines::containsKey).map(lines::get).forEach(all::add);
+        Map<Identity, JsonNode> joined = new LinkedHashMap<>();
+        for (JsonNode entry : all) {
+            Identity identity = new Identity(entry);
+            JsonNode known = joined.get(identity);
+            joined.put(identity, known == null ? entry : join(known, entry));
+        }
         entries = joined.values().stream()
                 .sorted(Comparator.comparing(line ->
                         variants.indexOf(line.at("/params/" + ScoreGroup.VARIANT).asText())))
                 .toList();
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(fresh, entries.stream().map(JsonNode::toString)
+        if (scores.isEmpty()) {
+            preparation.run();
+        }
+        AtomicFile.write(file, entries.stream().map(JsonNode::toString)
                 .collect(Collectors.joining(",\n", "[\n", "\n]\n")));
-        Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         scores = Results.read(file).scores();
     }
 
@@ -92,18 +108,14 @@ final class ResultsFile {
         lines.put(one, line(one, all));
     }
 
-    private static Object identity(JsonNode entry) {
-        return Stream.of("benchmark", "mode", "measuredMode", "params").map(entry::path).toList();
-    }
-
     /** Appends the forks of a resumed run to the earlier ones, because other tools expect one entry for each case. */
-    static JsonNode join(JsonNode earlier, JsonNode later) {
+    static JsonNode join(JsonNode earlier, JsonNode later) throws IOException {
         int forks = earlier.path("forks").asInt();
         ObjectNode joined = earlier.<ObjectNode>deepCopy().put("forks", forks + later.path("forks").asInt());
         append(joined, "primaryMetric", later.get("primaryMetric"), forks);
         later.path("secondaryMetrics").forEachEntry((name, metric) ->
                 append(joined.withObjectProperty("secondaryMetrics"), name, metric, forks));
-        JmhEntry.correctScores(joined);
+        JmhCorrections.correctScores(joined);
         return joined;
     }
 
@@ -130,9 +142,9 @@ final class ResultsFile {
             entry.withObject("/params").put(ScoreGroup.VARIANT, one.variant().name());
         }
         entry.withArray("jvmArgs").removeIf(flag -> !flag.asText().startsWith("-X"));
-        JmhEntry.correctScores(entry);
+        JmhCorrections.correctScores(entry);
         if (one.variant().jvm().jdk() != null) {
-            JmhEntry.correctJdk(entry, one.variant().jvm().jdk());
+            JmhCorrections.correctJdk(entry, one.variant().jvm().jdk());
         }
         return entry;
     }

@@ -1,9 +1,11 @@
 package gcounter.bench.runner;
 
 import gcounter.bench.experiment.Explanation;
+import gcounter.bench.results.Results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -33,10 +35,19 @@ public record RunDirectory(Path path, boolean isResumed) {
         return new RunDirectory(path, false);
     }
 
-    /** Deletes the report and the flame graphs of an earlier run, which could be mistaken for those of this one. */
-    void removeEarlierReport() throws IOException {
-        if (isResumed) {
-            return;
+    /**
+     * Makes room for the first result of a new run. The results of an earlier run are renamed, because the new one may
+     * still fail. Its report and flame graphs are deleted, because they could be mistaken for those of the new one.
+     */
+    void retireEarlierRun() throws IOException {
+        Path results = path.resolve(Results.FILE);
+        if (Files.exists(results)) {
+            Path previous = path.resolve("previous.json");
+            Files.move(results, previous, StandardCopyOption.REPLACE_EXISTING);
+            Files.deleteIfExists(Results.environmentOf(previous));
+            if (Files.exists(Results.environmentOf(results))) {
+                Files.move(Results.environmentOf(results), Results.environmentOf(previous));
+            }
         }
         Files.deleteIfExists(path.resolve("report.html"));
         Files.deleteIfExists(path.resolve("report.txt"));

@@ -1,14 +1,11 @@
 package gcounter.bench.stats;
 
-import com.google.common.math.Quantiles;
-import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Numbers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.openjdk.jmh.util.ListStatistics;
 import org.openjdk.jmh.util.Statistics;
 
@@ -17,68 +14,46 @@ import org.openjdk.jmh.util.Statistics;
  * belongs to the n-th round. Immutable.
  */
 public final class ForkValues {
-    static final double CONFIDENCE = 0.95;
     /** Explains the mark of {@link #isWide()}. */
     public static final String FOOTNOTE = "† The forks differ by more than 1.5×. Rely on the ratio, not on the mean.";
 
     private static final double WIDE = 1.5;
 
-    private final List<Fork> forks;
+    private final double[] values;
 
-    /**
-     * The value of one fork.
-     *
-     * @param turns the value of each iteration, for nodes that take turns; else empty
-     */
-    public record Fork(double value, List<Double> turns) {
-        static final Fork MISSING = new Fork(Double.NaN, List.of());
-
-        private Fork map(DoubleUnaryOperator conversion) {
-            return new Fork(conversion.applyAsDouble(value), turns.stream().map(conversion::applyAsDouble).toList());
-        }
-
-        private double pairedWith(Fork reference) {
-            double[] logarithms = IntStream.range(0, Math.min(turns.size(), reference.turns.size()))
-                    .mapToDouble(turn -> Math.log(turns.get(turn) / reference.turns.get(turn))).toArray();
-            return logarithms.length == 0 || !Arrays.stream(logarithms).allMatch(Double::isFinite) ? value
-                    : reference.value * Math.exp(Quantiles.median().compute(logarithms));
-        }
+    public ForkValues(double... values) {
+        this.values = values.clone();
     }
 
-    public ForkValues(double... observations) {
-        this(Arrays.stream(observations).mapToObj(value -> new Fork(value, List.of())));
+    /** Returns the values of exactly so many rounds: later ones are cut off, and missing ones are NaN. */
+    public ForkValues resized(int rounds) {
+        return new ForkValues(IntStream.range(0, rounds).mapToDouble(this::inRound).toArray());
     }
 
-    public ForkValues(Stream<Fork> forks) {
-        this.forks = forks.toList();
-    }
-
-    /** These values, padded to a number of rounds, and then those of later rounds. */
-    public ForkValues and(int rounds, ForkValues later) {
-        return new ForkValues(Stream.concat(IntStream.range(0, rounds).mapToObj(this::fork), later.forks.stream()));
+    public ForkValues followedBy(ForkValues later) {
+        return new ForkValues(DoubleStream.concat(observations(), later.observations()).toArray());
     }
 
     public ForkValues map(DoubleUnaryOperator conversion) {
-        return new ForkValues(forks.stream().map(fork -> fork.map(conversion)));
+        return new ForkValues(observations().map(conversion).toArray());
     }
 
-    /**
-     * Returns the values to compare with a reference's, round by round. For nodes that take turns, each is the
-     * reference's value times the median ratio of neighbouring turns. A shared machine may switch between two speeds
-     * every second: neighbouring turns mostly have the same one, but the medians of two nodes often don't.
-     */
-    public List<Double> pairedWith(ForkValues reference) {
-        return IntStream.range(0, forks.size()).mapToObj(round -> fork(round).pairedWith(reference.fork(round)))
-                .toList();
+    /** Returns the value of a round, counted from 0, or NaN. */
+    public double inRound(int round) {
+        return round < values.length ? values[round] : Double.NaN;
     }
 
-    private Fork fork(int round) {
-        return round < forks.size() ? forks.get(round) : Fork.MISSING;
+    public int rounds() {
+        return values.length;
     }
 
     /** One value for each round; NaN where the fork has none. */
-    public DoubleStream observations() {
-        return forks.stream().mapToDouble(Fork::value);
+    public List<Double> byRound() {
+        return observations().boxed().toList();
+    }
+
+    private DoubleStream observations() {
+        return Arrays.stream(values);
     }
 
     private DoubleStream known() {
@@ -96,7 +71,7 @@ public final class ForkValues {
 
     /** Half of the mean's 95 % confidence interval, by Student's t; NaN with fewer than three forks. */
     public double error() {
-        return new ListStatistics(known().toArray()).getMeanErrorAt(CONFIDENCE);
+        return new ListStatistics(known().toArray()).getMeanErrorAt(Ratio.CONFIDENCE);
     }
 
     /** The number of forks that have a value. */
@@ -115,11 +90,6 @@ public final class ForkValues {
     /** Whether the forks differ so much that their mean says little. */
     public boolean isWide() {
         return max() > WIDE * min();
-    }
-
-    /** The forks as points around their mean. */
-    public DotPlot.Row row(String label, String color) {
-        return new DotPlot.Row(label, color, Double.NaN, mean(), Double.NaN, points(), Numbers.brief(mean()), "");
     }
 
     Statistics logarithms() {

@@ -1,74 +1,55 @@
 package gcounter.bench.stats;
 
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
-import org.apache.commons.math3.distribution.TDistribution;
-import org.apache.commons.math3.stat.StatUtils;
-
 /**
- * The ratio of a variant's figure to that of its reference: the mean of the ratios within each round, with its 95 %
- * confidence interval. Both are computed on logarithms, because errors of rates and times are proportional to them.
+ * One figure divided by another, with the 95 % confidence interval. {@link PairedRounds} estimates it within a run, and
+ * {@link Welch} between two runs. Immutable.
  *
- * <p>On a shared machine, one round in twenty is off by a fifth, which widens the interval by more than the other
- * rounds narrow it. So the largest fifth and the smallest fifth of the ratios are left out, and the interval is Yuen's
- * for such a trimmed mean (K. K. Yuen, 1974).
- *
- * <p>An experiment stops when its interval is narrow, so it tends to stop when the rounds agree by luck. To make up for
- * that, an interval that is narrow enough to stop an experiment is widened. {@code CoverageTest} checks the result by
- * simulation. Immutable.
- *
- * @param value  NaN if no round has both figures
- * @param low    NaN with fewer than two rounds, like {@code high}
- * @param rounds the number of rounds that have both figures
+ * @param value  NaN if a side has no figure
+ * @param low    NaN if there is no interval, like {@code high}
+ * @param rounds the number of rounds or forks that both sides have
  */
 public record Ratio(double value, double low, double high, int rounds) {
-    private static final double CONFIDENCE = 0.95;
-    private static final int TRIM_ONE_IN = 5;
-    /** With fewer rounds, Yuen's interval is too narrow. */
-    private static final int TRIM_FROM = 7;
-    // An error grows by this factor, but not beyond 2.4 % or 40 % of the difference, whichever is larger.
-    // These limits lie above the errors at which a StoppingRule stops.
-    private static final double WIDENING = 1.5;
-    private static final double SMALL_ERROR = 0.024;
-    private static final double SMALL_SHARE = 0.4;
-    private static final Map<Integer, Double> QUANTILES = new ConcurrentHashMap<>();
+    /** Two figures count as equal if the whole interval lies within this distance of 1. */
+    public static final double MARGIN = 0.05;
+    static final double CONFIDENCE = 0.95;
 
-    /** Compares two figures round by round. It skips a round in which either is NaN, zero or negative. */
-    public static Ratio of(List<Double> reference, List<Double> variant) {
-        Ratio plain = unwidened(reference, variant);
-        double mean = Math.log(plain.value);
-        double limit = Math.max(SMALL_ERROR, SMALL_SHARE * Math.abs(mean));
-        return around(mean, Math.max(plain.error(), Math.min(WIDENING * plain.error(), limit)), plain.rounds);
-    }
+    /** The position of an interval: above 1, below it, close to it, or too wide for any of these. */
+    public enum Direction { MORE, LESS, EQUAL, UNDECIDED }
 
-    /** Returns the ratio with Yuen's interval as it is, for the stopping rule. */
-    static Ratio unwidened(List<Double> reference, List<Double> variant) {
-        double[] logarithms = IntStream.range(0, Math.min(reference.size(), variant.size()))
-                .filter(round -> reference.get(round) > 0 && variant.get(round) > 0)
-                .mapToDouble(round -> Math.log(variant.get(round) / reference.get(round))).sorted().toArray();
-        int rounds = logarithms.length;
-        int trimmed = rounds < TRIM_FROM ? 0 : rounds / TRIM_ONE_IN;
-        int kept = rounds - 2 * trimmed;
-        double mean = Arrays.stream(logarithms, trimmed, rounds - trimmed).average().orElse(Double.NaN);
-        if (rounds < 2) {
-            return around(mean, Double.NaN, rounds);
-        }
-        // Winsorize: each trimmed ratio counts as the nearest kept one.
-        Arrays.fill(logarithms, 0, trimmed, logarithms[trimmed]);
-        Arrays.fill(logarithms, rounds - trimmed, rounds, logarithms[rounds - trimmed - 1]);
-        double standardError = Math.sqrt(StatUtils.variance(logarithms) * (rounds - 1) / kept / (kept - 1));
-        return around(mean, QUANTILES.computeIfAbsent(kept - 1, Ratio::studentsT) * standardError, rounds);
-    }
-
-    private static double studentsT(int degreesOfFreedom) {
-        return new TDistribution(null, degreesOfFreedom).inverseCumulativeProbability((1 + CONFIDENCE) / 2);
-    }
-
-    private static Ratio around(double logarithm, double error, int rounds) {
+    static Ratio around(double logarithm, double error, int rounds) {
         return new Ratio(Math.exp(logarithm), Math.exp(logarithm - error), Math.exp(logarithm + error), rounds);
+    }
+
+    public static Ratio withoutInterval(double value, int rounds) {
+        return new Ratio(value, Double.NaN, Double.NaN, rounds);
+    }
+
+    /**
+     * Figures differ when 1 lies outside the interval, and are equal when all of it lies within the margin. When both
+     * hold, the smaller half of the margin counts as equal.
+     */
+    public Direction direction() {
+        boolean isWithinMargin = low >= 1 / (1 + MARGIN) && high <= 1 + MARGIN;
+        if (isWithinMargin && factor() <= Math.sqrt(1 + MARGIN)) {
+            return Direction.EQUAL;
+        }
+        if (low > 1) {
+            return Direction.MORE;
+        }
+        if (high < 1) {
+            return Direction.LESS;
+        }
+        return isWithinMargin ? Direction.EQUAL : Direction.UNDECIDED;
+    }
+
+    /** Returns the ratio with its sides swapped. */
+    public Ratio inverse() {
+        return new Ratio(1 / value, 1 / high, 1 / low, rounds);
+    }
+
+    /** Returns the size of the difference: 2 for twice as much, and for half as much. */
+    public double factor() {
+        return Math.max(value, 1 / value);
     }
 
     /** Predicts the ratio after more rounds that scatter like the ones so far. */

@@ -9,7 +9,11 @@ import java.util.List;
  *
  * <p>Stopping as soon as an interval excludes 1 would find differences that don't exist, because some interval among
  * many does so by chance. So the rule looks at the width of an interval, and not at its position. The exception is a
- * difference of several times the error, which chance hardly ever produces. Immutable.
+ * difference of several times the error, which chance hardly ever produces.
+ *
+ * <p>With the default rule, a variant that equals its reference is called so in more than 19 of 20 experiments, and a
+ * difference of 5 % is found in more than 9 of 10, as long as the ratios of single rounds scatter by 4 % or less and
+ * the budget lasts for 50 rounds. Immutable.
  *
  * @param leastRounds no comparison ends with fewer rounds
  * @param widest      the largest error that a clear difference may have
@@ -43,7 +47,7 @@ public record StoppingRule(int leastRounds, double widest, Duration budget) {
 
     /** Returns whether more rounds would not change the conclusion. Each list has one value for each round. */
     public boolean isDecided(List<Double> reference, List<Double> variant) {
-        Ratio ratio = Ratio.unwidened(reference, variant);
+        Ratio ratio = PairedRounds.unwidened(reference, variant);
         if (ratio.rounds() == 0) {
             // A figure that is always zero, such as the CPU time of an idle node, will never have a ratio.
             return Math.min(reference.size(), variant.size()) >= leastRounds;

@@ -3,9 +3,10 @@ package gcounter.bench.sweep;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import gcounter.bench.experiment.Answer;
-import gcounter.bench.experiment.Conclusion;
-import gcounter.bench.experiment.Difference;
+import gcounter.bench.experiment.Comparison;
 import gcounter.bench.experiment.Phase;
+import gcounter.bench.experiment.Sentence;
+import gcounter.bench.stats.ForkValues;
 import gcounter.bench.stats.Ratio;
 import gcounter.maelstrom.plot.Numbers;
 import java.util.EnumMap;
@@ -60,20 +61,23 @@ record SeriesComparison(String context, @JsonProperty("series") String label, St
         return ratios;
     }
 
-    Difference in(SweepFigure figure, Phase phase) {
-        return new Difference(figure.quantity(), phase,
-                reference.tests().stream().map(test -> test.get(figure)).toList(),
-                step.tests().stream().map(test -> test.get(figure)).toList());
+    Comparison in(SweepFigure figure, Phase phase) {
+        return new Comparison(figure.quantity(), phase, side(label, step, figure), side(first, reference, figure));
+    }
+
+    private static Comparison.Side side(String name, RateStep step, SweepFigure figure) {
+        double[] values = step.tests().stream().mapToDouble(test -> test.get(figure)).toArray();
+        return new Comparison.Side(name, new ForkValues(values));
     }
 
     /** At a rate that both sides carry, they differ in its cost. Beyond that, they differ in how much they carry. */
     Answer answer() {
-        Difference cold = in(SweepFigure.COLD_CPU, Phase.COLD);
-        Difference warm = in(SweepFigure.WARM_CPU, Phase.WARM);
+        Comparison cold = in(SweepFigure.COLD_CPU, Phase.COLD);
+        Comparison warm = in(SweepFigure.WARM_CPU, Phase.WARM);
         Phase whole = cold.isMeasured() ? Phase.WHOLE : Phase.UNNAMED;
-        Difference cpu = warm.isMeasured() ? warm : in(SweepFigure.CPU, whole);
-        Difference cost = cpu.isMeasured() ? cpu : in(SweepFigure.P50, whole);
-        return new Answer(context, label, first, keptUp() ? cost : in(SweepFigure.THROUGHPUT, whole), cold, cpu);
+        Comparison cpu = warm.isMeasured() ? warm : in(SweepFigure.CPU, whole);
+        Comparison cost = cpu.isMeasured() ? cpu : in(SweepFigure.P50, whole);
+        return new Answer(context, keptUp() ? cost : in(SweepFigure.THROUGHPUT, whole), cold, cpu);
     }
 
     /** Returns its row in the table of ratios. */
@@ -94,7 +98,7 @@ record SeriesComparison(String context, @JsonProperty("series") String label, St
         }
         // An interval that spans a factor of ten is not worth printing.
         boolean known = ratio.low() * TEN > ratio.high();
-        return Conclusion.times(ratio.value()) + (known
-                ? " (" + Conclusion.times(ratio.low()) + " – " + Conclusion.times(ratio.high()) + ")" : " (?)");
+        return Sentence.times(ratio.value()) + (known
+                ? " (" + Sentence.times(ratio.low()) + " – " + Sentence.times(ratio.high()) + ")" : " (?)");
     }
 }

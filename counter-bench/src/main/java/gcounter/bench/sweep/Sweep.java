@@ -75,7 +75,7 @@ final class Sweep {
                 tests.warmUp(point);
             }
         }
-        Rounds rounds = budget == null ? Rounds.exactly(grid.repetitions(), null)
+        Rounds rounds = budget == null ? Rounds.exactly(grid.repetitions())
                 : Rounds.atLeast(grid.repetitions(), StoppingRule.within(budget));
         rounds.run(grid.rates().stream().map(AtRate::new).toList(), measuring.start()::elapsed,
                 line -> console.accept("sweep: " + line));
@@ -140,7 +140,11 @@ final class Sweep {
         }
 
         @Override
-        public Answer answer(Series series) {
+        public boolean isDecided(Series series, StoppingRule rule) {
+            return answer(series).decisive().isDecided(rule);
+        }
+
+        Answer answer(Series series) {
             return SeriesComparison.of(grid, finished, series, rate).answer();
         }
     }

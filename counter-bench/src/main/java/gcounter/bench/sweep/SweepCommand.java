@@ -178,13 +178,14 @@ public final class SweepCommand implements Callable<Integer>, SweepProvider.Chec
     private int run(Grid grid, boolean explains, Console console)
             throws IOException, InterruptedException, Revision.BuildException {
         SweepDirectory store = store(grid);
+        Grid built = grid.built(console::line); // first, so that a mistyped revision deletes nothing
         if (again) {
             store.clear();
         }
         OptionRules.require(store.open(grid), "'" + store.directory()
                 + "' holds a sweep with other flags: choose another --name, or replace it with --again");
         TestProcess process = new TestProcess(Main.class.getName());
-        Sweep sweep = new Sweep(new SweepTests(grid.built(console::line), store, process), budget, console::line);
+        Sweep sweep = new Sweep(new SweepTests(built, store, process), budget, console::line);
         Interruption interruption = new Interruption(process::close,
                 () -> console.line("Interrupted; the same command goes on where it stopped."));
         try (interruption) {

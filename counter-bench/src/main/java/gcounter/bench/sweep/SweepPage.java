@@ -1,6 +1,7 @@
 package gcounter.bench.sweep;
 
-import gcounter.bench.report.Advantage;
+import gcounter.bench.experiment.Phase;
+import gcounter.bench.report.RatioLabel;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.plot.Chart;
 import gcounter.maelstrom.plot.Chart.Axis;
@@ -71,7 +72,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             report.answers().sentences().forEach(page::lead);
             report.coldWarning().ifPresent(page::paragraph);
             if (grid.hasOneRate()) {
-                page.drawing(ratios(), Advantage.CAPTION);
+                page.drawing(ratios(), RatioLabel.CAPTION);
             } else {
                 report.ratioTables().forEach((head, rows) -> page.table(new DataTable(head, rows)));
                 page.paragraph("Each figure is a ratio, compared round by round, with its 95 % confidence interval.");
@@ -85,7 +86,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         report.comparisons().forEach(comparison -> comparison.ratios().forEach((figure, ratio) -> {
             if (ratio.rounds() > 0) {
                 plot.add(comparison.label() + " against " + comparison.first(),
-                        Advantage.of(ratio, figure.quantity().moreIsBetter()).row(figure.figure().noun()));
+                        RatioLabel.of(comparison.in(figure, Phase.UNNAMED)).row(figure.figure().noun()));
             }
         }));
         return plot;

@@ -8,6 +8,7 @@ import gcounter.maelstrom.profile.ScratchDirectory;
 import gcounter.maelstrom.run.TestProcess;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,10 +45,11 @@ record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
             }
             File[] nodes = scratch.path().resolve("store/latest/profile").toFile()
                     .listFiles((directory, name) -> name.endsWith(".html"));
+            Path graph = store.directory().resolve(Explanation.DIRECTORY).resolve(profile.file(point.id()));
             if (nodes == null || nodes.length == 0) {
+                Files.deleteIfExists(graph); // the graph of an earlier run does not explain this one
                 return false;
             }
-            Path graph = store.directory().resolve(Explanation.DIRECTORY).resolve(profile.file(point.id()));
             Stacks.read(Stream.of(nodes).map(File::toPath).toList()).draw(point.title(), graph);
             return true;
         }

@@ -13,7 +13,6 @@ import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
-import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
@@ -61,26 +60,21 @@ public class NodeBenchmark extends DrivenBenchmark {
     /** In the order of the nodes. */
     private final List<Double> coldCpu = new ArrayList<>();
 
-    /** The node's CPU time per request, for each iteration. */
+    /** The node's CPU time per request, from the end of its last turn, so that no pause falls between two. */
     @AuxCounters(AuxCounters.Type.EVENTS)
     @State(Scope.Thread)
     public static class Cost {
         public double nodeCpu;
         public double coldCpu;
-        private long cpuNanos;
-        private long answered;
-
-        @Setup(Level.Iteration)
-        public void begin(NodeBenchmark benchmark) {
-            cpuNanos = benchmark.driver.cpuNanos();
-            answered = benchmark.driver.answered();
-        }
+        /** The requests of this turn, by which its CPU time is weighted. */
+        public long answered;
 
         @TearDown(Level.Iteration)
         public void end(NodeBenchmark benchmark) {
+            Driver.Lap lap = benchmark.driver.lap();
+            answered = lap.answered();
+            nodeCpu = lap.cpuMicrosPerRequest();
             coldCpu = benchmark.coldCpu.get(benchmark.currentNode());
-            nodeCpu = (benchmark.driver.cpuNanos() - cpuNanos) / MICRO
-                    / Math.max(1, benchmark.driver.answered() - answered);
         }
     }
 

@@ -30,7 +30,7 @@ public enum NodeKind {
 
     /** Starts one by its launcher. */
     Process start(NodeSettings settings, String... options) throws IOException {
-        Path program = this == counter && settings.counter() != null ? settings.counter() : program();
+        Path program = settings.counter() == null ? program() : settings.counter().getParent().resolveSibling(launcher);
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(options));
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);

@@ -2,9 +2,15 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.catalog.PictureRow;
+import gcounter.bench.catalog.Question;
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.readme.WorkbenchRuns;
 import gcounter.bench.results.Environment;
+import gcounter.bench.results.Figure;
 import gcounter.bench.results.Results;
+import gcounter.bench.results.RunConditions;
+import gcounter.bench.results.Sample;
 import gcounter.bench.results.Score;
 import gcounter.bench.runner.Calibration;
 import gcounter.bench.stats.ForkValues;
@@ -17,9 +23,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,19 +58,26 @@ class ReadmeCommandTest {
     private String results() throws IOException {
         Path file = home.resolve("canned.json");
         new Results(scores, new Environment("bench readme", "abc1234", "2026-01-02T03:04:05Z", 60,
-                "2 processors, Linux 6, Java 17", List.of("-XX:+UseSerialGC"), "1.37", 0, 0, 0.2, 0, 0, List.of()))
+                "2 processors, Linux 6, Java 17", List.of("-XX:+UseSerialGC"), "1.37", 0, 0, 0.2, 0, 0, List.of(), ""))
                 .write(file);
         return file.toString();
     }
 
+    /** Adds the figures of the picture, for these nodes and all add paths. The product has half of each figure. */
     private void speed(String... nodes) {
-        for (String node : nodes) {
-            add("ColdBenchmark.requests", 0, Map.of("node", node),
-                    Map.of("cpu", 50.0, "started", 60.0, "p50", 70.0, "start", 80.0));
-            add("NodeBenchmark.request", 1e6, Map.of("node", node, "mix", "adds", "window", "64"), Map.of());
-            add("NodeBenchmark.request", 2e6, Map.of("node", node, "mix", "adds", "window", "4096"), Map.of());
-            add("NodeBenchmark.request", 3e6, Map.of("node", node, "mix", "mixed", "window", "4096"), Map.of());
-            add("OneAddBenchmark.add", 9, Map.of("node", node), Map.of("p50", 11.0, "p99", 22.0));
+        for (PictureRow row : PictureRow.ALL) {
+            Question question = row.question();
+            String param = question.baselines().param();
+            for (String variant : param.equals("node") ? List.of(nodes) : List.of("node", "lock", "synchronized")) {
+                Map<String, String> params = new HashMap<>(row.params());
+                params.putAll(question.cases().only());
+                params.put(param, variant);
+                String benchmark = question.benchmark().packageName() + "." + question.benchmark().name() + ".run";
+                ResultKey key = new ResultKey(benchmark, "thrpt", 4, params);
+                double value = key.isProduct() ? 1 : 2;
+                Figure figure = new Figure("ops/s", new ForkValues(value, value, value));
+                scores.add(new Score(key, RunConditions.UNKNOWN, Map.of(question.figures().get(0), figure)));
+            }
         }
     }
 
@@ -81,8 +94,7 @@ class ReadmeCommandTest {
         speed("floor", "counter", "mutex", "cas_per_add");
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(first).content()
-                .startsWith("Before `<!-- figures: none -->`\n\n<!-- figures: speed -->\n"
-                        + "Compared with mutex-node, the whole node is")
+                .startsWith("Before `<!-- figures: none -->`\n\n<!-- figures: speed -->\n<picture>")
                 .contains("src=\"counter-bench/results/plots/overview.svg")
                 .contains("Measured on 2026-01-02 by `counter-bench/bench readme` at commit abc1234:"
                         + " 2 processors, Linux 6, Java 17, `-XX:+UseSerialGC`.")
@@ -90,7 +102,9 @@ class ReadmeCommandTest {
                 .endsWith("\n<!-- end -->\n\nAfter\n").doesNotContain("STALE");
         assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
-                .contains("adds, 64 in flight", "Latency of one add, p50", "cas-per-add-node", "floor-node");
+                .containsSubsequence("mutex-node", "Flood of adds, all cores", "2.00× worse", "store 20 ms away",
+                        "2.00× better", "the best mutex", "bursts of 64", "cas-per-add-node")
+                .doesNotContain("floor-node");
         assertThat(other).content().isEqualTo("No figures.\n");
     }
 
@@ -98,9 +112,9 @@ class ReadmeCommandTest {
     void drawsTheAddPathAndTheQuestions() throws Exception {
         Path file = write("README.md", place("questions") + place("add-path"));
         for (String path : List.of("node", "lock")) {
-            scores.add(new Score("gcounter.bench.addpath.AddPathBenchmark.handlers4", "thrpt", 4,
-                    Map.of("path", path, "burst", "1"), "ops/us",
-                    Map.of(Score.MEAN, new ForkValues(path.equals("node") ? 60 : 20))));
+            ResultKey key = new ResultKey("gcounter.bench.addpath.AddPathBenchmark.handlers4", "thrpt", 4,
+                    Map.of("path", path, "burst", "1"));
+            scores.add(Sample.score(key, "ops/us", path.equals("node") ? 60 : 20));
         }
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content()
@@ -116,7 +130,9 @@ class ReadmeCommandTest {
 
     @Test
     void drawsTestsOfTheWorkbenchAndTheDaemon() throws Exception {
-        Path file = write("README.md", place("workbench") + place("daemon"));
+        Path file = write("module/part/doc/page.md", place("workbench") + place("daemon"));
+        write("README.md", "");
+        write("target/package/doc/README.md", place("of-another-release"));
         for (String flags : WorkbenchRuns.FLAGS) {
             scores.add(Score.single(WorkbenchRuns.TEST, Map.of("flags", flags), "operations/s", 99.7,
                     Map.of("p50", 1.25, "p99", 6.4, "messages", 0.75)));
@@ -131,13 +147,11 @@ class ReadmeCommandTest {
     @Test
     void drawsTheCalibration() throws Exception {
         Path file = write("README.md", place("calibration"));
-        scores.add(Calibration.score(0, 1, new Ratio(1.01, 0.99, 1.03, 9),
-                OptionalInt.empty()));
-        scores.add(Calibration.score(5, 1, new Ratio(1.05, 1.03, 1.07, 8),
-                OptionalInt.empty()));
+        scores.add(new Calibration(Calibration.Kind.STEADY, 0).score(1, new Ratio(1.01, 0.99, 1.03, 9), 0));
+        scores.add(new Calibration(Calibration.Kind.STEADY, 5).score(1, new Ratio(1.05, 1.03, 1.07, 8), 0));
         assertThat(readme("--from", results())).as(err::toString).isZero();
-        assertThat(file).content().contains("| itself | 1 | 1 | 0 | 0 | 0 | 1.010 | 9 |\n")
-                .contains("| one that takes 5 % more CPU time | 1 | 0 | 1 | 0 | 0 | 1.050 | 8 |\n");
+        assertThat(file).content().contains("| itself | 1 of 1 | 1 of 1 | 1 | 0 | 0 | 0 | 1.010 | 9 |\n")
+                .contains("| one that takes 5 % more CPU time | 1 of 1 | 1 of 1 | 0 | 1 | 0 | 0 | 1.050 | 8 |\n");
     }
 
     @Test
@@ -146,7 +160,7 @@ class ReadmeCommandTest {
         speed("floor", "counter", "mutex");
         assertThat(readme("--from", results())).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("bench: the table speed lacks a figure:"
-                + " NodeBenchmark, for one of counter, mutex, cas_per_add and floor;"
+                + " Adds per second, store 1 ms away, against cas_per_add;"
                 + " measure it with 'bench readme --table speed'\n");
         assertThat(file).content().isEqualTo(place("speed"));
     }

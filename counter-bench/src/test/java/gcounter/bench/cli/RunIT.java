@@ -3,6 +3,7 @@ package gcounter.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.SmokeIT;
+import gcounter.bench.results.Environment;
 import gcounter.bench.results.Results;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +58,7 @@ class RunIT {
         Files.write(file, List.of("[", lines.get(1).replaceFirst(",$", ""), "]"));
         assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
         assertThat(Results.read(file).scores()).hasSize(2)
-                .allMatch(score -> score.values(score.figure()).forks() == 1);
+                .allMatch(score -> score.values(score.decisive()).forks() == 1);
         assertThat(directory.resolve("report.txt")).content().contains("lock", "node");
     }
 
@@ -65,7 +67,7 @@ class RunIT {
         assertThat(bench("run", "AddPathBenchmark.handlers[12]$", "-p", "path=lock,node", "-p", "burst=64", "-f", "0",
                 "-wi", "0", "-i", "1", "-r", "10ms", "--out", directory.toString())).as(err::toString).isZero();
         assertThat(Results.read(directory).scores()).hasSize(4)
-                .allMatch(score -> score.values(score.figure()).forks() == 1);
+                .allMatch(score -> score.values(score.decisive()).forks() == 1);
     }
 
     @Test
@@ -109,9 +111,72 @@ class RunIT {
         assertThat(directory.resolve("report.txt")).content().contains("everything else").isEqualTo(report);
     }
 
+    private void git(String arguments) throws Exception {
+        String command = "git -c user.name=test -c user.email=test@localhost -c commit.gpgsign=false " + arguments;
+        assertThat(new ProcessBuilder(command.split(" ")).directory(directory.toFile()).start().waitFor()).isZero();
+    }
+
     @Test
     void aRevisionThatDoesNotExistEndsABisect() {
-        assertThat(variant("g1=-XX:+UseG1GC", "--bisect", "--rev", "mistyped")).isEqualTo(255);
+        Path repository = Path.of("..").toAbsolutePath().normalize();
+        Assumptions.assumeTrue(Files.exists(repository.resolve(".git")), "the sources are not a clone");
+        PrintStream both = new PrintStream(err, true, StandardCharsets.UTF_8);
+
+        assertThat(Bench.execute(repository, both, both, "run", "AddPath", "--bisect", "--rev", "mistyped", "--out",
+                directory.toString())).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("'mistyped' is no revision");
+    }
+
+    @Test
+    void refusesToResumeWithOtherSources() throws Exception {
+        Path source = Files.writeString(directory.resolve("Node.java"), "first");
+        git("init -q");
+        git("add Node.java");
+        git("commit -qm first");
+        Files.writeString(source, "second");
+        assertThat(run()).as(err::toString).isZero();
+        assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
+
+        Files.writeString(source, "third");
+        assertThat(bench("resume", directory.toString())).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("The working tree");
+        git("commit -qam third");
+        assertThat(bench("resume", directory.toString())).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("Different commit");
+    }
+
+    @Test
+    void aRunThatFailsLeavesTheEarlierOne() throws Exception {
+        assertThat(run()).as(err::toString).isZero();
+        String results = Files.readString(directory.resolve("results.json"));
+        Environment environment = Results.read(directory).environment();
+
+        assertThat(run("-prof", "nosuch")).isEqualTo(255);
+        assertThat(run("-p", "capacity=many")).isEqualTo(255);
+        assertThat(directory.resolve("results.json")).hasContent(results);
+        assertThat(Results.read(directory).environment()).isEqualTo(environment);
+
+        assertThat(run()).isZero();
+        assertThat(directory.resolve("previous.json")).hasContent(results);
+    }
+
+    @Test
+    void theNumberOfForksOverrulesTheBudget() throws Exception {
+        assertThat(bench("run", "AddPathBenchmark.handlers1$", "-p", "path=lock", "-p", "burst=64", "-p", "typo=1",
+                "-f", "2", "-wi", "0", "-i", "1", "-r", "600ms", "--budget", "1s", "--out", directory.toString()))
+                .isZero();
+        assertThat(Results.read(directory).scores().get(0).rounds()).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("--budget has no effect", "-p typo has no effect");
+    }
+
+    @Test
+    void namesTheDirectoryThatCantBeWritten() throws Exception {
+        Path obstacle = Files.createDirectory(directory.resolve("results.json.new"));
+
+        assertThat(run()).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("can't be stored in " + directory, "bench resume");
+        Files.delete(obstacle);
+        assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
     }
 
     @Test
@@ -127,7 +192,7 @@ class RunIT {
         assertThat(directory.resolve("profiles")).isDirectoryRecursivelyContaining("glob:**/output.txt");
         assertThat(run("-prof", "nonsense")).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("no such profiler", "--profile cpu");
-        assertThat(directory.resolve("report.html")).as("the report of the run before").doesNotExist();
+        assertThat(directory.resolve("report.html")).as("the report of the run before").exists();
     }
 
     @Test

@@ -2,13 +2,12 @@ package gcounter.bench.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.profile.Profile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,15 +20,16 @@ class ExperimentResultTest {
     private Path directory;
 
     /** The reference takes 0.5 µs in each round. */
-    private static Difference difference(Quantity quantity, Phase phase, double... ratios) {
-        return new Difference(quantity, phase, Collections.nCopies(ratios.length, 0.5),
-                DoubleStream.of(ratios).mapToObj(ratio -> ratio / 2).toList());
+    private static Comparison difference(Quantity quantity, Phase phase, double... ratios) {
+        ForkValues values = new ForkValues(ratios);
+        return new Comparison(quantity, phase, new Comparison.Side("<b>", values.map(ratio -> ratio / 2)),
+                new Comparison.Side("a", values.map(ratio -> 0.5)));
     }
 
     private static ExperimentResult answers(Quantity quantity, Phase phase, double... ratios) {
-        Difference decisive = difference(quantity, phase, ratios);
-        Difference cold = difference(CPU, Phase.COLD, 0.77, 0.77);
-        return new ExperimentResult(List.of(new Answer("", "<b>", "a", decisive, cold, decisive)), List.of());
+        Comparison decisive = difference(quantity, phase, ratios);
+        Comparison cold = difference(CPU, Phase.COLD, 0.77, 0.77);
+        return new ExperimentResult(List.of(new Answer("", decisive, cold, decisive)), List.of());
     }
 
     @Test

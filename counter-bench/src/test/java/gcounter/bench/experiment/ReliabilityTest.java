@@ -2,6 +2,7 @@ package gcounter.bench.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.stats.Ratio;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,16 +14,16 @@ class ReliabilityTest {
     @ParameterizedTest
     @ValueSource(doubles = {0.005, 0.02, 0.03})
     void callsEqualsEqualInNineteenOfTwentyExperiments(double noise) {
-        assertThat(count(new Trial(noise, 0), Conclusion.Kind.EQUAL)).isGreaterThanOrEqualTo(TRIALS * 19L / 20);
+        assertThat(count(new Trial(noise, 0), Ratio.Direction.EQUAL)).isGreaterThanOrEqualTo(TRIALS * 19L / 20);
     }
 
     @ParameterizedTest
     @ValueSource(doubles = {0.005, 0.02, 0.03})
     void findsFivePercentInNineOfTenExperiments(double noise) {
-        assertThat(count(new Trial(noise, 0.05), Conclusion.Kind.LESS)).isGreaterThanOrEqualTo(TRIALS * 9L / 10);
+        assertThat(count(new Trial(noise, 0.05), Ratio.Direction.LESS)).isGreaterThanOrEqualTo(TRIALS * 9L / 10);
     }
 
-    private static long count(Trial trial, Conclusion.Kind outcome) {
-        return LongStream.range(0, TRIALS).filter(seed -> trial.run(seed).kind() == outcome).count();
+    private static long count(Trial trial, Ratio.Direction outcome) {
+        return LongStream.range(0, TRIALS).filter(seed -> trial.run(seed).direction() == outcome).count();
     }
 }

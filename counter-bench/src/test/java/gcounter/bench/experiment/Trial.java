@@ -1,5 +1,6 @@
 package gcounter.bench.experiment;
 
+import gcounter.bench.stats.PairedRounds;
 import gcounter.bench.stats.Ratio;
 import gcounter.bench.stats.StoppingRule;
 import java.time.Duration;
@@ -22,7 +23,7 @@ record Trial(double noise, double slower) {
     private static final double DISTURBED = 1.0 / 40;
 
     /** Runs it, on a machine whose speed goes up and down by half, with a period of twenty rounds. */
-    Conclusion run(long seed) {
+    Ratio run(long seed) {
         Random random = new Random(seed);
         RoundOrder order = new RoundOrder(seed);
         double phase = random.nextDouble();
@@ -38,6 +39,6 @@ record Trial(double noise, double slower) {
             }
             round++;
         } while (round < MOST_ROUNDS && !RULE.isDecided(results.get(0), results.get(1)));
-        return Conclusion.of(Ratio.of(results.get(0), results.get(1)));
+        return PairedRounds.ratio(results.get(0), results.get(1));
     }
 }

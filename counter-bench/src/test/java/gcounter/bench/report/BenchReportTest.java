@@ -2,6 +2,7 @@ package gcounter.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.catalog.Description;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Sample;
 import gcounter.bench.results.Score;
@@ -30,8 +31,8 @@ class BenchReportTest {
         String text = report(new Sample(1, 0.01).addPath("node", 1, 40).addPath("lock", 1, 20)
                 .addPath("node", 4, 40).addPath("lock", 4, 80)
                 .addPath("node", 16, 30).addPath("lock", 16, 30));
-        assertThat(text).containsPattern("Compared with lock, the lock-free add path is (1.9|2.0)\\d× better in 1 of 3"
-                + " cases, equal in 1, and (1.9|2.0)\\d× worse in 1\\.");
+        assertThat(text).containsPattern("Compared with lock, the lock-free add path is between (1.9|2.0)\\d× worse"
+                + " \\(4 handlers\\) and (1.9|2.0)\\d× better \\(1 handler\\)\\.");
         assertThat(text).containsPattern("4 handlers – node has 0\\.(49|50|51) times the speed of lock \\(")
                 .contains("$ counter-bench/bench run AddPathBenchmark -p path=node,lock -p burst=1\n");
     }
@@ -72,7 +73,7 @@ class BenchReportTest {
         String text = report(new Sample(1, 0.3).addPath("node", 1, 40).addPath("lock", 1, 40)
                 .addPath("node", 4, 40).addPath("lock", 4, 40));
         assertThat(text).contains("4 handlers – Can't tell")
-                .contains("the lock-free add path is undecided in 2 of 2 cases.");
+                .contains("the lock-free add path is undecided in every case.");
     }
 
     @Test
@@ -108,8 +109,8 @@ class BenchReportTest {
         assertThat(score.values("p50").mean()).isEqualTo(500.5);
         assertThat(score.values("p50").error()).isZero();
         assertThat(score.values("p99.9").mean()).isBetween(999.0, 1000.0);
-        assertThat(score.values(Score.MEAN).mean()).isEqualTo(500.5);
-        assertThat(score.values(Score.ALLOCATION)).isNull();
+        assertThat(score.values(Description.SCORE).mean()).isEqualTo(500.5);
+        assertThat(score.has(Score.ALLOCATION)).isFalse();
     }
 
     @Test

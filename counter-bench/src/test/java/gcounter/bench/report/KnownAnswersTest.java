@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import gcounter.bench.results.JmhEntry;
+import gcounter.bench.results.JmhCorrections;
 import gcounter.bench.results.Regressions;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Score;
@@ -92,7 +92,7 @@ class KnownAnswersTest {
     void joinedFilesAreConvertedOrRejected() throws Exception {
         ObjectNode micros = entry("A.b", "", "sample", "us/op", "[[[[2,1]]]]");
         assertThat(read(micros, entry("A.b", "", "sample", "ms/op", "[[[[3,1]]]]")).scores().get(0).values("p99")
-                .observations()).containsExactly(2.0, 3000.0);
+                .byRound()).containsExactly(2.0, 3000.0);
         assertThatThrownBy(() -> read(micros, entry("A.b", "", "sample", "ops/s", "[[[[3,1]]]]")))
                 .hasMessageContaining("result 2 is in ops/s, but an earlier one of A.b is in us/op");
     }
@@ -123,11 +123,11 @@ class KnownAnswersTest {
     void halfACoreIsHalfACoreInAnyUnit(String mode, String unit, double cpu) throws Exception {
         ObjectNode entry = with(entry(NAP, "idle=spin", mode, unit, thrice(7)), "cpu", unit, thrice(cpu));
         assertThat(report(entry)).contains("mean cores", "spin 0.5 0.5 3");
-        JmhEntry.correctScores(entry);
+        JmhCorrections.correctScores(entry);
         assertThat(report(entry)).contains("mean cores", "spin 0.5 0.5 3");
         assertThat(entry.at("/primaryMetric/score").asDouble()).isEqualTo(0.5);
         assertThat(entry.get("mode").asText()).as("less is better, for other tools").isEqualTo("avgt");
-        assertThat(read(entry).scores().get(0).mode()).isEqualTo(mode);
+        assertThat(read(entry).scores().get(0).key().mode()).isEqualTo(mode);
     }
 
     @Test
@@ -149,7 +149,7 @@ class KnownAnswersTest {
         assertThat(report(path("node", "[[2],[],[200],[2000]]"), path("lock", "[[1],[10],[100],[1000]]")))
                 .contains("node 734 2 to 2,000 † 3", "lock 2.00× better (2.00 to 2.00)");
         assertThat(read(path("node", "[[1]]"), with(path("node", "[[1]]"), "x", "#", "[[5]]")).scores().get(0)
-                .values("x").observations()).containsExactly(Double.NaN, 5.0);
+                .values("x").byRound()).containsExactly(Double.NaN, 5.0);
     }
 
     @Test
@@ -184,14 +184,14 @@ class KnownAnswersTest {
                         "speed now before 2.00× better (2.00 to 2.00) 20 ops/s");
     }
 
-    /** The machine halves its speed between the fifth turns of the two nodes. Their medians are 15 and 22. */
+    /** The machine halves its speed for the last four turns of both nodes. */
     @Test
-    void nodesAreComparedTurnByTurn() throws Exception {
-        String before = "10, 10, 10, 10, 10, 20, 20, 20, 20, 20";
-        String now = "11, 11, 11, 11, 22, 22, 22, 22, 22, 22";
+    void aChangeOfTheMachinesSpeedHitsBothNodes() throws Exception {
+        String before = "10, 10, 10, 10, 10, 10, 20, 20, 20, 20";
+        String now = "11, 11, 11, 11, 11, 11, 22, 22, 22, 22";
         String node = "wholenode.NodeBenchmark.request";
         assertThat(report(entry(node, "variant=before", "avgt", "us/op", thrice(before)),
-                entry(node, "variant=now", "avgt", "us/op", thrice(now)))).contains("1.10× worse (1.10 to 1.10) 22 ")
+                entry(node, "variant=now", "avgt", "us/op", thrice(now)))).contains("1.10× worse (1.10 to 1.10) 15.4")
                 .containsPattern("now takes 10(.0)? % more");
         String sample = "[[$0, 1]]";
         assertThat(report(entry(node, "variant=before", "sample", "us/op", thrice(before.replaceAll("\\d+", sample))),
@@ -211,8 +211,8 @@ class KnownAnswersTest {
         ObjectNode sampled = entry("wholenode.OneAddBenchmark.add", "node=counter", "sample", "us/op",
                 thrice("[[5,9],[1000,1]]"));
         String before = report(cold, sampled);
-        JmhEntry.correctScores(cold);
-        JmhEntry.correctScores(sampled);
+        JmhCorrections.correctScores(cold);
+        JmhCorrections.correctScores(sampled);
         assertThat(cold.get("primaryMetric").toString()).contains("\"score\":90.0", "\"scoreUnit\":\"us/op\"");
         assertThat(cold.at("/secondaryMetrics/start").toString()).contains("\"score\":10.0", "\"scoreUnit\":\"ms\"");
         assertThat(sampled.at("/primaryMetric/score").asDouble()).isEqualTo(5);
@@ -223,7 +223,7 @@ class KnownAnswersTest {
     void anEntryNamesTheJdkOfItsNode() throws Exception {
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
         ObjectNode entry = JSON.createObjectNode().put("jdkVersion", "17");
-        JmhEntry.correctJdk(entry, directory);
+        JmhCorrections.correctJdk(entry, directory);
         assertThat(entry.get("jdkVersion").asText()).isEqualTo("25.0.3");
     }
 }

@@ -2,11 +2,12 @@ package gcounter.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.results.Regressions;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Sample;
 import gcounter.bench.results.Score;
-import gcounter.bench.stats.ForkValues;
+import gcounter.bench.stats.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,8 +64,8 @@ class RegressionsTest {
                 new Sample(1, 0.01).addPath("lock", 1, 40).cold("counter", 80).oneAdd("counter", 10, 11, 12),
                 new Sample(2, 0.01).addPath("lock", 1, 20).cold("counter", 160).oneAdd("counter", 20, 22, 24));
         assertThat(regressions.changes()).hasSize(4)
-                .allMatch(change -> change.verdict() == Advantage.Kind.SLOWER)
-                .allMatch(change -> Math.abs(change.slowdown().value() - 2) < 0.1);
+                .allMatch(change -> change.verdict() == Verdict.SLOWER)
+                .allMatch(change -> Math.abs(change.gain().inverse().value() - 2) < 0.1);
     }
 
     @Test
@@ -103,7 +104,7 @@ class RegressionsTest {
         Results before = rates("a", 170_000, 200_000);
         Regressions regressions = new Regressions(before, rates("a", 5_000, 16_000), THRESHOLD);
         assertThat(regressions.changes()).extracting(Regressions.Change::verdict)
-                .containsExactly(Advantage.Kind.UNDECIDED);
+                .containsExactly(Verdict.UNDECIDED);
         assertThat(regressions.isDecided()).isFalse();
         assertThat(text(regressions)).contains("can't tell").contains("more forks");
         assertThat(new Regressions(before, rates("a", 10_000, 11_000), THRESHOLD).isSlower()).isTrue();
@@ -118,8 +119,8 @@ class RegressionsTest {
     }
 
     private static Results rates(String name, double... forks) {
-        return new Results(List.of(new Score("gcounter.bench." + name + ".run", "thrpt", 1, Map.of(), "ops/s",
-                Map.of(Score.MEAN, new ForkValues(forks)))), null);
+        ResultKey key = new ResultKey("gcounter.bench." + name + ".run", "thrpt", 1, Map.of());
+        return new Results(List.of(Sample.score(key, "ops/s", forks)), null);
     }
 
     @Test

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.bench.results.Regressions;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Sample;
-import gcounter.bench.results.Score;
 import gcounter.bench.sweep.SampleSweep;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -85,9 +85,8 @@ class ReportBrowserIT {
         BenchReport.write(new Sample(1, 0.05).variant("before", 100_000).variant("now", 630_000)
                 .variant("--read fresh --flusher thread --idle yield", 9_000).results(directory.resolve("a.json")),
                 directory.resolve("experiment"));
-        Results faster = new Results(committed.scores().stream().map(score -> new Score(score.benchmark(), score.mode(),
-                score.threads(), score.params(), score.unit().replace("ops/s", "ops/ms"), score.figures())).toList(),
-                null);
+        String json = Files.readString(Path.of("results", Results.FILE)).replace("ops/s", "ops/ms");
+        Results faster = Results.read(Files.writeString(directory.resolve("faster.json"), json));
         new RegressionReport(new Regressions(committed, faster, 5)).page(directory, directory)
                 .write(directory.resolve("comparison.html"));
     }

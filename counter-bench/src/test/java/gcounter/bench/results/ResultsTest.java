@@ -3,6 +3,8 @@ package gcounter.bench.results;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gcounter.bench.catalog.AuxCounter;
+import gcounter.bench.catalog.Description;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,12 +27,12 @@ class ResultsTest {
     void opensWhatTheFirstReleaseWrote() throws Exception {
         Results results = Results.read(FORMAT_1);
         assertThat(results.environment().commit()).isEqualTo("cf6ebaa");
-        assertThat(results.scores()).extracting(Score::key).contains(
+        assertThat(results.scores()).extracting(score -> score.key().toString()).contains(
                 "NodeBenchmark.request mix=adds node=counter window=64", "OneAddBenchmark.add node=floor",
                 "ColdBenchmark.requests node=counter requests=9000");
-        assertThat(results.scores()).allMatch(score -> score.values(score.figure()).forks() == 5);
-        assertThat(results.scores().stream().filter(Score::isSampled).findFirst().orElseThrow().figures())
-                .containsKeys("p50", "p99", "p99.9");
+        assertThat(results.scores()).allMatch(score -> score.values(score.decisive()).forks() == 5);
+        assertThat(results.scores().stream().filter(score -> score.key().isSampled()).findFirst().orElseThrow()
+                .figures()).containsKeys("p50", "p99", "p99.9");
     }
 
     @Test
@@ -38,10 +40,11 @@ class ResultsTest {
         String first = new Sample(1, 0.01).cold("counter", 50).cold("mutex", 80).text();
         String second = new Sample(2, 0.01).cold("counter", 50).idle("park", 0).text();
         List<Score> scores = Results.read(write(first + "\n" + second + "\n")).scores();
-        assertThat(scores).extracting(Score::key).containsExactly("ColdBenchmark.requests node=counter requests=9000",
+        assertThat(scores).extracting(score -> score.key().toString()).containsExactly(
+                "ColdBenchmark.requests node=counter requests=9000",
                 "ColdBenchmark.requests node=mutex requests=9000", "IdleBenchmark.nap idle=park");
-        assertThat(scores.get(0).values(Score.CPU).forks()).isEqualTo(10);
-        assertThat(scores.get(1).values(Score.CPU).forks()).isEqualTo(5);
+        assertThat(scores.get(0).values(AuxCounter.CPU).forks()).isEqualTo(10);
+        assertThat(scores.get(1).values(AuxCounter.CPU).forks()).isEqualTo(5);
     }
 
     @Test
@@ -51,12 +54,12 @@ class ResultsTest {
     }
 
     @Test
-    void aForkCountsWithTheMeanOfFewIterationsAndTheMedianOfMany() throws Exception {
+    void aForkCountsWithTheMeanOfAllItsIterations() throws Exception {
         Score score = Results.read(write("""
                 [{"benchmark": "a.B.c", "mode": "thrpt", "threads": 1, "primaryMetric": {"score": 1, "scoreUnit": "s",
-                "rawData": [[1, 1, 4], [7, 1, 1, 1, 1, 1, 1, 1, 1, 1, 900]]}}]
+                "rawData": [[1, 1, 4], [7, 1, 1, 1, 1, 1, 1, 1, 1, 1, 864]]}}]
                 """)).scores().get(0);
-        assertThat(score.values(Score.MEAN).observations()).containsExactly(2.0, 1.0);
+        assertThat(score.values(Description.SCORE).byRound()).containsExactly(2.0, 80.0);
     }
 
     @Test
@@ -66,8 +69,8 @@ class ResultsTest {
                 "scoreError": "NaN", "scoreUnit": "ops/s", "rawData": []}, "secondaryMetrics": {
                 "x": {"score": "+INF", "rawData": [["-INF", "NaN"]]}, "y": {"score": 3, "rawData": [[]]}}}]
                 """)).scores().get(0);
-        assertThat(score.values(Score.MEAN).mean()).isEqualTo(2.5);
-        assertThat(score.figures()).containsOnlyKeys(Score.MEAN, "y");
+        assertThat(score.values(Description.SCORE).mean()).isEqualTo(2.5);
+        assertThat(score.figures()).containsOnlyKeys(Description.SCORE, "y");
     }
 
     @Test
@@ -95,7 +98,7 @@ class ResultsTest {
         results.write(copy);
         Results again = Results.read(copy);
         assertThat(again.environment()).isEqualTo(results.environment());
-        assertThat(again.scores()).extracting(Score::key).isEqualTo(
-                results.scores().stream().map(Score::key).toList());
+        assertThat(again.scores()).extracting(score -> score.key().toString()).isEqualTo(
+                results.scores().stream().map(score -> score.key().toString()).toList());
     }
 }

@@ -1,11 +1,15 @@
 package gcounter.bench.results;
 
+import gcounter.bench.catalog.Description;
+import gcounter.bench.catalog.ResultKey;
+import gcounter.bench.stats.ForkValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 
@@ -94,6 +98,11 @@ public final class Sample {
 
     public static Environment environment(double others) {
         return new Environment("bench full", "abc1234", "2026-01-01T00:00:00Z", 60, "2 processors, Linux 6, Java 17",
-                List.of("-Xmx256m"), "1.37", 0.1, 1.9, others, 0, 0, List.of("full"));
+                List.of("-Xmx256m"), "1.37", 0.1, 1.9, others, 0, 0, List.of("full"), "");
+    }
+
+    public static Score score(ResultKey key, String unit, double... forks) {
+        Figure figure = new Figure(unit, new ForkValues(forks));
+        return new Score(key, RunConditions.UNKNOWN, Map.of(Description.SCORE, figure));
     }
 }

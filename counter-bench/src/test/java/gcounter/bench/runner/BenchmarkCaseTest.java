@@ -2,8 +2,6 @@ package gcounter.bench.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.results.Score;
-import gcounter.bench.results.ScoreGroup;
 import gcounter.maelstrom.program.NodeJvm;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -91,11 +89,11 @@ class BenchmarkCaseTest {
 
     /** Comparisons that the report begins with get more rounds, so they have to be known from the start. */
     @ParameterizedTest
-    @CsvSource({"handlers4, true", "handlers2, false"})
+    @CsvSource({"handlers4, true", "handlers1, false"})
     void knowsTheHeadlineOfTheAddPathBeforeItIsMeasured(String method, boolean isHeadline) {
-        Score resultKey = new BenchmarkCase("gcounter.bench.addpath.AddPathBenchmark." + method, Mode.Throughput,
-                Map.of("path", "node", "burst", "64"), BuiltVariant.NONE).resultKey();
-        assertThat(ScoreGroup.of(List.of(resultKey)).get(0).isHeadline()).isEqualTo(isHeadline);
+        BenchmarkCase one = new BenchmarkCase("gcounter.bench.addpath.AddPathBenchmark." + method, Mode.Throughput,
+                Map.of("path", "node", "burst", "64"), BuiltVariant.NONE);
+        assertThat(BenchmarkGroup.of(List.of(one), null).get(0).isHeadline()).isEqualTo(isHeadline);
     }
 
     @Test
@@ -103,5 +101,11 @@ class BenchmarkCaseTest {
         assertThat(new BuiltVariant("old", Path.of("/old/maelstrom/counter"), new NodeJvm(null, ""))
                 .classPath("bench.jar")).isEqualTo("/old/counter-node/target/counter-node-app.jar:bench.jar");
         assertThat(BuiltVariant.NONE.classPath("bench.jar")).isEqualTo("bench.jar");
+    }
+
+    @Test
+    void namesThatDifferOnlyInPunctuationGetFilesOfTheirOwn() {
+        assertThat(Stream.of("HEAD", "HEAD^", "HEAD^^").map(name -> new BenchmarkCase(ADD_PATH, Mode.Throughput,
+                Map.of(), new BuiltVariant(name, null, new NodeJvm(null, ""))).fileName())).doesNotHaveDuplicates();
     }
 }

@@ -3,9 +3,15 @@ package gcounter.bench.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import gcounter.bench.experiment.Answer;
+import gcounter.bench.catalog.AuxCounter;
+import gcounter.bench.catalog.Description;
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.experiment.Rounds;
+import gcounter.bench.results.Figure;
+import gcounter.bench.results.RunConditions;
+import gcounter.bench.results.Sample;
 import gcounter.bench.results.Score;
+import gcounter.bench.results.ScoreGroup;
 import gcounter.bench.stats.ForkValues;
 import gcounter.bench.stats.Ratio;
 import gcounter.bench.stats.StoppingRule;
@@ -38,9 +44,13 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     @Override
     public List<Score> scores() {
         return stored != null ? stored : forks.entrySet().stream().map(entry -> {
-            Score resultKey = entry.getKey().resultKey();
-            return new Score(resultKey.benchmark(), resultKey.mode(), 1, resultKey.params(), "ops/s", Map.of(
-                    Score.MEAN, new ForkValues(entry.getValue().stream().mapToDouble(fork -> fork).toArray())));
+            double[] values = entry.getValue().stream().mapToDouble(fork -> fork).toArray();
+            ResultKey key = entry.getKey().resultKey();
+            if (key.description().hasScore()) {
+                return Sample.score(key, "ops/s", values);
+            }
+            Figure cpu = new Figure("us/op", new ForkValues(values));
+            return new Score(key, RunConditions.UNKNOWN, Map.of(AuxCounter.CPU, cpu));
         }).toList();
     }
 
@@ -60,7 +70,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         noise = shares;
         List<BenchmarkGroup> groups = BenchmarkGroup.of(shares.keySet().stream().sorted(Comparator.comparing(
                 one -> one.variant().name() + new TreeMap<>(one.params()))).toList(), this);
-        (count > 0 ? Rounds.exactly(count, null) : Rounds.atLeast(0, rule))
+        (count > 0 ? Rounds.exactly(count) : Rounds.atLeast(0, rule))
                 .run(groups, () -> Duration.ofSeconds(10L * order.size()), console::add);
         return groups;
     }
@@ -75,7 +85,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     void comparesAnOptionWithNowAndLetsADecidedRevisionDropOut() throws Exception {
         BenchmarkGroup group =
                 run(0, Map.of(variant("before"), 0.001, variant("now"), 0.001, variant("zgc"), 0.08)).get(0);
-        assertThat(group.answers()).extracting(Answer::reference).containsExactly("before", "now");
+        assertThat(group.compared()).map(group::reference).containsExactly(variant("before"), variant("now"));
         assertThat(forks.get(variant("before"))).hasSize(6);
         assertThat(forks.get(variant("zgc"))).hasSizeGreaterThan(6).hasSameSizeAs(forks.get(variant("now")));
     }
@@ -91,10 +101,11 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     void aForkWithoutAFigureCostsOnlyItsOwnRound() throws Exception {
         forks.put(variant("before"), List.of(1.0, 10.0, 100.0));
         forks.put(variant("now"), List.of(Double.NaN, 20.0, 200.0));
-        Ratio ratio = run(3, Map.of(variant("before"), 0.0, variant("now"), 0.0)).get(0).answers().get(0).decisive()
-                .ratio();
+        run(3, Map.of(variant("before"), 0.0, variant("now"), 0.0));
+        ScoreGroup group = ScoreGroup.of(scores()).get(0);
+        Ratio ratio = group.compare(group.others().get(0), group.first(), Description.SCORE).ratio();
         assertThat(order).isEmpty();
-        assertThat(ratio.value()).isCloseTo(2, within(1e-9));
+        assertThat(ratio.factor()).isCloseTo(2, within(1e-9));
     }
 
     @Test
@@ -161,9 +172,9 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
 
     /** Six forks with the same CPU time, and with these latencies. */
     private static Score cold(BenchmarkCase one, double... latencies) {
-        Score resultKey = one.resultKey();
-        return new Score(resultKey.benchmark(), resultKey.mode(), 1, resultKey.params(), "s/op",
-                Map.of(Score.CPU, new ForkValues(80, 81, 82, 80, 81, 82), "p50", new ForkValues(latencies)));
+        return new Score(one.resultKey(), RunConditions.UNKNOWN, Map.of(
+                AuxCounter.CPU, new Figure("us/op", new ForkValues(80, 81, 82, 80, 81, 82)),
+                Description.P50, new Figure("us", new ForkValues(latencies))));
     }
 
     private static BenchmarkCase cold(String name) {
@@ -189,5 +200,14 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         forks.put(mutex, new ArrayList<>(List.of(1.0)));
         run(2, Map.of(counter, 0.1, mutex, 0.1));
         assertThat(order).containsExactly(mutex);
+    }
+
+    @Test
+    void theRowsOfThePictureGetSevenRoundsBeforeOthersGetTheirSecond() throws Exception {
+        run(0, StoppingRule.forMany(Duration.ofSeconds(160)), Map.of(cold("counter"), 0.0, cold("mutex"), 0.0,
+                node("counter", "64"), 0.3, node("mutex", "64"), 0.3));
+
+        assertThat(forks.get(cold("mutex"))).hasSize(7);
+        assertThat(forks.get(node("mutex", "64"))).hasSize(1);
     }
 }

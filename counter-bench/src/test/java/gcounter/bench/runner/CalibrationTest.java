@@ -6,7 +6,6 @@ import gcounter.bench.results.Score;
 import gcounter.bench.stats.Ratio;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +18,7 @@ class CalibrationTest {
 
     private void add(int percent, int count, Ratio ratio) {
         for (int i = 0; i < count; i++) {
-            scores.add(Calibration.score(percent, scores.size(), ratio, OptionalInt.empty()));
+            scores.add(new Calibration(Calibration.Kind.STEADY, percent).score(scores.size(), ratio, 0));
         }
     }
 
@@ -31,8 +30,9 @@ class CalibrationTest {
         add(5, 1, UNDECIDED);
         assertThat(Calibration.isPassed(scores)).isTrue();
         assertThat(Calibration.rows(scores).subList(1, 3)).containsExactly(
-                List.of("itself", "20", "19", "1", "0", "0", "1.010 to 1.060", "8 to 9"),
-                List.of("one that takes 5 % more CPU time", "10", "0", "9", "0", "1", "1.000 to 1.060", "8 to 10"));
+                List.of("itself", "19 of 20", "19 of 20", "19", "1", "0", "0", "1.010 to 1.060", "8 to 9"),
+                List.of("one that takes 5 % more CPU time", "9 of 10", "9 of 10", "0", "9", "0", "1",
+                        "1.000 to 1.060", "8 to 10"));
     }
 
     @Test
@@ -48,17 +48,31 @@ class CalibrationTest {
 
     @Test
     void needsTheGuiltyFunctionInTheFirstThreeRows() {
+        Calibration explained = new Calibration(Calibration.Kind.EXPLAINED, 10);
         IntStream.of(1, 1, 1, 1, 1, 1, 1, 2, 3, 4)
-                .forEach(row -> scores.add(Calibration.score(10, scores.size(), MORE, OptionalInt.of(row))));
+                .forEach(row -> scores.add(explained.score(scores.size(), MORE, row)));
         assertThat(Calibration.isPassed(scores)).isTrue();
-        assertThat(Calibration.rows(scores).get(1)).contains("10, 9 with the guilty function");
-        scores.set(0, Calibration.score(10, 0, MORE, OptionalInt.of(0)));
+        assertThat(Calibration.rows(scores).get(1)).containsSequence("9 of 10", "9 of 10", "0", "10");
+        scores.set(0, explained.score(0, MORE, 0));
         assertThat(Calibration.isPassed(scores)).isFalse();
     }
 
     @Test
     void toleratesAnExperimentWithoutAnInterval() {
         add(0, 1, new Ratio(1, Double.NaN, Double.NaN, 1));
-        assertThat(Calibration.rows(scores).get(1)).containsExactly("itself", "1", "0", "0", "0", "1", "1.000", "1");
+        assertThat(Calibration.rows(scores).get(1))
+                .containsExactly("itself", "0 of 1", "1 of 1", "0", "0", "0", "1", "1.000", "1");
+    }
+
+    @Test
+    void burstsHaveARowOfTheirOwnWithTheCriterionForTheirNumber() {
+        add(10, 10, MORE);
+        Calibration bursts = new Calibration(Calibration.Kind.BURSTS, 10);
+        scores.add(bursts.score(1, MORE, 0));
+        scores.add(bursts.score(2, EQUAL, 0));
+
+        assertThat(Calibration.isPassed(scores)).isFalse();
+        assertThat(Calibration.rows(scores).get(2))
+                .startsWith("one that takes 10 % more, in bursts", "1 of 2", "2 of 2");
     }
 }

@@ -27,7 +27,7 @@ class CoverageTest {
             do {
                 variant.add(truth * Math.exp(noise * random.nextGaussian()));
             } while (variant.size() < mostRounds && (rule == null || !rule.isDecided(reference, variant)));
-            Ratio ratio = Ratio.of(reference, variant);
+            Ratio ratio = PairedRounds.ratio(reference, variant);
             covered += ratio.low() <= truth && truth <= ratio.high() ? 1 : 0;
         }
         return covered / (double) EXPERIMENTS;

@@ -19,17 +19,18 @@ class StatisticsTest {
 
     @Test
     void aRatioLiesInItsInterval() {
-        Slowdown ratio = Slowdown.of(new ForkValues(20, 21, 19), new ForkValues(10, 10.5, 9.5));
+        Welch test = Welch.of(new ForkValues(20, 21, 19), new ForkValues(10, 10.5, 9.5));
+        Ratio ratio = test.ratio();
         assertThat(ratio.value()).isCloseTo(2, within(1e-9));
         assertThat(ratio.low()).isBetween(1.7, 2.0);
         assertThat(ratio.high()).isBetween(2.0, 2.3);
-        assertThat(ratio.p()).isLessThan(0.001);
-        assertThat(Slowdown.of(new ForkValues(1), new ForkValues(2, 3)).low()).isNaN();
-        assertThat(Slowdown.of(new ForkValues(0, 1), new ForkValues(2, 3)).p()).isNaN();
-        assertThat(Slowdown.of(new ForkValues(2, 2), new ForkValues(2, 2)).p()).isEqualTo(1);
-        assertThat(Slowdown.of(new ForkValues(0, 0), new ForkValues(2, 3)).high()).isLessThan(1);
-        assertThat(Slowdown.of(new ForkValues(2, 3), new ForkValues(0, 0)).low()).isGreaterThan(1);
-        assertThat(Slowdown.of(new ForkValues(0, 0), new ForkValues(0, 0)).value()).isEqualTo(1);
+        assertThat(test.p()).isLessThan(0.001);
+        assertThat(Welch.of(new ForkValues(1), new ForkValues(2, 3)).ratio().low()).isNaN();
+        assertThat(Welch.of(new ForkValues(0, 1), new ForkValues(2, 3)).p()).isNaN();
+        assertThat(Welch.of(new ForkValues(2, 2), new ForkValues(2, 2)).p()).isEqualTo(1);
+        assertThat(Welch.of(new ForkValues(0, 0), new ForkValues(2, 3)).ratio().high()).isLessThan(1);
+        assertThat(Welch.of(new ForkValues(2, 3), new ForkValues(0, 0)).ratio().low()).isGreaterThan(1);
+        assertThat(Welch.of(new ForkValues(0, 0), new ForkValues(0, 0)).ratio().value()).isEqualTo(1);
     }
 
     @Test
@@ -38,7 +39,7 @@ class StatisticsTest {
         int runs = 4_000;
         int held = 0;
         for (int i = 0; i < runs; i++) {
-            Slowdown ratio = Slowdown.of(noisy(random, 3, 0.1), noisy(random, 2, 0.3));
+            Ratio ratio = Welch.of(noisy(random, 3, 0.1), noisy(random, 2, 0.3)).ratio();
             held += ratio.low() <= 1.5 && 1.5 <= ratio.high() ? 1 : 0;
         }
         assertThat(held / (double) runs).isBetween(0.94, 0.97);

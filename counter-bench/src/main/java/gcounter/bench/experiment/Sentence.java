@@ -5,45 +5,16 @@ import gcounter.bench.stats.StoppingRule;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/**
- * The conclusion from a ratio: the variant has more, less or the same as its reference, or the rounds can't tell.
- *
- * <p>With the default rule, a variant that equals its reference is called so in more than 19 of 20 experiments, and a
- * difference of 5 % is found in more than 9 of 10, as long as the ratios of single rounds scatter by 4 % or less and
- * the budget lasts for 50 rounds. Immutable.
- */
-public record Conclusion(Kind kind, Ratio ratio) {
-    /** Variants count as equal if the whole interval lies within this distance of 1. */
-    public static final double MARGIN = 0.05;
+/** Puts a ratio into words. Immutable. */
+public record Sentence(Ratio ratio) {
 
     private static final double PERCENT = 100;
     private static final double TWICE = 2;
     private static final double ROUGH = 10;
     private static final int MOST_ADVISED_ROUNDS = 50;
 
-    /** The possible conclusions. */
-    public enum Kind { MORE, LESS, EQUAL, UNDECIDED }
-
-    /**
-     * Judges a ratio. Variants are different when 1 lies outside the interval, and equal when all of it lies within
-     * the margin. When both hold, the smaller half of the margin counts as equal.
-     */
-    public static Conclusion of(Ratio ratio) {
-        boolean isEqual = ratio.low() >= 1 / (1 + MARGIN) && ratio.high() <= 1 + MARGIN;
-        boolean isDifferent = ratio.low() > 1 || ratio.high() < 1;
-        if (isDifferent && !(isEqual && Math.abs(Math.log(ratio.value())) <= Math.log(1 + MARGIN) / 2)) {
-            return new Conclusion(ratio.value() > 1 ? Kind.MORE : Kind.LESS, ratio);
-        }
-        return new Conclusion(isEqual ? Kind.EQUAL : Kind.UNDECIDED, ratio);
-    }
-
-    /** States the conclusion in a sentence. */
-    public String sentence(String variant, String reference, Quantity quantity) {
-        return sentence(variant, reference, quantity, Phase.UNNAMED);
-    }
-
-    String sentence(String variant, String reference, Quantity quantity, Phase phase) {
-        return switch (kind) {
+    String about(String variant, String reference, Quantity quantity, Phase phase) {
+        return switch (ratio.direction()) {
             case EQUAL -> "No difference" + phase.suffix() + ": " + variant + " and " + reference + " have the same "
                     + quantity.name() + " within " + percent(Math.max(ratio.high(), 1 / ratio.low()) - 1) + ".";
             case UNDECIDED -> "Can't tell" + phase.suffix() + ": the " + quantity.name() + " of " + variant
@@ -76,7 +47,7 @@ public record Conclusion(Kind kind, Ratio ratio) {
             return ratio.rounds() + " rounds are too few: run at least " + StoppingRule.RELIABLE_ROUNDS + ".";
         }
         return IntStream.rangeClosed(2, MOST_ADVISED_ROUNDS)
-                .filter(more -> of(ratio.after(more)).kind != Kind.UNDECIDED)
+                .filter(more -> ratio.after(more).direction() != Ratio.Direction.UNDECIDED)
                 .mapToObj(more -> "A quieter machine or about " + more + " more rounds would decide it.")
                 .findFirst().orElse("The rounds scatter too much: it takes a quieter machine.");
     }

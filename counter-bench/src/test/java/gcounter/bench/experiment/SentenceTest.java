@@ -3,6 +3,7 @@ package gcounter.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import gcounter.bench.stats.PairedRounds;
 import gcounter.bench.stats.Ratio;
 import gcounter.bench.stats.StoppingRule;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class ConclusionTest {
+class SentenceTest {
     private static final StoppingRule RULE = StoppingRule.within(Duration.ofMinutes(10));
     private static final double NONE = Double.NaN;
 
@@ -29,7 +30,7 @@ class ConclusionTest {
 
     @Test
     void takesTheGeometricMeanOfTheRatiosWithinRounds() {
-        Ratio ratio = Ratio.of(List.of(10.0, 1000.0), List.of(20.0, 500.0));
+        Ratio ratio = PairedRounds.ratio(List.of(10.0, 1000.0), List.of(20.0, 500.0));
 
         assertThat(ratio.value()).isCloseTo(1, within(1e-9));
         // The logarithms are ± 0.693, and t is 12.706 with one degree of freedom.
@@ -39,7 +40,7 @@ class ConclusionTest {
 
     @Test
     void leavesOutTheFifthOfTheRoundsAtEitherEnd() {
-        Ratio ratio = Ratio.of(Collections.nCopies(7, 1.0),
+        Ratio ratio = PairedRounds.ratio(Collections.nCopies(7, 1.0),
                 Stream.of(-2.0, -0.1, -0.1, 0.0, 0.1, 0.1, 3.0).map(Math::exp).toList());
 
         // The winsorized squares add up to 0.06, five rounds are kept, and t is 2.776 with four degrees of freedom.
@@ -49,7 +50,7 @@ class ConclusionTest {
 
     @Test
     void leavesOutRoundsWithoutBothResults() {
-        Ratio ratio = Ratio.of(List.of(10.0, NONE, 10.0, 0.0, 10.0), List.of(20.0, 20.0, 20.0, 20.0, NONE));
+        Ratio ratio = PairedRounds.ratio(List.of(10.0, NONE, 10.0, 0.0, 10.0), List.of(20.0, 20.0, 20.0, 20.0, NONE));
 
         assertThat(ratio).isEqualTo(new Ratio(ratio.value(), ratio.value(), ratio.value(), 2));
         assertThat(ratio.value()).isCloseTo(2, within(1e-9));
@@ -106,6 +107,6 @@ class ConclusionTest {
     }
 
     private static String sentence(double value, double low, double high, int rounds) {
-        return Conclusion.of(new Ratio(value, low, high, rounds)).sentence("new", "old", Quantity.SPEED);
+        return new Sentence(new Ratio(value, low, high, rounds)).about("new", "old", Quantity.SPEED, Phase.UNNAMED);
     }
 }

@@ -1,0 +1,26 @@
+package gcounter.bench.stats;
+
+/** The judgement of a comparison. */
+public enum Verdict {
+    BETTER, EQUAL, WORSE, UNDECIDED,
+    // Two runs are tested for a slowdown, and not for equality.
+    FASTER, SLOWER, NOT_SLOWER;
+
+    /** @param gain above 1 is better */
+    public static Verdict of(Ratio gain) {
+        return switch (gain.direction()) {
+            case MORE -> BETTER;
+            case LESS -> WORSE;
+            case EQUAL -> EQUAL;
+            case UNDECIDED -> UNDECIDED;
+        };
+    }
+
+    public boolean isWin() {
+        return this == BETTER || this == FASTER;
+    }
+
+    public boolean isLoss() {
+        return this == WORSE || this == SLOWER;
+    }
+}
