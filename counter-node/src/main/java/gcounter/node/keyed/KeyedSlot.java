@@ -6,6 +6,7 @@ import gcounter.node.intake.Event;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.store.Call;
 import gcounter.node.store.Claim;
+import gcounter.node.store.ClaimedSlot;
 import gcounter.node.store.Owner;
 import gcounter.node.store.SeqKv;
 import gcounter.node.store.SlotKeys;
@@ -29,8 +30,11 @@ import java.util.function.LongConsumer;
  * value with a higher {@code fence}, and every CAS from the old value fails from then on. If the earlier transmission
  * came first after all, the next read shows its value, and the commit has happened. This works because no value of the
  * slot recurs: either the total or the fence grows.
+ *
+ * <p><b>A restore</b> puts an earlier value into the slot. A CAS then starts from that value, but its new value still
+ * follows from the last one that this process has written. So the total comes back, and the erased keys do not.
  */
-final class KeyedSlot {
+final class KeyedSlot implements ClaimedSlot {
     /** Learns the outcome of each commit. */
     interface Listener {
         void onCommitted(long total);
@@ -46,9 +50,13 @@ final class KeyedSlot {
     }
 
     private final Owner owner;
+    private final String name;
     private final String key;
     private final Listener listener;
+    /** The last value that this process is known to have written. */
     private Value held;
+    /** The value that the CAS operations of this commit start from: {@code held}, unless the store went back. */
+    private Value stored;
     /** The value of the commit in flight; null when there is none. */
     private Value target;
     /** Its keys, as a member of the CAS. */
@@ -59,6 +67,7 @@ final class KeyedSlot {
 
     KeyedSlot(Owner owner, String entry, Listener listener) {
         this.owner = owner;
+        this.name = SlotKeys.name(entry, 0);
         this.key = SlotKeys.key(entry, 0);
         this.listener = listener;
     }
@@ -66,8 +75,26 @@ final class KeyedSlot {
     void claim(LongConsumer onTotal) {
         new Claim(owner, key, 0, (value, isInherited) -> {
             held = new Value(value.total(), 0);
+            owner.watch(this);
             onTotal.accept(held.total);
         }).start();
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public long committedTotal() {
+        return held.total;
+    }
+
+    @Override
+    public void rewrite() {
+        if (isIdle()) {
+            commit(Map.of(), 0);
+        }
     }
 
     @Safeguard("one commit with keys at a time")
@@ -78,11 +105,12 @@ final class KeyedSlot {
     /** Starts to commit adds with these keys and deltas; only while the slot is idle. */
     void commit(Map<String, Long> deltas, long sum) {
         StringJoiner members = new StringJoiner(",", ",\"keys\":{", "}");
-        deltas.forEach((name, delta) -> members.add(Outbox.quote(name) + ':' + delta));
+        deltas.forEach((addKey, delta) -> members.add(Outbox.quote(addKey) + ':' + delta));
         keys = members.toString();
         target = new Value(held.total + sum, sum == 0 ? held.fence + 1 : held.fence);
         cancelled = false;
-        send(text(held));
+        stored = held;
+        send(text(stored));
     }
 
     /**
@@ -125,20 +153,25 @@ final class KeyedSlot {
         cas = null;
         switch (answer.error()) {
             case Event.Answer.NO_ERROR -> finish();
-            case ErrorCode.KEY_DOES_NOT_EXIST -> send(Claim.NOTHING);
+            case ErrorCode.KEY_DOES_NOT_EXIST -> recreate();
             case ErrorCode.KEYS_KNOWN -> raiseFence(answer.value());
             default -> findOut();
         }
     }
 
+    private void recreate() {
+        owner.checkRollback(name, held.total, MissingNode.getInstance());
+        send(Claim.NOTHING);
+    }
+
     @Safeguard("a read follows a failed CAS with keys")
     private void findOut() {
-        owner.read(key, () -> send(Claim.NOTHING), found -> {
+        owner.read(this, this::recreate, found -> {
             if (Value.of(found).equals(target)) {
                 finish();
             } else {
-                held = Value.of(found);
-                send(text(held));
+                stored = Value.of(found);
+                send(text(stored));
             }
         });
     }
@@ -148,11 +181,11 @@ final class KeyedSlot {
     private void raiseFence(JsonNode known) {
         @Safeguard("no value recurs")
         Value raised = new Value(held.total, target.fence + 1);
-        owner.kv().call(SeqKv.cas(key, text(held), text(raised), true), answer -> {
+        owner.kv().call(SeqKv.cas(key, text(stored), text(raised), true), answer -> {
             if (answer.succeeded()) {
                 refuse(raised, known);
             } else {
-                owner.read(key, () -> raiseFence(known), found -> onFenceFailed(Value.of(found), raised, known));
+                owner.read(this, () -> raiseFence(known), found -> onFenceFailed(Value.of(found), raised, known));
             }
         });
     }
@@ -163,6 +196,7 @@ final class KeyedSlot {
         } else if (found.equals(raised)) {
             refuse(raised, known);
         } else {
+            stored = found;
             raiseFence(known);
         }
     }

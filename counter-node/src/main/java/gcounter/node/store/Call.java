@@ -11,15 +11,19 @@ public final class Call {
 
     final byte[] bodyStart;
     final Consumer<Event.Answer> onAnswer;
+    /** When its first transmission is due. */
     final long calledAt;
+    /** The failures that have led to this call; null for none. */
+    final Backoff backoff;
     int transmissions;
     /** A ring with the message id and the time of each transmission. Most calls need one place. */
     private long[] sent = new long[2];
 
-    Call(byte[] bodyStart, Consumer<Event.Answer> onAnswer, long calledAt) {
+    Call(byte[] bodyStart, Consumer<Event.Answer> onAnswer, long calledAt, Backoff backoff) {
         this.bodyStart = bodyStart;
         this.onAnswer = onAnswer;
         this.calledAt = calledAt;
+        this.backoff = backoff;
     }
 
     void onSent(long messageId, long now) {

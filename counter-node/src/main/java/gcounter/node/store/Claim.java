@@ -70,7 +70,8 @@ public final class Claim implements Consumer<Event.Answer> {
         } else if (found.total() < 0) {
             owner.fence("seq-kv holds " + answer.value() + " under " + key + ", which is no slot of this counter");
         } else if (isOlder) {
-            read(); // a state from before another process claimed this slot and committed to it
+            // A state from before another process committed to this slot. The CAS fails, unless the store went back.
+            cas(answer.value().toString(), new SlotValue(inherited, Math.max(found.slots(), target.slots())));
         } else if (owner.hasWritten(answer.value())) {
             listener.onClaimed(found, inherited >= 0); // an earlier transmission of the claim has succeeded
         } else {

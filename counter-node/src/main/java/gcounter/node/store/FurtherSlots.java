@@ -47,6 +47,10 @@ public final class FurtherSlots {
         slots.add(main);
     }
 
+    Slot main() {
+        return main;
+    }
+
     /** Claims the slots that the main slot announced when it was claimed. */
     public void claimAnnounced(Runnable done) {
         announcement = main.announced();

@@ -3,6 +3,9 @@ package gcounter.node.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.Outbox;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -14,6 +17,7 @@ public final class Owner {
     private final SeqKv kv;
     private final String node;
     private final String token;
+    private final List<ClaimedSlot> watched = new ArrayList<>();
     private String failure;
 
     public Owner(SeqKv kv, String node, RandomGenerator random) {
@@ -45,31 +49,66 @@ public final class Owner {
         failure = reason;
     }
 
+    /** Has the slot compared with each listing of the store, so that an idle node also notices a restore. */
+    public void watch(ClaimedSlot slot) {
+        watched.add(slot);
+    }
+
+    List<ClaimedSlot> watched() {
+        return watched;
+    }
+
+    /**
+     * Returns whether a slot holds less than this process has committed to it, and records that for the log.
+     *
+     * @param committed its total from before the read was sent
+     * @param value     a missing node if the store has lost the slot
+     */
+    public boolean checkRollback(String slot, long committed, JsonNode value) {
+        long found = Math.max(0, SlotValue.totalOf(value));
+        boolean wentBack = found < committed;
+        if (wentBack) {
+            kv.onRollback(new Rollback(slot, found, committed));
+        }
+        return wentBack;
+    }
+
     boolean hasWritten(JsonNode value) {
         return value.path("owner").asText().equals(token);
     }
 
-    /** Checks a value of a claimed slot. If another process has written it, this one is fenced. */
-    boolean stillOwns(String key, JsonNode value) {
-        boolean owns = hasWritten(value);
-        if (!owns) {
-            fence("another process has claimed the slot " + key + ": it holds " + value);
+    /**
+     * Checks a value of a claimed slot. If another process has written it, this one is fenced. That also holds after a
+     * restore, because the value of a predecessor looks like that of a successor.
+     *
+     * @param committed its total from before the read was sent
+     */
+    boolean stillOwns(String slot, long committed, JsonNode value) {
+        boolean wentBack = checkRollback(slot, committed, value);
+        if (hasWritten(value)) {
+            return true;
         }
-        return owns;
+        String reason = "another process has claimed the slot " + Outbox.quote(slot) + ": it holds " + value;
+        if (wentBack) {
+            reason += "; the store went back, because this process had committed a total of " + committed;
+        }
+        fence(reason);
+        return false;
     }
 
     /**
      * Reads a claimed slot. The answer may be stale, but is never older than this process's last change, so it can't
-     * show an owner from before the claim.
+     * show an owner from before the claim, unless the store was restored.
      *
      * @param onLost runs if the store has lost the slot
      * @param onOurs gets the value, unless it shows that this process is fenced
      */
-    public void read(String key, Runnable onLost, Consumer<JsonNode> onOurs) {
-        kv.read(key, answer -> {
+    public void read(ClaimedSlot slot, Runnable onLost, Consumer<JsonNode> onOurs) {
+        long committed = slot.committedTotal();
+        kv.read(Outbox.quote(slot.name()), answer -> {
             if (answer.error() == ErrorCode.KEY_DOES_NOT_EXIST) {
                 onLost.run();
-            } else if (stillOwns(key, answer.value())) {
+            } else if (stillOwns(slot.name(), committed, answer.value())) {
                 onOurs.accept(answer.value());
             }
         });

@@ -13,6 +13,9 @@ import java.util.random.RandomGenerator;
  * The client of seq-kv. It sends a call, repeats it until an answer comes, and passes that answer on once. So an
  * operation may be executed twice, or late, and callers must only ask for operations that tolerate this. Keys and
  * values are JSON text; times are nanoseconds.
+ *
+ * <p>A call that starts while an answer is passed on inherits the {@link Backoff} of the answered call. So every loop
+ * that retries slows down by itself, and shows in {@link #stuck}.
  */
 public final class SeqKv {
     public static final String SERVICE = "seq-kv";
@@ -33,6 +36,10 @@ public final class SeqKv {
     private long sent;
     private long resent;
     private long errors;
+    /** For the calls that follow from the answer that is being passed on; null and 0 at other times. */
+    private Backoff backoff;
+    private long pause;
+    private Rollback rollback;
 
     public SeqKv(Outbox outbox, LongSupplier clock, RandomGenerator random) {
         @Safeguard("no answer to a predecessor matches")
@@ -62,12 +69,14 @@ public final class SeqKv {
     }
 
     Call call(byte[] bodyStart, Consumer<Event.Answer> onAnswer) {
-        Call call = new Call(bodyStart, onAnswer, clock.getAsLong());
+        Call call = new Call(bodyStart, onAnswer, clock.getAsLong() + pause, backoff);
         if (inFlight == calls.length) {
             calls = Arrays.copyOf(calls, 2 * inFlight);
         }
         calls[inFlight++] = call;
-        transmit(call);
+        if (pause == 0) {
+            transmit(call);
+        }
         lateAt = Math.min(lateAt, lateAt(call));
         sent++;
         return call;
@@ -87,12 +96,25 @@ public final class SeqKv {
             if (transmission > 0 && answer.isConclusive()) {
                 timer.sample(clock.getAsLong() - call.sentAt(transmission), transmission, call.transmissions);
                 forget(call);
-                call.onAnswer.accept(answer);
+                passOn(call, answer);
                 return;
             } else if (transmission > 0) {
                 errors++; // the call is repeated when it is late
             }
         }
+    }
+
+    /** The pause follows a failure and never a read, because a CAS needs a fresh value. A write ends the back-off. */
+    private void passOn(Call call, Event.Answer answer) {
+        if (!answer.succeeded()) {
+            backoff = Backoff.afterFailure(call.backoff, clock.getAsLong());
+            pause = backoff.pause();
+        } else if (call.backoff != null && !answer.value().isMissingNode()) {
+            backoff = call.backoff;
+        }
+        call.onAnswer.accept(answer);
+        backoff = null;
+        pause = 0;
     }
 
     /** Stops repeating a call, and ignores answers to it. The store may still execute it. */
@@ -110,22 +132,27 @@ public final class SeqKv {
         }
     }
 
-    /** Sends calls again whose answers are late, and returns how many there were. */
+    /** Sends the calls whose answers are late or whose pauses have ended, and returns how many there were. */
     public int resendLate() {
         int late = 0;
         lateAt = NEVER;
         for (int i = 0; i < inFlight; i++) {
             if (clock.getAsLong() >= lateAt(calls[i])) {
+                if (calls[i].transmissions > 0) {
+                    resent++;
+                }
                 transmit(calls[i]);
                 late++;
             }
             lateAt = Math.min(lateAt, lateAt(calls[i]));
         }
-        resent += late;
         return late;
     }
 
     private long lateAt(Call call) {
+        if (call.transmissions == 0) {
+            return call.calledAt;
+        }
         return call.sentAt(call.transmissions) + timer.timeout(call.transmissions);
     }
 
@@ -156,7 +183,34 @@ public final class SeqKv {
 
     /** How long the oldest call has waited for its answer; 0 when there is none. */
     public long waited() {
-        return inFlight == 0 ? 0 : clock.getAsLong() - calls[0].calledAt;
+        long longest = 0;
+        for (int i = 0; i < inFlight; i++) {
+            longest = Math.max(longest, clock.getAsLong() - calls[i].calledAt);
+        }
+        return longest;
+    }
+
+    /** For how long a loop has retried without progress, although the store answers; 0 when none does. */
+    public long stuck() {
+        long longest = 0;
+        for (int i = 0; i < inFlight; i++) {
+            Backoff loop = calls[i].backoff;
+            if (loop != null && loop.isStuck()) {
+                longest = Math.max(longest, clock.getAsLong() - loop.since());
+            }
+        }
+        return longest;
+    }
+
+    void onRollback(Rollback latest) {
+        rollback = latest;
+    }
+
+    /** The latest sign that the store went back; null if there was none since the last call of this method. */
+    public Rollback takeRollback() {
+        Rollback latest = rollback;
+        rollback = null;
+        return latest;
     }
 
     public long sent() {

@@ -1,5 +1,6 @@
 package gcounter.node.store;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import gcounter.node.intake.Event;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.ErrorCode;
@@ -18,13 +19,14 @@ import java.util.function.LongConsumer;
  * it shows the old total, the CAS is sent again. When more adds have arrived meanwhile, a CAS from the new total to a
  * newer one replaces the read: it succeeds only if the first commit has happened.
  */
-public final class Slot implements Consumer<Event.Answer> {
+public final class Slot implements ClaimedSlot, Consumer<Event.Answer> {
     /** Learns that a commit has happened. */
     public interface Listener {
         void onCommitted(long total, long ticket);
     }
 
     private final Owner owner;
+    private final String name;
     private final String key;
     private final Listener listener;
     private final CommitEncoder encoder;
@@ -32,6 +34,7 @@ public final class Slot implements Consumer<Event.Answer> {
     private SlotValue held;
     /** The value of the commit in flight; null when there is none. */
     private SlotValue target;
+    private long committed;
     private long ticket;
     private boolean inDoubt;
     private boolean inherited;
@@ -41,6 +44,7 @@ public final class Slot implements Consumer<Event.Answer> {
     /** @param number 0 for the main slot */
     public Slot(Owner owner, int number, Listener listener) {
         this.owner = owner;
+        this.name = SlotKeys.name(owner.node(), number);
         this.key = SlotKeys.key(owner.node(), number);
         this.listener = listener;
         this.encoder = new CommitEncoder(owner, key);
@@ -102,7 +106,7 @@ public final class Slot implements Consumer<Event.Answer> {
 
     @Safeguard("a read ends the doubt")
     private void findOut() {
-        owner.read(key, this::recreate, value -> onFound(SlotValue.of(value)));
+        owner.read(this, this::recreate, value -> onFound(SlotValue.of(value)));
     }
 
     @Safeguard("totals are absolute")
@@ -110,14 +114,14 @@ public final class Slot implements Consumer<Event.Answer> {
         if (found.covers(target)) {
             finish();
         } else {
-            inDoubt = false;
             held = found;
-            commit(target, ticket);
+            owner.kv().call(encoder.cas(held, target), this); // still in doubt: a read follows its failure
         }
     }
 
     /** Writes a slot again that the store has lost. If that fails, a read follows. */
     private void recreate() {
+        owner.checkRollback(name, committed, MissingNode.getInstance());
         inDoubt = true;
         owner.kv().call(SeqKv.cas(key, Claim.NOTHING, target.text(owner), true), this);
     }
@@ -129,6 +133,7 @@ public final class Slot implements Consumer<Event.Answer> {
 
     private void hold(SlotValue value) {
         held = value;
+        committed = value.total();
         announced = value.slots();
         target = null;
         inDoubt = false;
@@ -136,7 +141,25 @@ public final class Slot implements Consumer<Event.Answer> {
 
     /** Reads the slot, and passes on its total if this process still owns it; -1 if the store has lost the slot. */
     public void confirm(LongConsumer ours) {
-        owner.read(key, () -> ours.accept(SlotValue.NO_TOTAL), value -> ours.accept(SlotValue.totalOf(value)));
+        owner.read(this, () -> ours.accept(SlotValue.NO_TOTAL), value -> ours.accept(SlotValue.totalOf(value)));
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public long committedTotal() {
+        return committed;
+    }
+
+    @Override
+    public void rewrite() {
+        if (isIdle()) {
+            inDoubt = true;
+            commit(held, ticket);
+        }
     }
 
     /** Whether no commit is in flight. */

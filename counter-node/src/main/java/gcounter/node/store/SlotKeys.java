@@ -9,7 +9,7 @@ public final class SlotKeys {
     private SlotKeys() {}
 
     /** @param number 0 for the main slot */
-    static String name(String node, int number) {
+    public static String name(String node, int number) {
         return PREFIX + node + (number == 0 ? "" : "/" + number);
     }
 

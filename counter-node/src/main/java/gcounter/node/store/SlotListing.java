@@ -2,12 +2,14 @@ package gcounter.node.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.crdt.GCounter;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /**
  * Reads all slots in one call, including those of nodes that have left or joined later. It needs a store that answers
- * {@code read_all} with its newest values, so there is no barrier.
+ * {@code read_all} with its newest values, so there is no barrier. It also has this node's slots written again if the
+ * store went back. The main slot stands for the further ones, because it takes their total before long.
  */
 public final class SlotListing implements SlotReader {
     private static final String READ_ALL = "{\"type\":\"read_all\"";
@@ -16,17 +18,23 @@ public final class SlotListing implements SlotReader {
     private final GCounter counter;
     private final FurtherSlots further;
 
+    /** A slot with the total that it held before a listing was requested. */
+    private record Expected(ClaimedSlot slot, long total) {}
+
     public SlotListing(Owner owner, GCounter counter, FurtherSlots further) {
         this.owner = owner;
         this.counter = counter;
         this.further = further;
+        owner.watch(further.main());
     }
 
     @Override
     public void readAll(Runnable done) {
+        Slot main = further.main();
+        long committed = main.committedTotal();
         owner.kv().call(READ_ALL, answer -> {
-            JsonNode main = answer.value().get(SlotKeys.name(owner.node(), 0));
-            if (main == null || owner.stillOwns(SlotKeys.key(owner.node(), 0), main)) {
+            JsonNode value = answer.value().get(main.name());
+            if (value == null || owner.stillOwns(main.name(), committed, value)) {
                 merge(answer.value());
                 done.run();
             }
@@ -40,7 +48,18 @@ public final class SlotListing implements SlotReader {
 
     @Override
     public void lookUp(Consumer<Boolean> onAnswer) {
-        owner.kv().call(READ_ALL, answer -> onAnswer.accept(merge(answer.value())));
+        List<Expected> own = owner.watched().stream().map(slot -> new Expected(slot, slot.committedTotal())).toList();
+        owner.kv().call(READ_ALL, answer -> {
+            own.forEach(expected -> repair(expected, answer.value()));
+            onAnswer.accept(merge(answer.value()));
+        });
+    }
+
+    private void repair(Expected expected, JsonNode values) {
+        String name = expected.slot.name();
+        if (owner.checkRollback(name, expected.total, values.path(name))) {
+            expected.slot.rewrite();
+        }
     }
 
     private boolean merge(JsonNode values) {

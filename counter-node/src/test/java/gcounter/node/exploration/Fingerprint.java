@@ -43,7 +43,8 @@ final class Fingerprint {
     private static final Set<Class<?>> STATELESS = Set.of(StreamOutbox.class, Warnings.class, SlowPath.class,
             RequestScanner.class, ClientTable.class, Lane.class, ByteBuilder.class);
     private static final Set<String> STATISTICS =
-            Set.of("Reads.count", "GroupCommit.commits", "SeqKv.sent", "SeqKv.resent");
+            Set.of("Reads.count", "GroupCommit.commits", "SeqKv.sent", "SeqKv.resent", "SeqKv.rollback",
+                    "Backoff.since");
     private static final String CREDIT = "Submitter.credit";
     private static final Map<Class<?>, Field[]> FIELDS = new ConcurrentHashMap<>();
 

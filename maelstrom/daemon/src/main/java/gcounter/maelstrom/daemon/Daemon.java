@@ -149,6 +149,7 @@ public final class Daemon {
                 peers.put(peer, new PeerLink(options.node(), peer, address, loops.next(), toPeers, log)));
         flusherThread.start();
         watchdogThread.start();
+        watchStore();
         if (options.listen() != null) {
             listen(options.listen(), options.tls(), "lines", (channel, handler) -> {
                 LineConnection connection = new LineConnection(handler, log);
@@ -196,6 +197,12 @@ public final class Daemon {
         }
         listeners.add(bound.channel());
         log.line("Listening.", "for", what, "address", bound.channel().localAddress());
+    }
+
+    private void watchStore() {
+        StoreWatch watch = new StoreWatch(flusher.store(), log);
+        EventLoop loop = loops.next();
+        loop.scheduleWithFixedDelay(() -> handlers.get(loop).probe(watch), 1, 1, TimeUnit.SECONDS);
     }
 
     private Figures figures() {

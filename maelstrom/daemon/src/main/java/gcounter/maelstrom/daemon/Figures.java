@@ -5,6 +5,7 @@ import gcounter.node.crdt.GCounter;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherStats;
 import gcounter.node.keyed.KeyedAdds;
+import gcounter.node.store.SeqKv;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  * @param store        the store's name
  * @param draining     whether it is shutting down
  * @param open         whether the node has claimed its slot, and serves
+ * @param storeProblem why the node makes no progress with the store; null while it does
  * @param storeWaited  the age of the oldest unanswered call to the store, in nanoseconds; 0 for none
  * @param storeErrors  how many of the store's replies were indefinite errors
  * @param storeSize    how full the store is
@@ -27,9 +29,9 @@ import java.util.TreeMap;
  * @param memoryLimit  the bytes that they may hold
  * @param peers        whether there is a connection, for each peer
  */
-public record Figures(String node, String store, boolean draining, boolean open, long storeWaited, long storeErrors,
-                      StoreSize storeSize, Map<String, Long> totals, FlusherStats flusher, long repeatedAdds,
-                      Map<String, Long> lineOutcomes, int clients, long memoryUsed, long memoryLimit,
+public record Figures(String node, String store, boolean draining, boolean open, String storeProblem, long storeWaited,
+                      long storeErrors, StoreSize storeSize, Map<String, Long> totals, FlusherStats flusher,
+                      long repeatedAdds, Map<String, Long> lineOutcomes, int clients, long memoryUsed, long memoryLimit,
                       Map<String, Boolean> peers) {
     /** Flusher thread. */
     static Figures of(DaemonOptions options, Flusher flusher, KeyedAdds keyedAdds, NetworkOutbox outbox,
@@ -40,8 +42,9 @@ public record Figures(String node, String store, boolean draining, boolean open,
         options.nodes().forEach(node -> totals.putIfAbsent(node, 0L));
         Map<String, Boolean> up = new TreeMap<>();
         peers.forEach((name, link) -> up.put(name, link.isUp()));
-        return new Figures(options.node(), options.store(), draining, flusher.isReady(), flusher.store().waited(),
-                flusher.store().errors(), store.size(), totals, flusher.stats(), keyedAdds.repeated(),
+        SeqKv kv = flusher.store();
+        return new Figures(options.node(), options.store(), draining, flusher.isReady(), StoreWatch.problem(kv),
+                kv.waited(), kv.errors(), store.size(), totals, flusher.stats(), keyedAdds.repeated(),
                 outbox.lineOutcomes(), limits.connectedClients(), limits.budget().used(), limits.budget().limit(), up);
     }
 }

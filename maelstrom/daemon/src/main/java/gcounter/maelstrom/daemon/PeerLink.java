@@ -23,6 +23,7 @@ final class PeerLink extends NodeLink {
             .getBytes(StandardCharsets.US_ASCII);
 
     private static final int PING_SECONDS = 5;
+    private static final int MAX_PAUSE_MILLIS = 1000;
 
     private final String self;
     private final Log log;
@@ -57,6 +58,11 @@ final class PeerLink extends NodeLink {
 
     private void ping(Channel to) {
         write(to, "{\"type\":\"ping\"}");
+    }
+
+    @Override
+    protected int maxPauseMillis() {
+        return MAX_PAUSE_MILLIS;
     }
 
     @Override

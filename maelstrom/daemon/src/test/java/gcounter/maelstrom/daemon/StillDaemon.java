@@ -1,5 +1,6 @@
 package gcounter.maelstrom.daemon;
 
+import gcounter.maelstrom.cluster.net.Message;
 import gcounter.maelstrom.cluster.service.Backend;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
@@ -12,6 +13,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,11 @@ public final class StillDaemon {
     private final ClientLimits limits;
     private final Watchdog watchdog;
     private final List<String> failures = new ArrayList<>();
+    private final List<String> logged = new ArrayList<>();
+    private final StoreWatch storeWatch;
+    private Backend memory = new MemoryStore(Duration.ofMinutes(10));
     private boolean silent;
+    private boolean rejectsWrites;
     private long now = TimeUnit.HOURS.toNanos(1);
 
     /** @param most how many clients there may be */
@@ -51,6 +57,7 @@ public final class StillDaemon {
         limits = new ClientLimits(options, 512 << 20, 1);
         handler = new LoopHandler(loop, submitter, () -> { }, options, limits, store::hasRoomForKeys);
         watchdog = new Watchdog(List.of(handler), failures::add);
+        storeWatch = new StoreWatch(flusher.store(), new Log(logged::add, "n0"));
     }
 
     /** Lets the watchdog probe, and wait for so many seconds, in which the flusher takes no turn. */
@@ -87,6 +94,21 @@ public final class StillDaemon {
         this.silent = silent;
     }
 
+    /** Makes every CAS fail its comparison, or work again. */
+    public void rejectWrites(boolean rejects) {
+        rejectsWrites = rejects;
+    }
+
+    public void eraseStore() {
+        memory = new MemoryStore(Duration.ofMinutes(10));
+    }
+
+    /** All lines about the store, up to now. */
+    public List<String> storeLog() {
+        storeWatch.run();
+        return logged;
+    }
+
     /** It claims its slot. */
     public void begin() throws IOException {
         intake.offer(new Event.Init("n0", List.of("n0"), new Client("n0"), 0));
@@ -120,9 +142,19 @@ public final class StillDaemon {
 
     /** A store in memory that drops requests while it is silent. */
     private Backend store() {
-        Backend memory = new MemoryStore(Duration.ofMinutes(10));
         return (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(), new Class<?>[] {Backend.class},
-                (proxy, method, arguments) -> silent && method.getName().equals("submit") ? null
+                (proxy, method, arguments) -> method.getName().equals("submit") ? submit((Message) arguments[0])
                         : method.invoke(memory, arguments));
+    }
+
+    private Void submit(Message request) {
+        String body = new String(request.body(), StandardCharsets.UTF_8);
+        if (rejectsWrites) {
+            body = body.replace("\"from\":{", "\"from\":{\"differs\":true,");
+        }
+        if (!silent) {
+            memory.submit(new Message(request.src(), request.dest(), "", body.getBytes(StandardCharsets.UTF_8)));
+        }
+        return null;
     }
 }

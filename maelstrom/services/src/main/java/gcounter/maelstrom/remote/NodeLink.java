@@ -20,7 +20,7 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
     /** How long a connection, and then the first answer, may take. */
     protected static final int PATIENCE_MILLIS = 5_000;
 
-    private static final int RETRY_MILLIS = 200;
+    private static final int FIRST_PAUSE_MILLIS = 200;
     private static final int LONGEST_LINE = 1 << 20;
 
     protected final String node;
@@ -28,6 +28,7 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
     protected final EventLoop loop;
     private final SslContext tls;
     private String problem = "";
+    private int pauseMillis = FIRST_PAUSE_MILLIS;
 
     /**
      * @param node the other side, whose certificate has to have this name
@@ -49,6 +50,11 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
     /** Receives a line from the node. */
     protected abstract void line(byte[] bytes, int offset, int length);
 
+    /** The pause between attempts doubles up to this. By default it stays short, as a measurement needs it. */
+    protected int maxPauseMillis() {
+        return FIRST_PAUSE_MILLIS;
+    }
+
     /** Connects, and keeps reconnecting until the loop shuts down. */
     public final void connect() {
         new Bootstrap().group(loop).channel(NioSocketChannel.class)
@@ -60,7 +66,8 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
                         if (tls != null) {
                             channel.pipeline().addLast(tls.newHandler(channel.alloc(), node, address.getPort()));
                         }
-                        channel.pipeline().addLast(new LineSplitter(LONGEST_LINE, NodeLink.this::line), NodeLink.this);
+                        LineSplitter lines = new LineSplitter(LONGEST_LINE, NodeLink.this::onLine);
+                        channel.pipeline().addLast(lines, NodeLink.this);
                     }
                 }).connect(address.getHost(), address.getPort()).addListener(done -> {
                     if (!done.isSuccess()) {
@@ -69,11 +76,18 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
                 });
     }
 
+    /** Only an answer ends the back-off, because a node rejects a certificate after the handshake. */
+    private void onLine(byte[] bytes, int offset, int length) {
+        pauseMillis = FIRST_PAUSE_MILLIS;
+        line(bytes, offset, length);
+    }
+
     private void again(String reason) {
         problem = "";
         down(reason);
         if (!loop.isShuttingDown()) {
-            loop.schedule(this::connect, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            loop.schedule(this::connect, pauseMillis, TimeUnit.MILLISECONDS);
+            pauseMillis = Math.min(2 * pauseMillis, maxPauseMillis());
         }
     }
 

@@ -9,8 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -23,8 +21,6 @@ import java.util.function.Supplier;
 record Pages(Supplier<Figures> snapshot, BooleanSupplier isStalled, Metrics metrics) {
     static final Response ALIVE = Response.json("{\"alive\":true}");
 
-    /** How long a call to the store may stay unanswered before the node is not ready. */
-    private static final long STORE_PATIENCE = TimeUnit.SECONDS.toNanos(2);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String OPEN_API = openApi();
 
@@ -51,8 +47,7 @@ record Pages(Supplier<Figures> snapshot, BooleanSupplier isStalled, Metrics metr
         if (!figures.open()) {
             return "the node has not claimed its slot in the store, or has lost it";
         }
-        return figures.storeWaited() < STORE_PATIENCE ? null
-                : String.format(Locale.ROOT, "the store has not answered for %.1f s", figures.storeWaited() / 1e9);
+        return figures.storeProblem();
     }
 
     private static String openApi() {

@@ -68,6 +68,37 @@ class HttpRequestHandlerTest {
         assertThat(server.send(get("/v1/counter")).turn().answer().body()).contains("5000000000000000001");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"delta\":3}", "{\"delta\":3,\"key\":\"a\"}"})
+    void aLoopWithoutProgressBacksOffAndShows(String body) throws IOException {
+        server.daemon.rejectWrites(true);
+        server.send(add(body)).turn();
+        for (int i = 0; i < 1200; i++) {
+            server.daemon.pass(10);
+        }
+        assertThat(server.turn().answer().status()).isEqualTo(504);
+        assertThat(server.send(get("/metrics")).turn().answer().body()).as("fewer than 100 calls in 12 s")
+                .containsPattern("counterd_store_calls_total \\d\\d\\.0\n");
+        assertThat(server.send(get("/readyz")).turn().answer().body()).contains("503", "rejected every write");
+        assertThat(server.daemon.storeLog()).singleElement().asString().contains("without progress");
+
+        server.daemon.rejectWrites(false);
+        server.daemon.pass(600);
+        assertThat(server.send(get("/readyz") + add(body)).turn().answers()).extracting(Answer::status)
+                .containsExactly(200, 200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"delta\":3}", "{\"delta\":3,\"key\":\"a\"}"})
+    void anIdleNodeLogsThatTheStoreWentBack(String body) throws IOException {
+        server.send(add(body)).turn();
+        server.daemon.pass(8000);
+        assertThat(server.daemon.storeLog()).isEmpty();
+        server.daemon.eraseStore();
+        server.daemon.pass(8000);
+        assertThat(server.daemon.storeLog()).singleElement().asString().contains("went back", "found=0 committed=3");
+    }
+
     @Test
     void aRequestMayComeInPieces() throws IOException {
         for (char c : add("{\"delta\":3}", JSON).toCharArray()) {
