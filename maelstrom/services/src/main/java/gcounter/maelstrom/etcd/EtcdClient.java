@@ -38,7 +38,7 @@ import java.util.logging.Logger;
  * <p>It chooses the member itself, because gRPC's policies see only connections. If a member is connected but silent or
  * without a leader, {@code pick_first} stays with it, and {@code round_robin} keeps giving it a share of the calls.
  */
-final class EtcdClient implements Closeable {
+final class EtcdClient implements Etcd, Closeable {
     /** Silenced, because the result of a call reports the same failures without stack traces. */
     private static final Logger GRPC = Logger.getLogger("io.grpc");
     private static final int CONNECT_MILLIS = 1000;
@@ -77,7 +77,8 @@ final class EtcdClient implements Closeable {
     }
 
     /** @param to receives the result, in {@link #drain} */
-    <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
+    @Override
+    public <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
         call(method, request, members.size(), to);
     }
 

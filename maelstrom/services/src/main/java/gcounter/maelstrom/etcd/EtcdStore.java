@@ -1,20 +1,11 @@
 package gcounter.maelstrom.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import gcounter.maelstrom.cluster.net.Message;
-import gcounter.maelstrom.cluster.service.Answers;
 import gcounter.maelstrom.cluster.service.Backend;
-import gcounter.maelstrom.cluster.service.KeyValueRequest;
-import gcounter.maelstrom.cluster.service.ServiceException;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
-import io.grpc.Status;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Set;
@@ -23,19 +14,13 @@ import java.util.function.Consumer;
 
 /**
  * Serves {@code seq-kv} and {@code lin-kv} on etcd, both of them linearizable. A {@code cas} is one transaction.
- *
- * <p>A request gets no reply if its outcome is unknown, if etcd can't be reached, or if its lease has expired. Its
- * sender then repeats it. One thread submits and drains, and owns all state.
+ * One thread submits and drains, and owns all state.
  */
 public final class EtcdStore implements Backend {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final EtcdOptions options;
     private final EtcdClient client;
-    private final KeyLeases leases;
+    private final EtcdService service;
     private final SizeWatch size;
-    private final BiConsumer<String, String> log;
-    private final ByteString keysPrefix;
     private final Queue<Message> ready = new ArrayDeque<>();
 
     /**
@@ -45,10 +30,9 @@ public final class EtcdStore implements Backend {
     public EtcdStore(EtcdOptions options, Runnable waker, BiConsumer<String, String> log) {
         this.options = options;
         this.client = new EtcdClient(options, waker, log);
-        this.leases = new KeyLeases(client, options.retention(), System::nanoTime);
+        KeyLeases leases = new KeyLeases(client, options.retention(), System::nanoTime);
         this.size = new SizeWatch(client, System::nanoTime, log);
-        this.log = log;
-        keysPrefix = ByteString.copyFromUtf8(options.prefix() + "keys/");
+        this.service = new EtcdService(client, options.prefix(), leases, ready::add, log);
     }
 
     /**
@@ -82,66 +66,7 @@ public final class EtcdStore implements Backend {
     @Override
     public void submit(Message request) {
         size.look();
-        JsonNode msgId = MissingNode.getInstance();
-        try {
-            ObjectNode body = (ObjectNode) JSON.readTree(request.body());
-            JsonNode id = body.path("msg_id");
-            msgId = id;
-            ByteString prefix = ByteString.copyFromUtf8(options.prefix() + request.dest() + "/");
-            Consumer<ObjectNode> to = answer -> ready.add(Answers.to(request, id, answer));
-            if (body.path("type").asText().equals("read_all")) {
-                new Listing(client, prefix, values -> to.accept(Answers.of("read_all_ok").set("value", values)),
-                        result -> failed(result, to)).start();
-            } else {
-                send(new EtcdCall(prefix, keysPrefix, KeyValueRequest.of(body)), to);
-            }
-        } catch (ServiceException refusal) {
-            ready.add(Answers.to(request, msgId, refusal.body()));
-        } catch (IOException e) {
-            ready.add(Answers.to(request, msgId, Answers.error(ServiceException.MALFORMED,
-                    "the body can't be read as JSON")));
-        }
-    }
-
-    private void send(EtcdCall call, Consumer<ObjectNode> to) {
-        if (call.keys() == 0) {
-            send(call, KeyLeases.NONE, to);
-            return;
-        }
-        leases.take(call.keys(), lease -> {
-            if (lease != KeyLeases.NONE) {
-                send(call, lease, to);
-            }
-        });
-    }
-
-    /** @param lease keeps its keys */
-    private void send(EtcdCall call, long lease, Consumer<ObjectNode> to) {
-        client.call(KVGrpc.getTxnMethod(), call.transaction(lease), result -> {
-            if (result.answer() != null) {
-                try {
-                    to.accept(call.answer(result.answer()));
-                } catch (IOException e) {
-                    log.accept("etcd answer", "What etcd answered makes no sense: " + e.getMessage() + ".");
-                }
-            } else {
-                if (result.status().getCode() == Status.Code.NOT_FOUND) {
-                    leases.forget(lease); // the repeated request gets a new lease
-                }
-                failed(result, to);
-            }
-        });
-    }
-
-    /** Replies with an error if etcd has refused the request. Other failures get no reply. */
-    private static void failed(EtcdResult<?> result, Consumer<ObjectNode> to) {
-        if (result.isRefused()) {
-            to.accept(Answers.error(refusalCode(result.status().getCode()), "etcd: " + result.text()));
-        }
-    }
-
-    private static int refusalCode(Status.Code code) {
-        return code == Status.Code.INVALID_ARGUMENT ? ServiceException.MALFORMED : ServiceException.UNAVAILABLE;
+        service.submit(request);
     }
 
     @Override

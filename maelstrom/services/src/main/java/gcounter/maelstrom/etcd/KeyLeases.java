@@ -1,43 +1,55 @@
 package gcounter.maelstrom.etcd;
 
+import com.google.common.primitives.Longs;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Obtains the leases with which etcd expires the keys of adds. A lease takes the keys of one turn: a minute, or the
- * retention if that is shorter. It lives for the retention plus one turn, so its last key also gets the full retention.
- * Runs on the client's thread.
- *
- * <p>A lease also takes a limited number of keys, because etcd blocks while it deletes them: 0.2 s for 10,000 keys, and
- * 2.4 s for 200,000.
+ * Obtains the leases with which etcd expires the keys of adds. A lease lives somewhat longer than the retention, and
+ * takes keys only while it will keep them for the whole retention. The next one is requested when it is half used, so
+ * a busy node does not wait for a grant. Runs on the client's thread.
  */
 final class KeyLeases {
     /** No lease. */
     static final long NONE = 0;
-    private static final Duration TURN = Duration.ofMinutes(1);
-    private static final int MOST_KEYS = 5000;
+    /**
+     * The most keys on a lease. For each put, etcd checks the user's permission for every key that is on the lease
+     * already (since 3.4.44, 3.5.30 and 3.6.11). It also blocks while it deletes the keys of a lease.
+     */
+    static final int MAX_KEYS = 200;
 
-    private final EtcdClient client;
-    private final Duration turn;
+    /** A lease outlives the retention by as much again, within these bounds. */
+    private static final long MIN_EXTRA_SECONDS = 10;
+    private static final long MAX_EXTRA_SECONDS = 60;
+    /** The part of that time that is kept for the last transaction. An add waits no longer for its answer. */
+    private static final long TRANSACTION_SECONDS = 5;
+
+    private final Etcd client;
     private final LeaseGrantRequest request;
+    /** For how long a lease takes keys. */
+    private final long windowNanos;
     private final LongSupplier clock;
-    private final List<LongConsumer> waiting = new ArrayList<>();
-    private long lease = NONE;
-    /** When the lease was requested. Its life begins no earlier. */
-    private long begun;
-    private int keys;
+    /** The lease in use, and the next one if it has been granted. */
+    private final Queue<Lease> leases = new ArrayDeque<>();
+    private final Queue<Waiter> waiting = new ArrayDeque<>();
+    private boolean granting;
+
+    private record Waiter(int keys, LongConsumer to) {
+    }
 
     /** @param clock nanoseconds */
-    KeyLeases(EtcdClient client, Duration retention, LongSupplier clock) {
+    KeyLeases(Etcd client, Duration retention, LongSupplier clock) {
+        long extra = Longs.constrainToRange(retention.toSeconds(), MIN_EXTRA_SECONDS, MAX_EXTRA_SECONDS);
         this.client = client;
-        this.turn = retention.compareTo(TURN) < 0 ? retention : TURN;
-        this.request = LeaseGrantRequest.newBuilder().setTTL(retention.plus(turn).toSeconds()).build();
+        this.request = LeaseGrantRequest.newBuilder().setTTL(retention.toSeconds() + extra).build();
+        this.windowNanos = TimeUnit.SECONDS.toNanos(extra - TRANSACTION_SECONDS);
         this.clock = clock;
     }
 
@@ -46,33 +58,78 @@ final class KeyLeases {
      * @param to    takes a lease for them, at once or later; {@link #NONE} if etcd grants none
      */
     void take(int count, LongConsumer to) {
-        boolean fresh = clock.getAsLong() - begun < turn.toNanos() && keys < MOST_KEYS;
-        keys += count;
-        if (lease != NONE && fresh) {
-            to.accept(lease);
-            return;
-        }
-        waiting.add(to);
-        if (waiting.size() == 1) {
-            lease = NONE; // from here on, begun and keys describe the next lease
-            begun = clock.getAsLong();
-            keys = count;
-            client.call(LeaseGrpc.getLeaseGrantMethod(), request, this::granted);
-        }
-    }
-
-    /** If the reply was lost, the lease expires unused. */
-    private void granted(EtcdResult<LeaseGrantResponse> result) {
-        lease = result.answer() == null ? NONE : result.answer().getID();
-        List<LongConsumer> served = List.copyOf(waiting);
-        waiting.clear();
-        served.forEach(to -> to.accept(lease));
+        waiting.add(new Waiter(count, to));
+        serve();
     }
 
     /** Etcd does not know this lease any more. */
     void forget(long gone) {
-        if (lease == gone) {
-            lease = NONE;
+        leases.removeIf(lease -> lease.id == gone);
+    }
+
+    private void serve() {
+        while (!waiting.isEmpty() && !leases.isEmpty()) {
+            Lease lease = leases.element();
+            if (lease.isFresh() && lease.hasRoom(waiting.element().keys)) {
+                Waiter waiter = waiting.remove();
+                lease.keys += waiter.keys;
+                waiter.to.accept(lease.id);
+            } else {
+                leases.remove();
+            }
+        }
+        if (!granting && needsAnother()) {
+            granting = true;
+            long requestedAt = clock.getAsLong();
+            client.call(LeaseGrpc.getLeaseGrantMethod(), request, result -> onGrant(result.answer(), requestedAt));
+        }
+    }
+
+    private boolean needsAnother() {
+        return leases.isEmpty() || leases.size() == 1 && leases.element().isHalfUsed();
+    }
+
+    /**
+     * A grant that has failed or took too long is not repeated here. The node sends its commit again, and backs off.
+     *
+     * @param grant null if the call has failed; if only its reply was lost, the lease expires unused
+     */
+    private void onGrant(LeaseGrantResponse grant, long requestedAt) {
+        granting = false;
+        Lease lease = grant == null ? null : new Lease(grant.getID(), requestedAt);
+        if (lease == null || !lease.isFresh()) {
+            waiting.forEach(waiter -> waiter.to.accept(NONE));
+            waiting.clear();
+            return;
+        }
+        leases.add(lease);
+        if (!waiting.isEmpty()) {
+            serve();
+        }
+    }
+
+    private final class Lease {
+        private final long id;
+        /** Its life in etcd began no earlier. */
+        private final long requestedAt;
+        private int keys;
+
+        Lease(long id, long requestedAt) {
+            this.id = id;
+            this.requestedAt = requestedAt;
+        }
+
+        boolean isFresh() {
+            return clock.getAsLong() - requestedAt < windowNanos;
+        }
+
+        /** An empty lease takes any transaction, so that none waits without end. */
+        boolean hasRoom(int count) {
+            return keys == 0 || keys + count <= MAX_KEYS;
+        }
+
+        boolean isHalfUsed() {
+            return keys >= MAX_KEYS / 2 || clock.getAsLong() - requestedAt >= windowNanos / 2;
         }
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 final class Listing {
     static final int PAGE = 5000;
 
-    private final EtcdClient client;
+    private final Etcd client;
     private final ByteString prefix;
     private final Consumer<EtcdResult<RangeResponse>> onFailure;
     private final Consumer<ObjectNode> onValues;
@@ -30,7 +30,7 @@ final class Listing {
      * @param onValues  takes the values by their keys
      * @param onFailure takes the result of a page that failed
      */
-    Listing(EtcdClient client, ByteString prefix, Consumer<ObjectNode> onValues,
+    Listing(Etcd client, ByteString prefix, Consumer<ObjectNode> onValues,
             Consumer<EtcdResult<RangeResponse>> onFailure) {
         this.client = client;
         this.prefix = prefix;

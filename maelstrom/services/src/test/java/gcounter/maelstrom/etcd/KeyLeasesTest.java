@@ -43,18 +43,18 @@ class KeyLeasesTest {
     }
 
     @Test
-    void aLeaseServesAMinute() throws Exception {
+    void theNextLeaseIsGrantedBeforeTheTimeIsUp() throws Exception {
         KeyLeases leases = leases(Duration.ofMinutes(10));
         leases.take(1, taken::add);
         leases.take(1, taken::add);
         assertThat(taken).as("nothing is granted yet").isEmpty();
         arrive();
-        now = Duration.ofSeconds(60).toNanos() - 1;
+        now = Duration.ofSeconds(55).toNanos() - 1;
         leases.take(1, taken::add);
         assertThat(taken).containsExactly(1L, 1L, 1L);
+        arrive();
         now++;
         leases.take(1, taken::add);
-        arrive();
         assertThat(taken).containsExactly(1L, 1L, 1L, 2L);
         assertThat(asked).containsExactly("m0 lease of 660 s", "m0 lease of 660 s");
     }
@@ -72,18 +72,23 @@ class KeyLeasesTest {
     }
 
     @Test
-    void aLeaseServesSoManyKeys() throws Exception {
+    void theNextLeaseIsGrantedBeforeThisOneIsFull() throws Exception {
         KeyLeases leases = leases(Duration.ofSeconds(2));
         leases.take(100, taken::add);
         arrive();
-        for (int i = 0; i < 49; i++) {
-            leases.take(100, taken::add);
-        }
-        assertThat(taken).hasSize(50).containsOnly(1L);
-        leases.take(100, taken::add);
         arrive();
-        assertThat(taken).hasSize(51).endsWith(2L);
-        assertThat(asked).containsExactly("m0 lease of 4 s", "m0 lease of 4 s");
+        leases.take(100, taken::add);
+        leases.take(1, taken::add);
+        assertThat(taken).containsExactly(1L, 1L, 2L);
+        assertThat(asked).containsExactly("m0 lease of 12 s", "m0 lease of 12 s");
+    }
+
+    @Test
+    void aLeaseThatWasGrantedTooSlowlyIsNotUsed() throws Exception {
+        leases(Duration.ofMinutes(10)).take(1, taken::add);
+        now = Duration.ofSeconds(55).toNanos();
+        arrive();
+        assertThat(taken).containsExactly(KeyLeases.NONE);
     }
 
     @Test
