@@ -49,9 +49,8 @@ class FlusherTest extends ProtocolTest {
         JsonNode again = call(reply(cas, error(22)));
         // The first claim did happen, before p's, and this is the state from then.
         JsonNode third = call(reply(again, found(create.get("to"))));
-        assertThat(type(third)).isEqualTo("read");
-        assertThat(third.get("key").textValue()).isEqualTo("g-counter/n0");
-        JsonNode survey = call(reply(third, found(cas.get("to"))));
+        assertThat(third.get("to")).isEqualTo(cas.get("to"));
+        JsonNode survey = call(reply(call(reply(third, error(22))), found(cas.get("to"))));
         reply(survey, error(20));
         assertThat(value()).isEqualTo(5);
     }
