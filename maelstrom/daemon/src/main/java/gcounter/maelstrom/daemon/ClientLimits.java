@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
 
 /**
  * The limits that all clients share. They divide the heap among everything that a client can make the daemon hold, as
- * the section "Memory" of {@code counterd.md} lists it. Any thread.
+ * the section "Memory" of {@code limits.md} lists it. Any thread.
  */
 final class ClientLimits {
     // Each kind may take one in so many bytes of the heap.
