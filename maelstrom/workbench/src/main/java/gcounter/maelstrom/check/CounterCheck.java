@@ -1,6 +1,7 @@
 package gcounter.maelstrom.check;
 
 import com.google.common.collect.ImmutableMap;
+import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -63,17 +64,23 @@ final class CounterCheck {
                 .filter(row -> sums.contains(history.value(row)) == SubsetSums.Answer.NO).toList();
         List<?> errors = wrong.stream()
                 .map(row -> ImmutableMap.of("node", nodes.get(history.node(row)), "client", "c" + history.client(row),
-                        "value", history.value(row))).toList();
+                        "value", history.value(row), "operation", row)).toList();
         Map<String, Object> details = ImmutableMap.of(
                 "final-reads", reads.stream().map(history::value).toList(),
                 "acceptable", sums.first(MOST_SHOWN),
+                "acceptable-span", List.of(sums.lowest(), sums.highest()),
                 "acceptable-count", sums.count(),
                 "acceptable-exact", sums.isExact(),
                 "errors", errors,
                 "adds-in-doubt", sums.inDoubt(),
                 "chance-to-hide", sums.chanceToHide());
         if (!errors.isEmpty()) {
-            return new CheckResult(Verdict.INVALID, WrongSums.explain(history, reads, wrong, sums), details);
+            String reason = WrongSums.describe(history, nodes, reads, wrong, sums);
+            int failed = failedFinalReads(history);
+            if (failed > 0) {
+                reason += " " + Text.count(failed, "more final read") + " failed or timed out.";
+            }
+            return new CheckResult(Verdict.INVALID, reason, details);
         }
         if (reads.isEmpty() && requiresEvidence) {
             return new CheckResult(Verdict.UNKNOWN, "No final read succeeded: the counter is unknown.", details);
@@ -85,8 +92,30 @@ final class CounterCheck {
             return new CheckResult(Verdict.UNKNOWN, "Too many adds are in doubt to say which sums are possible.",
                     details);
         }
-        String finalReads = reads.size() == 1 ? "1 final read agrees" : reads.size() + " final reads agree";
-        return new CheckResult(Verdict.VALID, finalReads + " with " + adds
-                + (adds == 1 ? " acknowledged add." : " acknowledged adds."), details);
+        return new CheckResult(Verdict.VALID, agreement(reads.size(), failedFinalReads(history), adds), details);
+    }
+
+    /** The final reads are the last rows. */
+    private static int failedFinalReads(History history) {
+        int failed = 0;
+        for (int row = history.size() - 1; row >= 0 && history.operation(row) == Operation.FINAL_READ; row--) {
+            if (history.outcome(row) != Outcome.OK) {
+                failed++;
+            }
+        }
+        return failed;
+    }
+
+    private static String agreement(int answered, int failed, long adds) {
+        String verb = answered == 1 ? " agrees with " : " agree with ";
+        String predicate = verb + adds + (adds == 1 ? " acknowledged add." : " acknowledged adds.");
+        if (failed == 0) {
+            return Text.count(answered, "final read") + predicate;
+        }
+        if (answered == 0) {
+            return "No final read succeeded, so Maelstrom's check had nothing to reject.";
+        }
+        return answered + " of " + (answered + failed) + " final reads" + predicate + " The other " + failed
+                + " failed or timed out.";
     }
 }

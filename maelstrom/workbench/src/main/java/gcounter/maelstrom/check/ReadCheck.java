@@ -112,6 +112,6 @@ final class ReadCheck implements History.Visitor {
         String why = history.value(row) < 0 ? "a counter that only grows is never below 0."
                 : String.format(Locale.ROOT, rule.why, node, broken);
         violations.add(() -> "Read " + row + " at " + node + " answered " + history.value(row) + ", though " + why,
-                row, against);
+                row, against, Map.of("bound", broken));
     }
 }

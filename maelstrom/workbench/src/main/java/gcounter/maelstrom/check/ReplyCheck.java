@@ -61,8 +61,10 @@ final class ReplyCheck {
     private String sentence(UnsolicitedReply reply, int row) {
         String node = nodes.get(reply.node());
         String when = String.format(Locale.ROOT, " after %.3f s", reply.time() / NANOS);
-        String which = row == Violations.NO_ROW ? "a request of " + reply.client()
-                : "operation " + row + " of " + reply.client();
+        if (reply.kind() == Kind.SECOND && row == Violations.NO_ROW) { // the only request that is not an operation
+            return node + " answered init once more.";
+        }
+        String which = "operation " + row + " of " + reply.client();
         return switch (reply.kind()) {
             case LATE, EXCUSED -> String.format(Locale.ROOT, "%s answered %s%s, %.3f s after it had begun.",
                     node, which, when, (reply.time() - history.invoked(row)) / NANOS);

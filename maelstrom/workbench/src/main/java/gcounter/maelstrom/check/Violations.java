@@ -47,12 +47,18 @@ final class Violations {
      * @param against  the operation that it contradicts, or {@link #NO_ROW}
      */
     void add(Supplier<String> sentence, int row, int against) {
+        add(sentence, row, against, Map.of());
+    }
+
+    /** @param details more entries for the violation in the results */
+    void add(Supplier<String> sentence, int row, int against, Map<String, Object> details) {
         count++;
         if (shown.size() == MOST_SHOWN) {
             return;
         }
         Map<String, Object> violation = new LinkedHashMap<>();
         violation.put("what", sentence.get());
+        violation.putAll(details);
         if (against != NO_ROW) {
             violation.put("against", operation(against));
         }

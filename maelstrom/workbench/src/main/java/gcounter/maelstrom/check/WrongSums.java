@@ -1,16 +1,13 @@
 package gcounter.maelstrom.check;
 
+import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.List;
 import java.util.Locale;
-import java.util.LongSummaryStatistics;
 
-/**
- * Explains final reads that can't be a sum of the adds: something was counted twice, was lost, or had not reached every
- * node yet. Stateless.
- */
+/** Describes final reads that can't be a sum of the adds. It states facts, and does not guess a cause. Stateless. */
 final class WrongSums {
     private static final double NANOS = 1e9;
     /** Seconds after which nodes can be expected to agree. */
@@ -20,60 +17,31 @@ final class WrongSums {
     }
 
     /**
-     * Returns the explanation, with a hint at the likely cause.
+     * Counts the wrong reads, and describes the first.
      *
      * @param reads all final reads that were answered
      * @param wrong those that can't be a sum; at least one
      */
-    static String explain(History history, List<Integer> reads, List<Integer> wrong, AcceptableSums sums) {
-        String some = wrong.size() + " of " + reads.size() + " final reads ";
-        long most = wrong.stream().mapToLong(history::value).max().orElseThrow();
-        long least = wrong.stream().mapToLong(history::value).min().orElseThrow();
-        if (least < 0) {
-            long below = wrong.stream().filter(row -> history.value(row) < 0).count();
-            return below + " of " + reads.size() + " final reads " + (below == 1 ? "is" : "are")
-                    + " below 0: a node answered " + figure(least) + ", but the counter starts at 0 and only grows.";
-        } else if (most > sums.highest()) {
-            return some + (wrong.size() == 1 ? "is" : "are") + " too high: the adds come to "
-                    + figure(sums.highest()) + ", and a node answered " + figure(most)
-                    + ". It counted something twice.";
-        } else if (least >= sums.lowest()) {
-            return some + "can't be a sum of the adds: a node answered " + figure(least) + ".";
+    static String describe(History history, List<String> nodes, List<Integer> reads, List<Integer> wrong,
+                           AcceptableSums sums) {
+        int first = wrong.get(0);
+        long value = history.value(first);
+        String verb = wrong.size() == 1 ? " is" : " are";
+        String read = wrong.size() + " of " + Text.count(reads.size(), "final read") + verb + " wrong. Read " + first
+                + " at " + nodes.get(history.node(first)) + " answered " + figure(value);
+        if (value < 0) {
+            return read + ", but the counter starts at 0 and only grows.";
+        } else if (value > sums.highest()) {
+            return read + ", but the adds come to only " + figure(sums.highest()) + ".";
+        } else if (value >= sums.lowest()) {
+            return read + ", which can't be a sum of the acknowledged adds and some of those in doubt.";
         }
-        String low = some + (wrong.size() == 1 ? "lacks" : "lack") + " acknowledged adds. ";
+        String low = read + ", but the acknowledged adds come to " + figure(sums.lowest()) + ".";
         double recovery = recovery(history, reads);
-        LongSummaryStatistics values = reads.stream().mapToLong(history::value).summaryStatistics();
-        if (values.getMin() < values.getMax() || stillGrew(history, wrong)) {
-            return low + String.format(Locale.ROOT, "The nodes did not converge within %.1f s: they answered %,d to "
-                    + "%,d, and the adds come to %,d. Each add has to reach every node. Under faults, messages may be "
-                    + "lost for good, so nodes have to repeat them.", recovery, values.getMin(), values.getMax(),
-                    sums.lowest()) + (recovery >= LONG ? "" : " If they are only slow, raise --recovery-time.");
+        if (recovery >= LONG || nodes.size() == 1) {
+            return low;
         }
-        String unless = recovery >= LONG ? "" : String.format(Locale.ROOT, ", unless nodes take longer than %.1f s to "
-                + "agree (--recovery-time)", recovery);
-        return low + "They were lost" + unless + ": every final read answered " + figure(least)
-                + ", and the adds come to " + figure(sums.lowest()) + ".";
-    }
-
-    /** Whether a wrong final read is higher than an earlier read of its node that began after the last add. */
-    private static boolean stillGrew(History history, List<Integer> wrong) {
-        long lastAdd = 0;
-        for (int row = 0; row < history.size(); row++) {
-            if (history.operation(row) == Operation.ADD && history.outcome(row) == Outcome.OK) {
-                lastAdd = Math.max(lastAdd, history.completed(row));
-            }
-        }
-        for (int row = 0; row < history.size(); row++) {
-            if (history.operation(row) == Operation.READ && history.outcome(row) == Outcome.OK
-                    && history.invoked(row) > lastAdd) {
-                int earlier = row;
-                if (wrong.stream().anyMatch(last -> history.node(last) == history.node(earlier)
-                        && history.value(last) > history.value(earlier))) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return low + String.format(Locale.ROOT, " The nodes had %.1f s to agree (--recovery-time).", recovery);
     }
 
     /** The seconds between the last operation and the final reads. */

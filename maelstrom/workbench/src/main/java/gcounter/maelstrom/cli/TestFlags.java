@@ -4,6 +4,7 @@ import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.cli.OptionSections.Section;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.net.Latency;
+import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.run.TestOptions;
 import gcounter.maelstrom.run.TestOptions.Demands;
 import gcounter.maelstrom.run.TestOptions.Load;
@@ -41,10 +42,12 @@ final class TestFlags {
             Section.of("Execution:", "--seed", "--test-count", "--warm-up", "--init-timeout", "--jdk",
                     "--java-opts"),
             Section.of("Output:", "--report", "--open", "--profile", "--print-results", "--log-stderr",
-                    "--log-net-send", "--log-net-recv"),
+                    "--log-net-send", "--log-net-recv", "--keep-messages"),
             Section.of("Other:", IGNORED, IGNORED_SWITCH, "--help", "--version"));
 
     private static final double MOST_MILLIS = 1e6;
+    /** From this many operations a second on, keeping messages would slow the test down. */
+    private static final double HIGH_RATE = 20_000;
     private static final double PART = 0.1;
 
     /** The values of {@code --checks}. */
@@ -185,6 +188,11 @@ final class TestFlags {
     @Option(names = "--log-net-recv", description = "Show every message as it is received. Default: off")
     private boolean logNetRecv;
 
+    @Option(names = "--keep-messages", paramLabel = "N",
+            description = "Keep the first N messages, to find the cause of a verdict and for lamport (not in "
+                + "Maelstrom). Default: 50000, but 0 with --no-report or a --rate of 20,000 or more")
+    private Integer keepMessages;
+
     @Mixin
     private final JvmFlags jvms = new JvmFlags();
 
@@ -235,7 +243,7 @@ final class TestFlags {
                         part("--duplicate", duplicate, FaultKind.DUPLICATE, faults), kv,
                         NetworkFlags.kv(kv)),
                 new Demands(checks == Checks.all ? all : RuleSet.MAELSTROM, OptionRules.availability(availability)),
-                new Output(report, printResults, logStderr, logNetSend, logNetRecv),
+                new Output(report, printResults, logStderr, logNetSend, logNetRecv, keptMessages()),
                 seed == null ? new SplittableRandom().nextLong() : seed, command);
     }
 
@@ -248,6 +256,14 @@ final class TestFlags {
         OptionRules.require(part > 0 && part <= 1, given + ", but has to be above 0 and at most 1");
         OptionRules.require(faults.contains(fault), given + ", but --nemesis has no " + fault);
         return part;
+    }
+
+    private int keptMessages() {
+        if (keepMessages != null) {
+            OptionRules.requireRange("--keep-messages", keepMessages, 0, MessageLog.MAX_KEPT);
+            return keepMessages;
+        }
+        return report && rate < HIGH_RATE ? MessageLog.DEFAULT_KEPT : 0;
     }
 
     /**

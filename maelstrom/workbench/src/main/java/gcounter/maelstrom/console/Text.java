@@ -1,11 +1,18 @@
 package gcounter.maelstrom.console;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Wraps and shortens text for a terminal. Stateless. */
 public final class Text {
     private Text() {
+    }
+
+    /** A number with its noun, such as "1 message" or "1,200 messages". */
+    public static String count(long number, String noun) {
+        String singular = String.format(Locale.ROOT, "%,d %s", number, noun);
+        return number == 1 ? singular : singular + "s";
     }
 
     /** Breaks text at spaces. A word that is longer than the width gets a line of its own. */

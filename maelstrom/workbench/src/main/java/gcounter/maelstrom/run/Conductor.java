@@ -172,13 +172,21 @@ final class Conductor implements AutoCloseable {
     /** Everything that has been recorded so far. */
     TestRecord recorded() {
         List<String> unfinished = IntStream.range(0, options.nodes().names().size())
-                .mapToObj(cluster::unfinishedLine).toList();
+                .mapToObj(this::unfinishedLine).toList();
         return new TestRecord(clock.start(), clock.began(), asked / NANOS, behind / NANOS,
                 interrupted && !done, interrupted ? null : bed.crash(), bed.history,
                 bed.unsolicited, bed.router.protocolErrors(), FrequentError.of(options.nodes().names(),
                         bed.router.errors(), bed.history, unfinished), bed.journal,
-                bed.messages,
+                bed.messages, bed.router.output(),
                 bed.nemesis.faults(), saturation, cluster.cpuUse(), cluster.cpuSeconds(), cpuPhases);
+    }
+
+    /** A node that keeps sending is often in the middle of a line. Only a silent node has left a line unfinished. */
+    private String unfinishedLine(int node) {
+        if (bed.router.output().hasSentSince(node, clock.now() - Clients.TIMEOUT / 2)) {
+            return "";
+        }
+        return cluster.unfinishedLine(node);
     }
 
     @Override

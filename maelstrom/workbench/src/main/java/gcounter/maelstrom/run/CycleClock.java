@@ -13,10 +13,14 @@ final class CycleClock {
 
     /** A longer gap between two cycles is a stall. The readers get the same time to empty the pipes afterwards. */
     private static final long STALL = TimeUnit.SECONDS.toNanos(1);
+    /** How many stalls in a row postpone the timeouts. Without a bound, a test whose cycles are all slow never ends. */
+    private static final int MAX_POSTPONEMENTS = 3;
 
     private final LongSupplier source;
     private long now;
     private long resumed = Long.MIN_VALUE;
+    private long backlogReadAt = Long.MIN_VALUE;
+    private int postponements;
     private long start;
     private Instant began;
     private boolean started;
@@ -31,8 +35,16 @@ final class CycleClock {
     void update() {
         long before = now;
         now = source.getAsLong();
-        if (now - before > STALL) {
-            resumed = now;
+        if (now - before <= STALL) {
+            return;
+        }
+        resumed = now;
+        if (before >= backlogReadAt) {
+            postponements = 0;
+        }
+        if (postponements < MAX_POSTPONEMENTS) {
+            postponements++;
+            backlogReadAt = now + STALL;
         }
     }
 
@@ -47,7 +59,7 @@ final class CycleClock {
 
     /** When the workbench will have read the replies that piled up during its last stall. */
     long backlogReadAt() {
-        return resumed + STALL;
+        return backlogReadAt;
     }
 
     /** Starts the test at the exact current time, not that of the cycle, and returns that time. */

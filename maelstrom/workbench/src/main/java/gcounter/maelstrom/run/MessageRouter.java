@@ -12,7 +12,6 @@ import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.ErrorReplies;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,8 +49,7 @@ final class MessageRouter {
     private final Map<String, Long> protocolErrors = new LinkedHashMap<>();
     private final ErrorReplies errors = new ErrorReplies();
     private final boolean strict;
-    /** The nodes that Maelstrom would no longer listen to. */
-    private final BitSet ignored = new BitSet();
+    private final NodeOutput output;
 
     /** @param strict whether to ignore a node after its first undeliverable message, as Maelstrom does */
     MessageRouter(List<String> nodes, SimulatedNetwork network, Backend services, Cluster cluster,
@@ -66,6 +64,7 @@ final class MessageRouter {
         this.clients = clients;
         this.console = console;
         this.strict = strict;
+        output = new NodeOutput(nodes);
         nodes.forEach(node -> places.put(node, places.size()));
         for (String kind : List.of(UNPARSABLE, UNKNOWN_DESTINATION, FALSE_SOURCE, MALFORMED_REPLY, IGNORED_NODE)) {
             protocolErrors.put(kind, 0L);
@@ -75,6 +74,7 @@ final class MessageRouter {
     /** Routes a batch of messages from one node. */
     void route(NodeEvent.Sent sent, long now) {
         String node = nodes.get(sent.node());
+        output.onSent(sent.node(), sent.messages().size(), now);
         for (Message message : sent.messages()) {
             boolean known = true;
             if (!message.src().equals(node)) {
@@ -83,11 +83,11 @@ final class MessageRouter {
                         + "': the src of its messages has to be the node_id that it got with init.");
             }
             boolean deliverable = !strict || known && isThere(message.dest());
-            if (known && !ignored.get(sent.node())) {
+            if (known && !output.isIgnored(sent.node())) {
                 route(sent.node(), message, now);
             }
             if (!deliverable) {
-                ignore(sent.node());
+                ignore(sent.node(), whyUndeliverable(message));
             }
         }
     }
@@ -147,22 +147,31 @@ final class MessageRouter {
         return client == Names.NO_CLIENT ? isServer(name) : registry.isThere(client);
     }
 
-    private void ignore(int node) {
-        if (!ignored.get(node)) {
-            ignored.set(node);
+    private String whyUndeliverable(Message message) {
+        if (!isThere(message.src())) {
+            return "sent a message in the name of '" + Text.shorten(message.src(), SHORT_QUOTE) + "'";
+        }
+        if (registry.known(Names.clientNumber(message.dest()))) {
+            return "answered " + message.dest() + ", a client that had gone";
+        }
+        return "sent a message to '" + Text.shorten(message.dest(), SHORT_QUOTE) + "', which does not exist";
+    }
+
+    private void ignore(int node, String reason) {
+        if (!output.isIgnored(node)) {
+            output.ignore(node, reason);
             report(IGNORED_NODE, "As in Maelstrom, all further output of node " + nodes.get(node) + " is ignored.");
         }
     }
 
-    /** Stops ignoring a node, after its restart. */
-    void listenTo(int node) {
-        ignored.clear(node);
+    NodeOutput output() {
+        return output;
     }
 
     void unparsable(NodeEvent.Unparsable unparsable) {
         report(UNPARSABLE, "Node " + nodes.get(unparsable.node()) + " " + describe(unparsable) + ".");
         if (strict) {
-            ignore(unparsable.node());
+            ignore(unparsable.node(), "printed a line that is not a message");
         }
     }
 
@@ -187,7 +196,8 @@ final class MessageRouter {
             Integer place = places.get(message.dest());
             if (place != null) {
                 message.writeTo(cluster.stdin(place), id);
-            } else {
+            } else if (!Names.isService(message.src())) {
+                // A node may forge a service's name. Two services would then answer each other for ever.
                 services.submit(message);
                 collect(now);
             }

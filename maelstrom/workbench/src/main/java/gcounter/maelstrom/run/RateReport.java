@@ -28,6 +28,8 @@ final class RateReport {
     private static final double ALL_CORES = 0.95;
     /** A test that needs processors gets at least this share, even if other programs keep all of them busy. */
     private static final double SHARE = 0.2;
+    /** If other programs use this share of the cores, nodes may have to wait for one. */
+    private static final double CROWDED = 0.5;
     /** A normal reply takes at most QUICK milliseconds, plus the mean latency of HOPS messages. */
     private static final double QUICK = 10;
     private static final double HOPS = 6;
@@ -123,12 +125,20 @@ final class RateReport {
         int latest = IntStream.range(0, waits.size()).boxed().max(Comparator.comparingDouble(waits::get)).orElseThrow();
         if (waits.get(latest) > QUICK + HOPS * options.network().latency().mean()) {
             return new Limit("node", text("node %s, which took %s ms for an answer on average and kept %.1f cores "
-                    + "busy: it sleeps or waits for something", nodes.get(latest),
-                    Numbers.format(waits.get(latest)), cores(latest)));
+                    + "busy: %s", nodes.get(latest),
+                    Numbers.format(waits.get(latest)), cores(latest), whySlow()));
         }
         return new Limit("concurrency", text("concurrency: all %d clients were waiting for answers %.0f %% of the "
                 + "time, each for %s ms on average. Raise --concurrency", options.load().concurrency(),
                 saturation.starved() * 100, Numbers.format(1000 * options.load().concurrency() / achieved)));
+    }
+
+    /** On a busy machine, a node that sleeps looks the same as one that gets no processor. */
+    private String whySlow() {
+        if (noCoreLeft() || cpu.others() >= CROWDED * cores) {
+            return "other programs kept the machine busy, so it may have waited for a processor";
+        }
+        return "it sleeps or waits for something";
     }
 
     private boolean noCoreLeft() {

@@ -43,10 +43,6 @@ import java.util.stream.Collectors;
  */
 final class TestBed {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** From this many operations a second on, no messages are kept, because that would slow the test down. */
-    private static final double HIGH_RATE = 20_000;
-    /** Enough for a minute of Maelstrom's usual hundred operations a second; a few megabytes. */
-    private static final int MESSAGES_KEPT = 50_000;
     /** How long a resumed node may take to read its backlog. */
     private static final long PAUSE_GRACE = TimeUnit.SECONDS.toNanos(10);
 
@@ -77,7 +73,7 @@ final class TestBed {
         this.inbox = inbox;
         this.cluster = cluster;
         nodes = options.nodes().names();
-        messages = new MessageLog(options.output().report() && options.load().rate() < HIGH_RATE ? MESSAGES_KEPT : 0,
+        messages = new MessageLog(options.output().keptMessages(),
                 options.output().logNetSend() ? console::line : null,
                 options.output().logNetRecv() ? console::line : null);
         NetworkFaults networkFaults = new NetworkFaults(seeds.split());
@@ -158,7 +154,7 @@ final class TestBed {
             router.route(sent, clock.now());
         } else if (event instanceof NodeEvent.Started started) {
             supervisor.started(started.node());
-            router.listenTo(started.node());
+            router.output().listenTo(started.node());
         } else if (event instanceof NodeEvent.NotStarted failed) {
             failed(failed.node(), "could not be started again: " + failed.reason());
         } else if (event instanceof NodeEvent.Unparsable unparsable && clock.hasStarted()) {

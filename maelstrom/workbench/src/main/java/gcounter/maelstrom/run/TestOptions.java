@@ -75,9 +75,10 @@ public record TestOptions(Nodes nodes, Load load, Network network, Demands deman
      *
      * @param report       whether to make a report
      * @param printResults whether to print all results
+     * @param keptMessages how many messages the journal keeps, from the first one on
      */
     public record Output(boolean report, boolean printResults, boolean logStderr, boolean logNetSend,
-                         boolean logNetRecv) {
+                         boolean logNetRecv, int keptMessages) {
     }
 
     /** The only workload. */

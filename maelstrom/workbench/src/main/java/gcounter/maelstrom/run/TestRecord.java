@@ -31,7 +31,7 @@ record TestRecord(long start, Instant began, double asked, double behind, boolea
                    History history,
                    UnsolicitedReplies unsolicited, Map<String, Long> protocolErrors, List<FrequentError> errors,
                    Journal journal,
-                   MessageLog messages, List<Fault> faults, Saturation saturation, CpuUse cpu,
+                   MessageLog messages, NodeOutput output, List<Fault> faults, Saturation saturation, CpuUse cpu,
                    List<Double> nodeSeconds, CpuPhases cpuPhases) {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -108,12 +109,18 @@ final class TestResults {
 
     private CheckResult nodes() {
         Map<String, Object> details = new LinkedHashMap<>(recorded.protocolErrors());
+        recorded.output().ignoredSentence().ifPresent(sentence -> details.put("no-longer-heard", sentence));
+        flood().ifPresent(sentence -> details.put("flood", sentence));
         NodeCrash crash = recorded.crash();
         if (crash == null) {
             return CheckResult.valid(details);
         }
         details.put("crash", crash);
         return new CheckResult(Verdict.INVALID, crash.what(), details);
+    }
+
+    private Optional<String> flood() {
+        return recorded.output().floodSentence(recorded.history().size());
     }
 
     private CheckResult net() {
@@ -174,7 +181,11 @@ final class TestResults {
 
     /** The reason for the verdict. */
     String reason() {
-        return worst.reason();
+        Optional<String> ignored = recorded.output().ignoredSentence();
+        if (valid() == Verdict.VALID || ignored.isEmpty()) {
+            return worst.reason();
+        }
+        return worst.reason() + " " + ignored.get();
     }
 
     /** The errors that clients received, the most frequent first. */
@@ -185,7 +196,7 @@ final class TestResults {
     /** Warnings and hints to show beside the verdict. */
     List<String> remarks() {
         String partial = recorded.interrupted() && valid() == Verdict.INVALID ? interruption().reason() : "";
-        return Stream.of(partial, rate.remark(),
+        return Stream.of(partial, flood().orElse(rate.remark()),
                 WorkloadCheck.warning(workload.details(), options.load().largeDeltas()))
                 .filter(remark -> !remark.isEmpty()).toList();
     }

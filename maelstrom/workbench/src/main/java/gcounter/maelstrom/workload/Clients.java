@@ -135,9 +135,9 @@ public final class Clients {
         nextTimeout = Math.min(nextTimeout, client.deadline);
         waiting++;
         if (history.operation(row) == Operation.ADD) {
-            requests.add(client, history.value(row), repeats == null ? null : repeats.keyPrefix());
+            requests.add(client, history.value(row), repeats == null ? null : repeats.keyPrefix(), now);
         } else {
-            requests.read(client);
+            requests.read(client, now);
         }
     }
 

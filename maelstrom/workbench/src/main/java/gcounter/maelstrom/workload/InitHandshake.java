@@ -67,7 +67,7 @@ public final class InitHandshake {
         awaited[node] = registry.add(-1, node);
         mistaken[node] = null;
         release(node, now);
-        requests.init(awaited[node]);
+        requests.init(awaited[node], now);
     }
 
     /** Stops waiting for a node. */

@@ -44,20 +44,20 @@ public final class RequestWriter {
     }
 
     /** @param keyPrefix forms the add's key together with its row; null for no key */
-    void add(ClientState client, long delta, byte[] keyPrefix) {
+    void add(ClientState client, long delta, byte[] keyPrefix, long now) {
         JsonBuffer out = begin(client, "add", add).number(delta);
         if (keyPrefix != null) {
             out.raw(KEY).raw(keyPrefix).number(client.row).raw(QUOTE);
         }
-        end(client, "add", out);
+        end(client, "add", out, now);
     }
 
-    void read(ClientState client) {
-        end(client, "read", begin(client, "read", read));
+    void read(ClientState client, long now) {
+        end(client, "read", begin(client, "read", read), now);
     }
 
-    void init(ClientState client) {
-        end(client, "init", begin(client, "init", init));
+    void init(ClientState client, long now) {
+        end(client, "init", begin(client, "init", init), now);
     }
 
     private JsonBuffer begin(ClientState client, String type, byte[][] templates) {
@@ -67,12 +67,12 @@ public final class RequestWriter {
         return out.raw(ID).number(id).raw(SRC).number(client.number).raw(templates[client.node]);
     }
 
-    private void end(ClientState client, String type, JsonBuffer out) {
+    private void end(ClientState client, String type, JsonBuffer out, long now) {
         out.raw(MSG_ID).number(++client.requests).raw(END);
         if (network.isTraced()) {
             String line = out.since(start);
             byte[] body = JsonBuffer.utf8(line.substring(line.indexOf("\"body\":") + 7, line.length() - 2));
-            network.trace(id, new Message("c" + client.number, nodes.get(client.node), type, body));
+            network.trace(id, now, new Message("c" + client.number, nodes.get(client.node), type, body));
         }
     }
 

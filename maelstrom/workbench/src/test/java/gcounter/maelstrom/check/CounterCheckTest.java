@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class CounterCheckTest {
     private static CheckResult check(Timeline timeline) {
-        return new CounterCheck(List.of("n0"), true).check(timeline.history);
+        return new CounterCheck(List.of("n0", "n1"), true).check(timeline.history);
     }
 
     private static Timeline fiveAndThree() {
@@ -36,7 +36,7 @@ class CounterCheckTest {
         CheckResult result = check(fiveAndThree().finalRead(8).finalRead(5));
         assertThat(result.valid()).isEqualTo(Verdict.INVALID);
         assertThat(result.details().get("errors"))
-                .isEqualTo(List.of(Map.of("node", "n0", "client", "c1", "value", 5L)));
+                .isEqualTo(List.of(Map.of("node", "n0", "client", "c1", "value", 5L, "operation", 4)));
     }
 
     @Test
@@ -146,8 +146,17 @@ class CounterCheckTest {
 
     @Test
     void moreRecoveryTimeIsSuggestedOnlyIfItWasShort() {
-        assertThat(divergedAfter(1)).contains("lost for good", "have to repeat", "--recovery-time");
-        assertThat(divergedAfter(10)).contains("lost for good", "have to repeat").doesNotContain("--recovery-time");
+        assertThat(divergedAfter(1)).contains("--recovery-time");
+        assertThat(divergedAfter(10)).isEqualTo("2 of 2 final reads are wrong. Read 3 at n0 answered 5, but the "
+                + "acknowledged adds come to 8.");
+    }
+
+    @Test
+    void finalReadsThatFailedAreCounted() {
+        assertThat(check(fiveAndThree().finalRead(Outcome.INFO).finalRead(8).finalRead(Outcome.FAIL)).reason())
+                .isEqualTo("1 of 3 final reads agrees with 2 acknowledged adds. The other 2 failed or timed out.");
+        assertThat(check(fiveAndThree().finalRead(Outcome.INFO).finalRead(9)).reason())
+                .endsWith("the adds come to only 8. 1 more final read failed or timed out.");
     }
 
     private static String divergedAfter(long seconds) {

@@ -45,7 +45,7 @@ class TestCommandTest {
                 + "latency-dist=constant, nemesis=[], nemesis-interval=10.0, loss=0.1, duplicate=0.1, deltas=small, "
                 + "checks=all, check-fresh=false, availability=null, recovery-time=10.0, warm-up=0.0, kv=memory, "
                 + "seed=1}");
-        assertThat(options.output()).isEqualTo(new TestOptions.Output(true, false, false, false, false));
+        assertThat(options.output()).isEqualTo(new TestOptions.Output(true, false, false, false, false, 50_000));
     }
 
     @Test
@@ -58,7 +58,7 @@ class TestCommandTest {
         assertThat(options.results().toString()).contains("arguments=[--ack, local], nodes=[n0, n1, n2], rate=12.5, "
                 + "concurrency=12, time-limit=20, latency=50, latency-dist=exponential, nemesis=[partition], "
                 + "nemesis-interval=0.5,", "availability=1.0, recovery-time=1.5,", "seed=7");
-        assertThat(options.output()).isEqualTo(new TestOptions.Output(true, false, true, true, true));
+        assertThat(options.output()).isEqualTo(new TestOptions.Output(true, false, true, true, true, 50_000));
     }
 
     @Test

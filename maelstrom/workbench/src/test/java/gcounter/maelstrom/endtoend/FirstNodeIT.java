@@ -95,13 +95,13 @@ class FirstNodeIT {
                         "ended with exit status 0 \\(a node has to run until its stdin ends\\)"),
                 new Mistake("writes where it must not", "c", "total += number", "*(volatile long *) 8 += number",
                         "ended with exit status 139 \\(SIGSEGV\\)"),
-                new Mistake("keeps the last add only", "pl", "$total += ", "$total = ", "They were lost.*every final "
-                        + "read answered \\d, and the adds come to"),
-                new Mistake("answers every read with -1", "py", "\"value\": total", "\"value\": -1", "a node answered "
+                new Mistake("keeps the last add only", "pl", "$total += ", "$total = ", "Read \\d+ at n0 answered "
+                        + "\\d, but the acknowledged adds come to"),
+                new Mistake("answers every read with -1", "py", "\"value\": total", "\"value\": -1", "at n0 answered "
                         + "-1, but the counter starts at 0 and only grows"),
-                new Mistake("counts twice", "c", "total += ", "total += 2 * ", "It counted something twice"),
-                new Mistake("keeps its adds to itself", "js", "'\\n'", "'\\n'", "The nodes did not converge .*"
-                        + "raise --recovery-time", "--node-count", "2"));
+                new Mistake("counts twice", "c", "total += ", "total += 2 * ", "but the adds come to only"),
+                new Mistake("keeps its adds to itself", "js", "'\\n'", "'\\n'", "The nodes had .* s to agree "
+                        + "\\(--recovery-time", "--node-count", "2"));
     }
 
     @ParameterizedTest

@@ -81,7 +81,8 @@ class MaelstromRulesIT extends WorkbenchTest {
     @Test
     void aNodeThatPrintsALineThatIsNoMessageIsHeardNoMore() throws Exception {
         assertThat(judge("chatters", "--time-limit", "1")).isEqualTo(1);
-        assertThat(workbench.verdict()).matches("Not valid: Not one (add|read) succeeded\\.");
+        assertThat(workbench.verdict()).matches("Not valid: Not one (add|read) succeeded\\. Like Maelstrom, the "
+                + "workbench stopped listening to n. when it printed a line that is not a message\\. .* 2 nodes .*");
         assertThat(protocolErrors("nodes-no-longer-heard")).isEqualTo(2);
         assertThat(workbench.err.toString())
                 .contains("As in Maelstrom, all further output of node n0 is ignored.");

@@ -202,7 +202,7 @@ class LoadIT {
             CheckResult finding = load(daemons, 1, 1, null, 2).run();
             adding.get();
             assertThat(finding.valid()).isEqualTo(Verdict.INVALID);
-            assertThat(finding.reason()).contains("It counted something twice");
+            assertThat(finding.reason()).contains("but the adds come to only");
         }
     }
 }

@@ -44,7 +44,7 @@ class RetryIT {
         try (FlakyNodes nodes = new FlakyNodes(3, List.of(Harm.CRASHED_AFTER), false, seed)) {
             CheckResult finding = load(nodes);
             assertThat(finding.valid()).as(told(finding)).isEqualTo(Verdict.INVALID);
-            assertThat(finding.reason()).contains("It counted something twice");
+            assertThat(finding.reason()).contains("but the adds come to only");
         }
     }
 

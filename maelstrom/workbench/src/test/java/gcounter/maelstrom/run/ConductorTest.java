@@ -13,6 +13,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,12 @@ class ConductorTest {
 
     private TestRecord recorded(String node, Double... seconds) throws Exception {
         leaps.addAll(List.of(seconds));
+        TestRecord recorded = run(node);
+        assertThat(leaps).isEmpty();
+        return recorded;
+    }
+
+    private TestRecord run(String node) throws Exception {
         Inbox inbox = new Inbox();
         Cluster cluster = new Cluster(inbox);
         try {
@@ -56,7 +63,6 @@ class ConductorTest {
                     "--time-limit", "6", "--recovery-time", "0"), () -> time() - origin, inbox, cluster,
                     new Console(new PrintWriter(new StringWriter())));
             conductor.run();
-            assertThat(leaps).isEmpty();
             return conductor.recorded();
         } finally {
             cluster.kill();
@@ -70,6 +76,20 @@ class ConductorTest {
             assertThat(recorded.history().outcome(row)).isEqualTo(Outcome.OK);
         }
         assertThat(recorded.unsolicited().count(UnsolicitedReply.Kind.LATE)).isZero();
+    }
+
+    @Test
+    void requestsTimeOutEvenIfEveryCycleIsAStall() throws Exception {
+        leaps.addAll(Collections.nCopies(1000, 1.5));
+        History history = run(NODE + " | sed -u -n 1p").history();
+        assertThat(history.count(Outcome.INFO)).isPositive().isEqualTo(history.size());
+        assertThat(leaps).hasSizeGreaterThan(970);
+    }
+
+    @Test
+    void aServiceDoesNotAnswerItself() throws Exception {
+        String forged = "echo '{\"src\":\"seq-kv\",\"dest\":\"seq-kv\",\"body\":{}}'; ";
+        assertThat(recorded(forged + NODE, 6.0).journal().servers().sent()).isEqualTo(1);
     }
 
     @Test

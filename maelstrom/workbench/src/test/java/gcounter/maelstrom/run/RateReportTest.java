@@ -112,14 +112,17 @@ class RateReportTest {
     }
 
     @Test
-    void aNodeThatSleepsIsTheLimitHoweverBusyTheMachineIs() {
-        for (double others : new double[] {0, 3.9}) {
-            RateReport report = new RateReport(options(), 500, 10, 9, saturation(0.99, 0),
-                    new CpuUse(0.1, 0.1, List.of(0.0, 0.0), others), CORES, List.of(3.0, 250.0));
-            assertThat(report.results()).containsEntry("limit", "node");
-            assertThat(report.remark()).contains("The limit was node n1, which took 250 ms for an answer on average "
-                    + "and kept 0.0 cores busy: it sleeps or waits for something.");
-        }
+    void aSlowNodeIsSaidToSleepOnlyIfProcessorsWereFree() {
+        assertThat(remarkOnSlowNode(0)).contains("The limit was node n1, which took 250 ms for an answer on average "
+                + "and kept 0.0 cores busy: it sleeps or waits for something.");
+        assertThat(remarkOnSlowNode(3.9)).contains("other programs kept the machine busy").doesNotContain("sleeps");
+    }
+
+    private String remarkOnSlowNode(double others) {
+        RateReport report = new RateReport(options(), 500, 10, 9, saturation(0.99, 0),
+                new CpuUse(0.1, 0.1, List.of(0.0, 0.0), others), CORES, List.of(3.0, 250.0));
+        assertThat(report.results()).containsEntry("limit", "node");
+        return report.remark();
     }
 
     @Test

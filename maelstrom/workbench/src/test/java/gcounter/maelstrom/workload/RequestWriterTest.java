@@ -22,9 +22,9 @@ class RequestWriterTest {
     @Test
     void writesWhatMaelstromWrites() throws Exception {
         FakeNodes nodes = new FakeNodes(3);
-        nodes.requests.init(client(0, 2, 1));
-        nodes.requests.add(client(17, 2, 5), 4, null);
-        nodes.requests.read(client(18, 2, 6));
+        nodes.requests.init(client(0, 2, 1), 0);
+        nodes.requests.add(client(17, 2, 5), 4, null, 0);
+        nodes.requests.read(client(18, 2, 6), 0);
         assertThat(nodes.take(2)).containsExactly(
                 JSON.readTree("{\"id\":0,\"src\":\"c0\",\"dest\":\"n2\","
                         + "\"body\":{\"type\":\"init\",\"node_id\":\"n2\","
@@ -41,7 +41,7 @@ class RequestWriterTest {
     void showsThemToThoseWhoAsk() {
         List<String> lines = new ArrayList<>();
         FakeNodes nodes = new FakeNodes(1, new MessageLog(0, lines::add, lines::add));
-        nodes.requests.add(client(3, 0, 1), 2, null);
+        nodes.requests.add(client(3, 0, 1), 2, null, 0);
         assertThat(lines).containsExactly("send c3 -> n0 {\"type\":\"add\",\"delta\":2,\"msg_id\":1}",
                 "recv c3 -> n0 {\"type\":\"add\",\"delta\":2,\"msg_id\":1}");
     }

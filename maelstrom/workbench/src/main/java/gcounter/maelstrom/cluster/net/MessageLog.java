@@ -9,6 +9,11 @@ import java.util.function.Consumer;
  * {@code --log-net-recv}. Conductor's thread while the test runs, then any one thread.
  */
 public final class MessageLog {
+    /** Enough for a minute of Maelstrom's usual hundred operations a second; a few megabytes. */
+    public static final int DEFAULT_KEPT = 50_000;
+    /** The search for a cause needs more than a kilobyte of heap for each message. */
+    public static final int MAX_KEPT = 500_000;
+
     private final int most;
     private final Consumer<String> sends;
     private final Consumer<String> receipts;

@@ -19,7 +19,6 @@ public final class SimulatedNetwork {
     private final PriorityQueue<Envelope> underway = new PriorityQueue<>(
             Comparator.comparingLong(Envelope::due).thenComparingLong(Envelope::id));
     private long nextId;
-    private long latest;
 
     public SimulatedNetwork(Latency latency, NetworkFaults networkFaults, Journal journal, MessageLog log,
                             RandomGenerator random) {
@@ -53,7 +52,6 @@ public final class SimulatedNetwork {
 
     /** Delivers the due messages in the order of their due times, and returns how many were due. */
     public int deliver(long now, Receiver receiver) {
-        latest = now;
         int due = 0;
         for (Envelope first = underway.peek(); first != null && first.due <= now; first = underway.peek()) {
             underway.poll();
@@ -95,12 +93,8 @@ public final class SimulatedNetwork {
         return log.isOn();
     }
 
-    /** Logs a request, with the time of the last call of {@link #deliver}. */
-    public void trace(long id, Message message) {
-        trace(id, latest, message);
-    }
-
-    private void trace(long id, long now, Message message) {
+    /** Logs a message that bypasses the network, and so takes no time. */
+    public void trace(long id, long now, Message message) {
         log.sent(id, now, message);
         log.received(id, now, message);
     }

@@ -12,6 +12,8 @@ import org.jctools.queues.atomic.MpscAtomicArrayQueue;
  */
 public final class Inbox {
     private static final int EVENTS = 1024;
+    /** Keeps the conductor's cycles short while a node floods it. A full queue may hold a million messages. */
+    private static final int MESSAGES_PER_DRAIN = 10_000;
     private static final long RETRY = TimeUnit.MICROSECONDS.toNanos(50);
 
     private final MpscAtomicArrayQueue<NodeEvent> events = new MpscAtomicArrayQueue<>(EVENTS);
@@ -36,9 +38,22 @@ public final class Inbox {
         doorbell.ring();
     }
 
-    /** Drains the queue, and returns the number of events. Conductor's thread. */
+    /** Takes a bounded number of events from the queue, and returns that number. Conductor's thread. */
     public int drain(Consumer<NodeEvent> to) {
-        return events.drain(to::accept, EVENTS);
+        int drained = 0;
+        int messages = 0;
+        while (drained < EVENTS && messages < MESSAGES_PER_DRAIN) {
+            NodeEvent event = events.relaxedPoll();
+            if (event == null) {
+                break;
+            }
+            if (event instanceof NodeEvent.Sent sent) {
+                messages += sent.messages().size();
+            }
+            to.accept(event);
+            drained++;
+        }
+        return drained;
     }
 
     /** Parks until an event arrives, {@link #wake} is called, or the time is up. Conductor's thread. */
