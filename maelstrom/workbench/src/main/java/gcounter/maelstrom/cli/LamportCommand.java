@@ -3,6 +3,8 @@ package gcounter.maelstrom.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.report.lamport.Excerpt;
 import gcounter.maelstrom.report.lamport.MessageFile;
 import gcounter.maelstrom.report.lamport.SpaceTimeDiagram;
@@ -28,7 +30,8 @@ import picocli.CommandLine.Spec;
         customSynopsis = "maelstrom lamport [STORE] [OPTIONS]",
         description = {"Draws the messages of a stored test as a space-time diagram: time runs downwards, and each "
             + "message is an arrow.", "A test stores its first 50,000 messages. It stores none with --no-report or "
-            + "with a --rate of 20,000 or more, because writing them would slow it down.", ""},
+            + "with a --rate of 20,000 or more, because writing them would slow it down. Its flag "
+            + "--keep-messages changes that.", ""},
         footer = {"", "Example: maelstrom lamport store/latest --operation 17"})
 final class LamportCommand implements Callable<Integer> {
     private static final double MICROS = 1e6;
@@ -45,6 +48,10 @@ final class LamportCommand implements Callable<Integer> {
             description = "Draw the messages of one operation. Its number is its line in history.jsonl, counted from "
                 + "0; reports of violations use the same number. Default: not given")
     private Long operation;
+
+    @Option(names = "--cause",
+            description = "Draw the messages that the summary lists as the cause of the verdict. Default: off")
+    private boolean cause;
 
     @Option(names = "--from", paramLabel = "SECONDS", defaultValue = "0",
             description = "Leave out earlier messages. Counted from the start of the test. Default: ${DEFAULT-VALUE}")
@@ -69,6 +76,7 @@ final class LamportCommand implements Callable<Integer> {
         OptionRules.requireRange("--most", most, 1, MOST_MESSAGES);
         OptionRules.require(operation == null || operation >= 0,
                 "--operation is " + operation + ", but has to be 0 or more");
+        OptionRules.require(!cause || operation == null, "--cause and --operation both select messages: give only one");
         Excerpt excerpt = excerpt();
         OptionRules.require(!excerpt.messages().isEmpty(),
                 "There are no messages to draw: the stored ones are from other times");
@@ -76,8 +84,8 @@ final class LamportCommand implements Callable<Integer> {
             Files.writeString(file, SpaceTimeDiagram.of(excerpt).text());
             String left = excerpt.left() == 0 ? ""
                     : ", and left out the " + excerpt.left() + " after them (see --most)";
-            spec.commandLine().getOut().println("Drew " + excerpt.messages().size() + " messages" + left + ": "
-                    + file);
+            spec.commandLine().getOut().println("Drew " + Text.count(excerpt.messages().size(), "message") + left
+                    + ": " + file);
             return 0;
         } catch (IOException e) {
             spec.commandLine().getErr().println("The picture can't be written to '" + file + "': " + e + ".");
@@ -87,15 +95,28 @@ final class LamportCommand implements Callable<Integer> {
 
     private Excerpt excerpt() {
         List<TimedMessage> messages = read(store.resolve("messages.jsonl"), MessageFile::read);
+        if (cause) {
+            JsonNode results = results();
+            OptionRules.require(results.has("cause"), "The results in '" + store + "' name no cause. Select messages "
+                    + "with --operation or --from");
+            return Excerpt.ofCause(messages, results);
+        }
         if (operation == null) {
             OptionRules.require(to == null || to >= from, "--to is " + to + ", which is before --from, " + from);
             long end = to == null ? Long.MAX_VALUE : (long) (to * MICROS);
             return Excerpt.between(messages, (long) (from * MICROS), end, most);
         }
         JsonNode line = read(store.resolve("history.jsonl"), this::line);
-        String title = "Operation " + operation + ": " + line.path("f").asText() + " by " + line.path("client").asText()
-                + " at " + line.path("node").asText() + ", " + line.path("type").asText();
-        return Excerpt.ofOperations(title, messages, List.of(line), most);
+        return Excerpt.ofOperation(messages, results(), operation, line, most);
+    }
+
+    /** The test's results, or a missing node: an operation can be drawn without them. */
+    private JsonNode results() {
+        Path file = store.resolve("results.json");
+        if (!Files.exists(file)) {
+            return MissingNode.getInstance();
+        }
+        return read(file, path -> new ObjectMapper().readTree(path.toFile()));
     }
 
     private JsonNode line(Path file) throws IOException {

@@ -8,6 +8,8 @@ import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.plot.Page;
 import gcounter.maelstrom.profile.Profile;
 import gcounter.maelstrom.program.Conditions;
+import gcounter.maelstrom.report.lamport.Excerpt;
+import gcounter.maelstrom.report.lamport.SpaceTimeDiagram;
 import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.workload.History;
 import java.io.IOException;
@@ -47,8 +49,9 @@ public final class TestReport {
     /** Writes the report to the directory of the test. */
     public void write(Path directory) throws IOException {
         Analysis analysis = Analysis.of(history, nodes.size(), results.at("/test/time-limit").asLong() * NANOS);
+        cause();
         figures(analysis.lags().acknowledged());
-        new ViolationSection(page, messages).write(results.path("workload"));
+        new ViolationSection(page, results, messages).write();
         errors();
         RunCharts charts = new RunCharts(page, analysis, nodes, results);
         page.section("Over time");
@@ -63,6 +66,18 @@ public final class TestReport {
         test();
         files(directory);
         page.write(directory.resolve("report.html"));
+    }
+
+    private void cause() {
+        JsonNode lines = results.at("/cause/lines");
+        if (lines.isEmpty()) {
+            return;
+        }
+        page.section("The cause").listing(lines.valueStream().map(JsonNode::asText).collect(Collectors.joining("\n")));
+        Excerpt excerpt = Excerpt.ofCause(messages, results);
+        if (!excerpt.messages().isEmpty()) {
+            page.figure(SpaceTimeDiagram.of(excerpt), "The same messages. Time runs downwards, and is not to scale.");
+        }
     }
 
     private void figures(long acknowledged) {

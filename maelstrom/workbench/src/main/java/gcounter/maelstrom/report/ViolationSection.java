@@ -1,6 +1,7 @@
 package gcounter.maelstrom.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.plot.Page;
 import gcounter.maelstrom.report.lamport.Excerpt;
 import gcounter.maelstrom.report.lamport.SpaceTimeDiagram;
@@ -10,21 +11,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Writes the report's section on violations. Each failed check is a line that unfolds to its violations and the
  * operations around them. One thread.
  */
-record ViolationSection(Page page, List<TimedMessage> messages) {
+record ViolationSection(Page page, JsonNode results, List<TimedMessage> messages) {
     private static final double MICROS = 1e6;
     private static final int MOST_MESSAGES = 60;
     private static final int MOST_SHOWN = 12;
     private static final List<String> HEAD = List.of("", "#operation", "what", "#value", "client", "node",
             "#began (s)", "#ended (s)", "outcome");
 
-    /** @param workload the verdict on the counter, with a part for each check */
-    void write(JsonNode workload) {
+    void write() {
+        JsonNode workload = results.path("workload");
         JsonNode errors = workload.path("errors");
         List<Map.Entry<String, JsonNode>> broken = workload.properties().stream()
                 .filter(check -> !check.getValue().path("violations").isEmpty()).toList();
@@ -45,8 +45,9 @@ record ViolationSection(Page page, List<TimedMessage> messages) {
 
     private void finalReads(JsonNode workload, JsonNode errors) {
         page.paragraph("Acceptable: " + acceptable(workload, errors.path(0).path("value").asLong()) + ".");
-        page.table(List.of("node", "client", "#read"), errors.valueStream().limit(MOST_SHOWN)
-                .map(read -> List.of(text(read, "node"), text(read, "client"), number(read, "value"))).toList());
+        page.table(List.of("#operation", "node", "client", "#read"), errors.valueStream().limit(MOST_SHOWN)
+                .map(read -> List.of(text(read, "operation"), text(read, "node"), text(read, "client"),
+                        number(read, "value"))).toList());
         if (errors.size() > MOST_SHOWN) {
             page.paragraph("And " + figure(errors.size() - MOST_SHOWN) + " more.");
         }
@@ -105,22 +106,16 @@ record ViolationSection(Page page, List<TimedMessage> messages) {
         }
     }
 
-    /** Draws the messages of both operations, or only those of the violating one if there are too many. */
+    /** Draws the same messages as {@code lamport --operation}. */
     private void diagram(JsonNode violation) {
-        String operation = text(violation, "operation");
-        JsonNode other = violation.path("against");
-        List<JsonNode> one = violation.path("around").valueStream()
-                .filter(near -> text(near, "operation").equals(operation)).toList();
-        Excerpt excerpt = Excerpt.ofOperations("Operation " + operation, messages, one, MOST_MESSAGES);
-        if (other.has("operation")) {
-            Excerpt both = Excerpt.ofOperations("Operations " + text(other, "operation") + " and " + operation,
-                    messages, Stream.concat(one.stream(), Stream.of(other)).toList(), MOST_MESSAGES);
-            excerpt = both.left() > 0 ? excerpt : both;
-        }
+        long number = violation.path("operation").asLong();
+        JsonNode operation = violation.path("around").valueStream()
+                .filter(near -> near.path("operation").asLong() == number).findFirst().orElseThrow();
+        Excerpt excerpt = Excerpt.ofOperation(messages, results, number, operation, MOST_MESSAGES);
         if (!excerpt.messages().isEmpty()) {
             page.figure(SpaceTimeDiagram.of(excerpt), "The messages of these operations, and all messages that their "
                     + "nodes exchanged with nodes and services meanwhile."
-                    + (excerpt.left() == 0 ? "" : " " + excerpt.left() + " more messages are left out."));
+                    + (excerpt.left() == 0 ? "" : " It leaves out " + Text.count(excerpt.left(), "message") + "."));
         }
     }
 

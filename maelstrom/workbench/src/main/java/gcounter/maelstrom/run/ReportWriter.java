@@ -15,12 +15,15 @@ final class ReportWriter {
     private ReportWriter() {
     }
 
-    /** Writes both files. A failure is printed, and does not change the verdict. */
+    /** Writes the files that the options ask for. A failure is printed, and does not change the verdict. */
     static void write(TestOptions options, TestRecord recorded, TestResults results, TestDirectory store,
                       Console console) {
         try {
             List<TimedMessage> messages = TimedMessage.of(recorded.messages(), recorded.start());
             MessageFile.write(messages, store.messages());
+            if (!options.output().report()) {
+                return;
+            }
             Page page = new Page("A test of a grow-only counter").verdict(
                     results.valid().name().toLowerCase(Locale.ROOT), results.valid().headline(), results.reason());
             results.remarks().forEach(page::paragraph);

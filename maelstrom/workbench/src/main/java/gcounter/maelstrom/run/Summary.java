@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats the summary that a test prints at its end: the verdict, the main figures, errors and files. Lines have at
- * most 80 columns, except for long file names.
+ * Formats the summary that a test prints at its end: the verdict, its cause, the main figures, errors and files. Lines
+ * have at most 80 columns, except for evidence, commands and long file names.
  */
 final class Summary {
     private static final int WIDTH = 80;
@@ -37,10 +37,12 @@ final class Summary {
         // The launcher finds out whether stdout is a terminal.
         lines.addAll(Boolean.getBoolean("maelstrom.colour") ? coloured(headline, results.valid()) : headline);
         lines.add("");
+        cause();
         figures();
         errors();
         results.remarks().forEach(remark -> lines.addAll(Text.wrap(remark, WIDTH)));
         violation();
+        drawing();
         files(report, store);
         if (results.valid() != Verdict.UNKNOWN) {
             lines.add(results.valid().inMaelstrom());
@@ -58,6 +60,14 @@ final class Summary {
             case UNKNOWN -> "33";
         };
         return headline.stream().map(line -> "\u001b[1;" + greenRedOrYellow + "m" + line + "\u001b[0m").toList();
+    }
+
+    private void cause() {
+        JsonNode cause = stored.json().path("cause");
+        if (cause.isObject()) {
+            cause.path("lines").forEach(line -> lines.add(line.asText()));
+            lines.add("");
+        }
     }
 
     private void figures() {
@@ -91,7 +101,7 @@ final class Summary {
         }
     }
 
-    /** Adds the first violation, and the command that draws it. */
+    /** Adds the first violation, unless the verdict has named it. */
     private void violation() {
         for (JsonNode check : stored.json().path("workload")) {
             JsonNode first = check.path("violations").path(0);
@@ -100,12 +110,19 @@ final class Summary {
                 if (!results.reason().contains(what)) {
                     lines.addAll(Text.wrap("First violation: " + what, WIDTH, LINES_OF_VIOLATION));
                 }
-                if (first.has("operation")) {
-                    line("to draw it", "maelstrom/maelstrom lamport store/latest --operation "
-                            + first.get("operation"));
-                }
                 return;
             }
+        }
+    }
+
+    /** Adds the command that draws the cause, or else the first violation. */
+    private void drawing() {
+        JsonNode cause = stored.json().path("cause");
+        JsonNode operation = stored.json().path("workload").findPath("operation");
+        if (cause.path("steps").findPath("message").isNumber()) {
+            line("to draw it", "maelstrom/maelstrom lamport store/latest --cause");
+        } else if (cause.isMissingNode() && operation.isNumber() && results.hasMessages()) {
+            line("to draw it", "maelstrom/maelstrom lamport store/latest --operation " + operation);
         }
     }
 

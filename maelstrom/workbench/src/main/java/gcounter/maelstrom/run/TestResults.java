@@ -171,6 +171,10 @@ final class TestResults {
         return map;
     }
 
+    boolean hasMessages() {
+        return options.output().keptMessages() > 0;
+    }
+
     LatencySummary latencies() {
         return latencies;
     }

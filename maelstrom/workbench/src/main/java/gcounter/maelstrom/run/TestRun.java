@@ -1,5 +1,7 @@
 package gcounter.maelstrom.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.maelstrom.cause.Diagnosis;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.Inbox;
@@ -12,7 +14,9 @@ import gcounter.maelstrom.program.Conditions;
 import gcounter.maelstrom.report.HistoryFile;
 import gcounter.maelstrom.report.JepsenLog;
 import gcounter.maelstrom.report.MaelstromResults;
+import gcounter.maelstrom.report.StoredResults;
 import gcounter.maelstrom.report.TestDirectory;
+import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.node.ProgramVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -209,12 +213,28 @@ public final class TestRun {
         }
     }
 
+    /** Adds the cause to the results of a test that went wrong. A failure is printed, and the verdict stands. */
+    private void diagnose(TestRecord recorded, TestResults results) {
+        if (results.valid() == Verdict.VALID || results.valid() == Verdict.UNKNOWN && recorded.interrupted()) {
+            return;
+        }
+        try {
+            List<TimedMessage> messages = TimedMessage.of(recorded.messages(), recorded.start());
+            JsonNode json = StoredResults.of(results.map()).json();
+            Diagnosis diagnosis = new Diagnosis(json, recorded.history(), messages, options.command());
+            diagnosis.cause().ifPresent(cause -> results.map().put("cause", cause));
+        } catch (RuntimeException | OutOfMemoryError e) {
+            console.line("The search for the cause failed: " + e + ".");
+        }
+    }
+
     /** Runs the checks, stores the results, prints the summary, and writes the report. */
     private Verdict checkAndReport(TestRecord recorded, Conditions conditions, TestDirectory store)
             throws IOException, InterruptedException {
         TestResults results = new TestResults(recorded, options);
         results.map().put("version", ProgramVersion.number());
         results.map().put(Conditions.NAME, conditions.all());
+        diagnose(recorded, results);
         save(recorded, results, store);
         link(store);
         stored = true;
@@ -223,7 +243,7 @@ public final class TestRun {
         }
         new Summary(results, options.output().report(), store).lines().forEach(out::println);
         out.flush();
-        if (options.output().report()) {
+        if (options.output().report() || options.output().keptMessages() > 0) {
             ReportWriter.write(options, recorded, results, store, console);
         }
         return results.valid();

@@ -54,6 +54,11 @@ class LamportCommandTest {
     }
 
     @Test
+    void refusesToDrawACauseThatTheResultsLack() {
+        refuses("The results in '" + store + "' name no cause.", "--cause");
+    }
+
+    @Test
     void refusesADamagedHistory() throws Exception {
         Files.write(store.resolve("history.jsonl"), new byte[] {'{', (byte) 0xff, '}'});
         refuses("'" + store.resolve("history.jsonl") + "' is damaged: ", "--operation", "0");

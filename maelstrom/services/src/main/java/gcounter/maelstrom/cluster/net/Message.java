@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cluster.net;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -8,13 +9,19 @@ import java.nio.charset.StandardCharsets;
  * @param type  the body's type; empty when it has none
  * @param body  the body, a JSON object, byte for byte as the sender wrote it
  * @param reply the parsed body if {@code dest} is a client, otherwise null
+ * @param newest the key's newest value if a store answered from an older one, otherwise null; the node never sees it
  */
-public record Message(String src, String dest, String type, byte[] body, Reply reply) {
+public record Message(String src, String dest, String type, byte[] body, Reply reply, JsonNode newest) {
     private static final byte[] ID = JsonBuffer.utf8("{\"id\":");
     private static final byte[] SRC = JsonBuffer.utf8(",\"src\":\"");
     private static final byte[] DEST = JsonBuffer.utf8("\",\"dest\":\"");
     private static final byte[] BODY = JsonBuffer.utf8("\",\"body\":");
     private static final byte[] END = JsonBuffer.utf8("}\n");
+
+    /** A message that is not a stale answer. */
+    public Message(String src, String dest, String type, byte[] body, Reply reply) {
+        this(src, dest, type, body, reply, null);
+    }
 
     /** A message to a node or a service. */
     public Message(String src, String dest, String type, byte[] body) {
@@ -24,6 +31,11 @@ public record Message(String src, String dest, String type, byte[] body, Reply r
     /** A plain reply to a client. Its bytes are not kept, because {@code reply} can rebuild them. */
     Message(String src, Reply reply) {
         this(src, null, reply.type(), null, reply);
+    }
+
+    /** This answer of a store, marked as stale. */
+    public Message markedStale(JsonNode newestValue) {
+        return new Message(src, dest, type, body, reply, newestValue);
     }
 
     @Override

@@ -41,15 +41,19 @@ public final class MemoryServices extends ImmediateBackend {
     public Message answer(Message request) {
         JsonNode msgId = NullNode.getInstance();
         ObjectNode answer;
+        JsonNode missed = null;
         try {
             ObjectNode body = (ObjectNode) JSON.readTree(request.body());
             msgId = body.path("msg_id");
-            answer = services.get(request.dest()).handle(request.src(), body);
+            Service service = services.get(request.dest());
+            answer = service.handle(request.src(), body);
+            missed = service.missedValue();
         } catch (ServiceException refusal) {
             answer = refusal.body();
         } catch (IOException e) {
             answer = Answers.error(ServiceException.MALFORMED, "the body can't be read as JSON");
         }
-        return Answers.to(request, msgId, answer);
+        Message reply = Answers.to(request, msgId, answer);
+        return missed == null ? reply : reply.markedStale(missed);
     }
 }

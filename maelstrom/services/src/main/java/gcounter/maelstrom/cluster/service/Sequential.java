@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,6 +41,7 @@ final class Sequential implements Service {
     private final Cache<String, Long> keys;
     private final RandomGenerator random;
     private long newest;
+    private JsonNode missedValue;
 
     /**
      * @param kept      how many states an operation may be tried on, the newest included
@@ -63,12 +65,14 @@ final class Sequential implements Service {
         long last = seen.getOrDefault(client, 0L);
         long picked = last + random.nextLong(newest - last + 1);
         JsonNode old = before(request.key(), (int) ((newest - picked) % (changes.size() + 1)));
+        JsonNode current = values.get(request.key());
         KeyValueRequest.Effect effect = request.on(old);
         if (effect.written() == null || effect.written().equals(old) && request.keys().isEmpty()) {
             seen.put(client, picked);
+            missedValue = Objects.equals(old, current) ? null : current;
             return effect.answer();
         }
-        JsonNode current = values.get(request.key());
+        missedValue = null;
         effect = unlessKnown(request, request.on(current));
         if (effect.written() != null) {
             values.put(request.key(), effect.written());
@@ -79,6 +83,11 @@ final class Sequential implements Service {
         }
         seen.put(client, ++newest);
         return effect.answer();
+    }
+
+    @Override
+    public JsonNode missedValue() {
+        return missedValue;
     }
 
     /** The key's value {@code age} changes ago, or null if it had none. */

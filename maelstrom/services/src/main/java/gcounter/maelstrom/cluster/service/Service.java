@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cluster.service;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** One of Maelstrom's services, such as {@code seq-kv}. Conductor's thread only. */
@@ -12,4 +13,9 @@ interface Service {
      * @throws ServiceException if the request is malformed or not supported
      */
     ObjectNode handle(String client, ObjectNode body) throws ServiceException;
+
+    /** The key's newest value if the last reply came from an older one, otherwise null. */
+    default JsonNode missedValue() {
+        return null;
+    }
 }

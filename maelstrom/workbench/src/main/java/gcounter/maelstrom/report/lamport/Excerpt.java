@@ -1,13 +1,18 @@
 package gcounter.maelstrom.report.lamport;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import gcounter.maelstrom.cluster.net.Names;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -17,10 +22,24 @@ import java.util.stream.Stream;
  * @param messages     the messages, in the order in which they were sent
  * @param left         the number of matching messages that were left out
  * @param participants all senders and receivers: first clients, then nodes, then services
+ * @param notes        the remarks beside the diagram
  */
-public record Excerpt(String title, List<TimedMessage> messages, long left, List<String> participants) {
+public record Excerpt(String title, List<TimedMessage> messages, long left, List<String> participants,
+                      List<Note> notes) {
+    /** A contradicted operation is drawn too, if both operations have no more messages than this. */
+    private static final int MAX_FOR_BOTH = 60;
     private static final Comparator<String> ORDER = Comparator.comparingInt(Excerpt::rank)
             .thenComparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
+    /**
+     * A remark on a message, or an event such as a kill.
+     *
+     * @param message the message's id, or {@link #EVENT}
+     */
+    public record Note(long time, long message, String text) {
+        /** Higher than any id, because an event is drawn after the messages of its time. */
+        static final long EVENT = Long.MAX_VALUE;
+    }
 
     /**
      * The messages that were sent or arrived in a span of time.
@@ -30,21 +49,66 @@ public record Excerpt(String title, List<TimedMessage> messages, long left, List
      * @param most how many to show
      */
     public static Excerpt between(List<TimedMessage> all, long from, long to, int most) {
-        return of("Messages from " + seconds(from) + " to " + seconds(to) + " s", all,
-                message -> touches(message, from, to), most);
+        String title = "Messages from " + seconds(from) + " to " + seconds(to) + " s";
+        if (to == Long.MAX_VALUE) {
+            title = "Messages from " + seconds(from) + " s on";
+        }
+        return of(title, all, message -> touches(message, from, to), most, List.of());
     }
 
     /**
-     * The messages of some operations, and all messages that their nodes exchanged with nodes and services meanwhile.
+     * The evidence that the summary lists.
      *
-     * @param operations lines of {@code history.jsonl}
+     * @param results the content of {@code results.json}
      */
-    public static Excerpt ofOperations(String title, List<TimedMessage> all, List<JsonNode> operations, int most) {
+    public static Excerpt ofCause(List<TimedMessage> all, JsonNode results) {
+        return of("The evidence", all, message -> false, 0, notes(results.path("cause")));
+    }
+
+    /**
+     * The messages of an operation, and all that its node exchanged with nodes and services meanwhile. For a wrong
+     * operation, it includes the one that it contradicts, and the evidence.
+     *
+     * @param results the content of {@code results.json}; may be missing
+     * @param line    the operation, as in {@code history.jsonl}
+     */
+    public static Excerpt ofOperation(List<TimedMessage> all, JsonNode results, long number, JsonNode line, int most) {
+        String title = "Operation " + number + ": " + line.path("f").asText() + " by " + line.path("client").asText()
+                + " at " + line.path("node").asText() + ", " + line.path("type").asText();
+        Predicate<TimedMessage> wanted = during(all, List.of(line));
+        for (JsonNode violation : results.path("workload").findParents("against")) {
+            if (violation.path("operation").asLong(-1) == number) {
+                Predicate<TimedMessage> both = wanted.or(during(all, List.of(line, violation.path("against"))));
+                if (all.stream().filter(both).count() <= Math.min(most, MAX_FOR_BOTH)) {
+                    wanted = both;
+                }
+            }
+        }
+        JsonNode cause = results.path("cause");
+        boolean isExplained = cause.path("operation").asLong(-1) == number;
+        return of(title, all, wanted, most, isExplained ? notes(cause) : List.of());
+    }
+
+    private static List<Note> notes(JsonNode cause) {
+        List<Note> notes = new ArrayList<>();
+        for (JsonNode step : cause.path("steps")) {
+            String text = step.path("note").asText();
+            if (!step.has("message")) {
+                text = String.join(" ", step.path("who").asText(), step.path("what").asText(), text).strip();
+            }
+            notes.add(new Note(step.path("time").asLong(), step.path("message").asLong(Note.EVENT), text));
+        }
+        return notes;
+    }
+
+    private static Predicate<TimedMessage> during(List<TimedMessage> all, List<JsonNode> operations) {
+        Set<Long> requests = new HashSet<>();
         Set<String> clients = new HashSet<>();
         Set<String> nodes = new HashSet<>();
         long from = Long.MAX_VALUE;
         long to = 0;
         for (JsonNode operation : operations) {
+            request(all, operation).ifPresent(message -> requests.add(message.id()));
             clients.add(operation.path("client").asText());
             nodes.add(operation.path("node").asText());
             from = Math.min(from, operation.path("invoked").asLong());
@@ -52,15 +116,42 @@ public record Excerpt(String title, List<TimedMessage> messages, long left, List
         }
         long began = from;
         long ended = to;
-        return of(title, all, message -> touches(message, began, ended) && (message.involvesAny(clients)
-                || message.involvesAny(nodes) && !message.involvesClient()), most);
+        Predicate<TimedMessage> related = message -> message.involvesAny(clients)
+                || message.involvesAny(nodes) && !message.involvesClient();
+        return message -> requests.contains(message.id()) || touches(message, began, ended) && related.test(message);
     }
 
-    private static Excerpt of(String title, List<TimedMessage> all, Predicate<TimedMessage> wanted, int most) {
-        List<TimedMessage> found = all.stream().filter(wanted).toList();
-        List<TimedMessage> messages = found.subList(0, Math.min(most, found.size()));
-        return new Excerpt(title, messages, found.size() - messages.size(), messages.stream()
-                .flatMap(message -> Stream.of(message.src(), message.dest())).distinct().sorted(ORDER).toList());
+    /** Finds an operation's request. Earlier releases stored that of a final read with too early a time. */
+    private static Optional<TimedMessage> request(List<TimedMessage> all, JsonNode operation) {
+        String client = operation.path("client").asText();
+        long invoked = operation.path("invoked").asLong();
+        if (all.isEmpty() || Iterables.getLast(all).sent() < invoked) {
+            return Optional.empty(); // the journal ended before it
+        }
+        return Lists.reverse(all).stream().filter(message -> message.src().equals(client) && message.sent() <= invoked)
+                .findFirst();
+    }
+
+    /** @param notes their messages are always shown, and leave less room for the wanted ones */
+    private static Excerpt of(String title, List<TimedMessage> all, Predicate<TimedMessage> wanted, int most,
+                              List<Note> notes) {
+        Set<Long> noted = notes.stream().map(Note::message).filter(id -> id != Note.EVENT).collect(Collectors.toSet());
+        List<TimedMessage> messages = new ArrayList<>();
+        int room = Math.max(0, most - noted.size());
+        long found = 0;
+        for (TimedMessage message : all) {
+            if (noted.contains(message.id())) {
+                messages.add(message);
+            } else if (wanted.test(message)) {
+                found++;
+                if (found <= room) {
+                    messages.add(message);
+                }
+            }
+        }
+        List<String> participants = messages.stream().flatMap(message -> Stream.of(message.src(), message.dest()))
+                .distinct().sorted(ORDER).toList();
+        return new Excerpt(title, List.copyOf(messages), Math.max(0, found - room), participants, List.copyOf(notes));
     }
 
     private static boolean touches(TimedMessage message, long from, long to) {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Draws messages as a space-time diagram, with a vertical line for each participant and an arrow for each message. Time
@@ -20,6 +21,7 @@ public final class SpaceTimeDiagram {
     private static final int PAGE = 900;
     private static final int TOP = 74;
     private static final int ROW = 22;
+    private static final int CHARACTER_WIDTH = 7;
     private static final String TIP = """
             <marker id="%1$s" class="%1$s" markerWidth="8" markerHeight="8" refX="8" refY="4" orient="auto">\
             <path class="tip" d="M0 1 8 4 0 7z"/></marker>
@@ -31,17 +33,25 @@ public final class SpaceTimeDiagram {
 
     private final Excerpt excerpt;
     private final int column;
+    private final int notesWidth;
     private final List<Html> drawn = new ArrayList<>();
 
-    /** One end of an arrow. Ends at the same time are drawn in the order of the enum. */
+    /** One end of an arrow, or an event, which has no message. Ends at the same time are drawn in the enum's order. */
     private record End(long time, TimedMessage message, What what) {
-        enum What { SENT, RECEIVED, DROPPED }
+        enum What { SENT, RECEIVED, DROPPED, EVENT }
+
+        long id() {
+            return what == What.EVENT ? Excerpt.Note.EVENT : message.id();
+        }
     }
 
     private SpaceTimeDiagram(Excerpt excerpt) {
         this.excerpt = excerpt;
         int participants = Math.max(1, excerpt.participants().size());
-        column = Math.max(NARROWEST, Math.min(WIDEST, (PAGE - TIME_WIDTH) / participants));
+        int longestNote = excerpt.notes().stream().mapToInt(note -> notesAt(note.time(), note.message()).length())
+                .max().orElse(0);
+        notesWidth = longestNote * CHARACTER_WIDTH;
+        column = Math.max(NARROWEST, Math.min(WIDEST, (PAGE - TIME_WIDTH - notesWidth) / participants));
     }
 
     /** The diagram as SVG. */
@@ -53,7 +63,7 @@ public final class SpaceTimeDiagram {
         int bottom = arrows() + ROW;
         List<Html> lifelines = excerpt.participants().stream().map(name -> Html.of("%s%s",
                 text("head middle", x(name), TOP - 16, name), line("", x(name), TOP - 8, x(name), bottom))).toList();
-        return Svg.of(excerpt.title(), Math.max(PAGE / 2, TIME_WIDTH + column * excerpt.participants().size()),
+        return Svg.of(excerpt.title(), Math.max(PAGE / 2, notesX() + notesWidth),
                 bottom + ROW / 2, List.of(Html.of("<defs>%s%s%s%s</defs>\n", Html.of(TIP, "blue"), Html.of(TIP, "teal"),
                         Html.of(TIP, "purple"), new Html(CROSS)), text("quiet", 8, TOP - 16, "time (s)"), lifelines,
                         drawn));
@@ -66,8 +76,12 @@ public final class SpaceTimeDiagram {
             message.received().forEach(time -> ends.add(new End(time, message, End.What.RECEIVED)));
             message.dropped().forEach(time -> ends.add(new End(time, message, End.What.DROPPED)));
         }
-        ends.sort(Comparator.comparingLong(End::time).thenComparing(end -> end.message().id())
-                .thenComparing(End::what));
+        for (Excerpt.Note note : excerpt.notes()) {
+            if (note.message() == Excerpt.Note.EVENT) {
+                ends.add(new End(note.time(), null, End.What.EVENT));
+            }
+        }
+        ends.sort(Comparator.comparingLong(End::time).thenComparing(End::id).thenComparing(End::what));
         return ends;
     }
 
@@ -79,12 +93,17 @@ public final class SpaceTimeDiagram {
         for (End end : ends()) {
             TimedMessage message = end.message();
             boolean sameTime = before != null && before.time() == end.time();
-            y += sameTime && before.message().id() == message.id() ? 0 : ROW;
+            if (!sameTime || before.id() != end.id()) {
+                y += ROW;
+                drawNotes(end, y);
+            }
             if (!sameTime) {
                 drawn.add(text("quiet", 8, y + 4, Excerpt.seconds(end.time())));
             }
             before = end;
-            if (end.what() != End.What.SENT) {
+            if (end.what() == End.What.EVENT) {
+                drawn.add(line("", TIME_WIDTH, y, notesX() - 8, y));
+            } else if (end.what() != End.What.SENT) {
                 arrow(end.what() == End.What.DROPPED ? "red" : color(message), message, sent.get(message.id()),
                         x(message.dest()), y);
             } else if (message.lost()) {
@@ -94,6 +113,22 @@ public final class SpaceTimeDiagram {
             }
         }
         return y;
+    }
+
+    private void drawNotes(End end, int y) {
+        String notes = notesAt(end.time(), end.id());
+        if (!notes.isEmpty()) {
+            drawn.add(text("note", notesX(), y + 4, notes));
+        }
+    }
+
+    private String notesAt(long time, long message) {
+        return excerpt.notes().stream().filter(note -> note.time() == time && note.message() == message)
+                .map(Excerpt.Note::text).collect(Collectors.joining(", "));
+    }
+
+    private int notesX() {
+        return TIME_WIDTH + column * excerpt.participants().size();
     }
 
     private int x(String name) {

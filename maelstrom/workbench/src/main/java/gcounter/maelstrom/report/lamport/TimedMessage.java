@@ -2,6 +2,7 @@ package gcounter.maelstrom.report.lamport;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.cluster.net.Message;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.Names;
@@ -15,11 +16,19 @@ import java.util.concurrent.TimeUnit;
  * @param body     the body, a JSON object
  * @param received when it was delivered; twice for a duplicate
  * @param dropped  when it was dropped on arrival
+ * @param newest   for a store's stale answer, the key's newest value at that time; otherwise null
  */
 public record TimedMessage(long id, String src, String dest, @JsonRawValue String body, long sent, List<Long> received,
-                           @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Long> dropped) {
+                           @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Long> dropped,
+                           @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode newest) {
     public TimedMessage {
         dropped = dropped == null ? List.of() : dropped;
+    }
+
+    /** A message that is not a stale answer. */
+    public TimedMessage(long id, String src, String dest, String body, long sent, List<Long> received,
+                        List<Long> dropped) {
+        this(id, src, dest, body, sent, received, dropped, null);
     }
 
     /**
@@ -34,7 +43,7 @@ public record TimedMessage(long id, String src, String dest, @JsonRawValue Strin
     private static TimedMessage of(MessageLog.Entry entry, long start) {
         Message message = entry.message();
         return new TimedMessage(entry.id(), message.src(), message.dest(), message.text(), micros(entry.sent() - start),
-                times(entry.received(), start), times(entry.dropped(), start));
+                times(entry.received(), start), times(entry.dropped(), start), message.newest());
     }
 
     private static List<Long> times(List<Long> times, long start) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,10 +32,24 @@ class ExcerptTest {
     void anOperationIsItsClientsMessagesAndWhatItsNodeSaidToServersMeanwhile() {
         JsonNode operation = new ObjectMapper().valueToTree(
                 Map.of("client", "c1", "node", "n0", "invoked", 100, "completed", 200));
-        Excerpt excerpt = Excerpt.ofOperations("t", MESSAGES, List.of(operation), 10);
+        Excerpt excerpt = Excerpt.ofOperation(MESSAGES, MissingNode.getInstance(), 0, operation, 10);
         assertThat(ids(excerpt)).containsExactly(0L, 1L, 3L, 5L, 6L);
         assertThat(excerpt.participants()).containsExactly("c1", "n0", "n1", "seq-kv");
         assertThat(excerpt.left()).isZero();
+    }
+
+    @Test
+    void aWrongOperationComesWithItsRequestTheContradictedOneAndTheEvidence() throws Exception {
+        JsonNode results = new ObjectMapper().readTree("""
+                {"cause": {"operation": 9, "steps": [{"time": 130, "message": 4, "note": "late"}]},
+                 "workload": {"check": {"violations": [{"operation": 9,
+                     "against": {"client": "c1", "node": "n0", "invoked": 195, "completed": 200}}]}}}""");
+        JsonNode operation = new ObjectMapper().valueToTree(
+                Map.of("client", "c2", "node", "n0", "invoked", 250, "completed", 300));
+        assertThat(ids(Excerpt.ofOperation(MESSAGES, results, 8, operation, 10))).containsExactly(2L, 7L);
+        assertThat(ids(Excerpt.ofOperation(MESSAGES, results, 9, operation, 10))).containsExactly(0L, 2L, 4L, 6L, 7L);
+        assertThat(ids(Excerpt.ofOperation(MESSAGES, results, 9, operation, 1))).containsExactly(4L);
+        assertThat(ids(Excerpt.ofCause(MESSAGES, results))).containsExactly(4L);
     }
 
     @Test

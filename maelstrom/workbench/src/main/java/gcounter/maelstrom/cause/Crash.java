@@ -1,0 +1,66 @@
+package gcounter.maelstrom.cause;
+
+import com.google.common.collect.Lists;
+import gcounter.maelstrom.cause.trace.Delivery;
+import gcounter.maelstrom.cause.trace.Packet;
+import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.cluster.net.Names;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Evidence on a node that crashed: a repeated message that it did not outlive, or else its last messages. */
+final class Crash {
+    private static final int LAST_MESSAGES = 4;
+
+    private Crash() {
+    }
+
+    /** @param time when the workbench noticed the crash */
+    static Cause explain(Trace trace, String node, long time) {
+        Step crash = Step.event(time, node, "has failed");
+        List<Delivery> deliveries = trace.receivedBy(node, time);
+        // The node reads its input in order, so it outlived everything before the last request that it answered.
+        int lastAnswered = -1;
+        for (int i = 0; i < deliveries.size(); i++) {
+            Packet packet = deliveries.get(i).packet();
+            if (Names.isClient(packet.src()) && !packet.replies().isEmpty()) {
+                lastAnswered = i;
+            }
+        }
+        Map<Packet, Delivery> firstReplies = new HashMap<>();
+        Set<String> outlivedTypes = new HashSet<>();
+        for (int i = 0; i < deliveries.size(); i++) {
+            Packet reply = deliveries.get(i).packet();
+            if (reply.request() == null || firstReplies.putIfAbsent(reply.request(), deliveries.get(i)) == null) {
+                continue;
+            }
+            if (i < lastAnswered) {
+                outlivedTypes.add(reply.type());
+            } else if (!outlivedTypes.contains(reply.type())) {
+                Cause cause = secondReply(firstReplies.get(reply.request()), deliveries.get(i), crash);
+                return cause.ambiguousIf(!outlivedTypes.isEmpty());
+            }
+        }
+        return lastMessages(trace, node, crash);
+    }
+
+    private static Cause secondReply(Delivery first, Delivery second, Step crash) {
+        List<Step> steps = List.of(Step.of(first.packet().request()), Step.of(first, "the first reply"),
+                Step.of(second, "the second reply"), crash);
+        return new Cause("crash-on-duplicate", crash.who() + " failed after it got a second reply to one request",
+                steps, "The network may duplicate messages. Ignore a reply that nothing waits for.");
+    }
+
+    private static Cause lastMessages(Trace trace, String node, Step crash) {
+        List<Step> steps = new ArrayList<>(List.of(crash));
+        Lists.reverse(trace.packets()).stream()
+                .filter(packet -> packet.src().equals(node) || packet.dest().equals(node))
+                .limit(LAST_MESSAGES).map(Step::of).forEach(steps::add);
+        return new Cause(Unexplained.KIND, "No message shows a known cause. These are the last ones of " + node, steps,
+                "Look at its stderr, in node-logs/" + node + ".log.");
+    }
+}

@@ -1,0 +1,67 @@
+package gcounter.maelstrom.cause;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Iterables;
+import gcounter.maelstrom.cluster.net.MessageLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Builds the command that repeats a test with its seed and some other flags. */
+final class Rerun {
+    /** A word of a command line with a shell's single quotes. */
+    private static final Pattern WORD = Pattern.compile("(?:[^ '\\\\]++|'[^']*+'|\\\\.)++");
+    /** The number of messages differs from run to run. */
+    private static final double MARGIN = 1.5;
+    private static final long SHORTEST_SECONDS = 5;
+
+    private final JsonNode results;
+    private final List<String> flags;
+    private final List<String> nodeArguments;
+
+    /** @param command the command line of the test, quoted for a shell */
+    Rerun(String command, JsonNode results) {
+        this.results = results;
+        List<String> words = WORD.matcher(command).results().map(MatchResult::group).toList();
+        flags = new ArrayList<>(words.stream().takeWhile(word -> !word.equals("--")).toList());
+        nodeArguments = words.subList(flags.size(), words.size());
+        remove("--test-count");
+        set("--seed", results.at("/test/seed").asText());
+    }
+
+    Rerun set(String flag, String value) {
+        remove(flag);
+        flags.add(flag);
+        flags.add(value);
+        return this;
+    }
+
+    private void remove(String flag) {
+        flags.removeIf(word -> word.startsWith(flag + "="));
+        for (int at = flags.indexOf(flag); at >= 0; at = flags.indexOf(flag)) {
+            flags.subList(at, Math.min(at + 2, flags.size())).clear();
+        }
+    }
+
+    /** Keeps all messages. If no journal holds that many, it shortens the test, and then lowers its rate. */
+    Rerun withJournal() {
+        double needed = Math.max(MessageLog.DEFAULT_KEPT, MARGIN * results.at("/net/all/msg-count").asLong());
+        if (needed > MessageLog.MAX_KEPT) {
+            long seconds = results.at("/test/time-limit").asLong();
+            double fittingSeconds = seconds * (MessageLog.MAX_KEPT / needed);
+            long shorter = Math.min(seconds, Math.max(SHORTEST_SECONDS, (long) fittingSeconds));
+            remove("--warm-up"); // it may not exceed the time limit
+            set("--time-limit", Long.toString(shorter));
+            if (fittingSeconds < shorter) {
+                double rate = results.at("/rate/achieved").asDouble(results.at("/test/rate").asDouble());
+                set("--rate", Long.toString((long) Math.ceil(rate * fittingSeconds / shorter)));
+            }
+        }
+        return set("--keep-messages", Long.toString((long) Math.min(needed, MessageLog.MAX_KEPT)));
+    }
+
+    String command() {
+        return String.join(" ", Iterables.concat(flags, nodeArguments));
+    }
+}

@@ -1,0 +1,81 @@
+package gcounter.maelstrom.cause;
+
+import com.google.common.collect.Lists;
+import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.Delivery;
+import gcounter.maelstrom.cause.trace.Packet;
+import gcounter.maelstrom.cause.trace.StoreLog;
+import gcounter.maelstrom.cause.trace.Trace;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Evidence that a read is low because seq-kv answered from an old state. Stale answers are normal, so they count only
+ * if the node had no later answer for the key, and if their numbers add up to the read or to its error.
+ */
+final class StaleAnswer {
+    static final String KIND = "stale-answer";
+    static final String ADVICE = "To read the newest state, first write a value that was never written before.";
+
+    private StaleAnswer() {
+    }
+
+    static Optional<Cause> find(Trace trace, WrongRead read) {
+        StoreLog store = trace.store();
+        Call call = read.call();
+        List<Packet> answers = trace.receivedBy(read.node(), call.end()).stream().map(Delivery::packet)
+                .filter(packet -> packet.id() < call.reply().id() && store.revealsAmount(packet)).toList();
+        // Concurrent operations get later answers. So the node may have replied at any point since the request.
+        boolean concurrent = trace.calls().stream()
+                .anyMatch(other -> other.node().equals(call.node()) && other.overlaps(call));
+        Map<StoreLog.Key, Packet> latest = new LinkedHashMap<>();
+        Packet guilty = null;
+        for (int i = 0; i < answers.size(); i++) {
+            latest.put(StoreLog.Key.of(answers.get(i).request()), answers.get(i));
+            boolean isLast = i == answers.size() - 1;
+            boolean mayHaveReplied = isLast || concurrent && !answers.get(i + 1).isDeliveredBy(call.begin());
+            boolean showsFalseBarrier = guilty != null && !guilty.request().type().equals("read");
+            if (mayHaveReplied && !showsFalseBarrier && addsUp(store, latest.values(), read)) {
+                guilty = Collections.max(latest.values(), Comparator.comparingLong(store::lagOf));
+            }
+        }
+        if (guilty != null) {
+            return Optional.of(cause(store, answers, guilty, read));
+        }
+        // A node that caches values, or mixes the answers of concurrent reads, leaves no exact sum.
+        if (read.isFinal() && latest.values().stream().mapToLong(store::lagOf).sum() >= read.minError()) {
+            Packet stalest = Collections.max(latest.values(), Comparator.comparingLong(store::lagOf));
+            return Optional.of(cause(store, answers, stalest, read).ambiguousIf(true));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean addsUp(StoreLog store, Collection<Packet> answers, WrongRead read) {
+        long lag = answers.stream().mapToLong(store::lagOf).sum();
+        long sum = answers.stream().mapToLong(store::amountIn).sum();
+        boolean isTheValue = sum == read.call().value() && lag >= read.minError();
+        return isTheValue || read.isOffBy(lag) && read.hasDistinctiveError();
+    }
+
+    private static Cause cause(StoreLog store, List<Packet> answers, Packet stale, WrongRead read) {
+        List<Step> steps = new ArrayList<>(List.of(Step.of(stale.request()), read.step()));
+        store.lastWriteBefore(stale).ifPresent(write -> steps.add(Step.of(write.request(), "the write it missed")));
+        if (stale.request().type().equals("read")) {
+            steps.add(Step.of(stale));
+        } else {
+            steps.add(Step.of(stale, "stale: a " + stale.request().type() + " that changes nothing is no barrier"));
+            Lists.reverse(answers).stream()
+                    .filter(answer -> answer.id() < stale.request().id() && answer.type().equals("read_ok"))
+                    .filter(answer -> store.amountIn(answer) == store.amountIn(stale))
+                    .findFirst().ifPresent(answer -> steps.add(Step.of(answer)));
+        }
+        String finding = stale.src() + " answered " + read.node() + " from an old state, as it may";
+        return new Cause(KIND, finding, steps, ADVICE);
+    }
+}

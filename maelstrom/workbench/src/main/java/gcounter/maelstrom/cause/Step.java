@@ -1,0 +1,71 @@
+package gcounter.maelstrom.cause;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.Delivery;
+import gcounter.maelstrom.cause.trace.Packet;
+import gcounter.maelstrom.report.lamport.MessageLabels;
+import gcounter.maelstrom.report.lamport.TimedMessage;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One line of evidence: a message, or an event such as a kill. Immutable.
+ *
+ * @param time    in microseconds since the test began
+ * @param message the id in {@code messages.jsonl}, or null if that file does not have it
+ * @param who     sender and receiver
+ * @param note    why it matters; may be empty
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Step(long time, Long message, String who, String what, String note) {
+    /** An event comes after the messages of the same duty cycle. */
+    static final Comparator<Step> ORDER = Comparator.comparingLong(Step::time)
+            .thenComparing(Step::message, Comparator.nullsLast(Comparator.naturalOrder()));
+
+    /** A message at the time of sending, with a note on what the network or the store did to it. */
+    static Step of(Packet packet) {
+        return of(packet, fate(packet));
+    }
+
+    static Step of(Packet packet, String note) {
+        return of(new Delivery(packet.sent(), packet), note);
+    }
+
+    /** A message at the time of its arrival. */
+    static Step of(Delivery delivery, String note) {
+        Packet packet = delivery.packet();
+        String label = MessageLabels.inText(packet.message().body());
+        return new Step(delivery.time(), packet.id(), packet.src() + " → " + packet.dest(), label, note);
+    }
+
+    /** The reply to a successful read. The history supplies it if the journal can't. */
+    static Step ofRead(Call read, String note) {
+        if (read.isAcknowledged()) {
+            return of(read.reply(), note);
+        }
+        return new Step(read.end(), null, read.node() + " → " + read.client(), "read_ok " + read.value(), note);
+    }
+
+    /** A request and its first reply, if it has one. */
+    static List<Step> ofExchange(Packet request) {
+        return Stream.concat(Stream.of(request), request.replies().stream().limit(1)).map(Step::of).toList();
+    }
+
+    static Step event(long time, String who, String what) {
+        return new Step(time, null, who, what, "");
+    }
+
+    private static String fate(Packet packet) {
+        TimedMessage message = packet.message();
+        if (!packet.isDelivered()) {
+            return message.dropped().isEmpty() ? "never arrived" : "blocked by a fault";
+        } else if (packet.isStale()) {
+            return "stale: the newest value is " + MessageLabels.value(message.newest());
+        } else if (message.received().size() > 1) {
+            return "delivered twice";
+        }
+        return "";
+    }
+}

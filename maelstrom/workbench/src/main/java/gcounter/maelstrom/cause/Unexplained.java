@@ -1,0 +1,108 @@
+package gcounter.maelstrom.cause;
+
+import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.cluster.net.Names;
+import gcounter.maelstrom.workload.History;
+import gcounter.maelstrom.workload.Operation;
+import gcounter.maelstrom.workload.Outcome;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The facts about a wrong read that no message explains: the last right read at its node, and the first wrong one. */
+final class Unexplained {
+    static final String KIND = "unknown";
+
+    private Unexplained() {
+    }
+
+    /**
+     * @param reads    the wrong reads; at least one
+     * @param searched whether the journal has all messages up to them
+     */
+    static Cause describe(Trace trace, List<WrongRead> reads, boolean searched) {
+        WrongRead first = Collections.min(reads, Comparator.comparingLong(read -> read.call().end()));
+        ReadsBefore before = new ReadsBefore(trace.history(), first);
+        trace.history().replay(before);
+        List<Step> steps = new ArrayList<>(List.of(first.step()));
+        if (before.lastRight != ReadsBefore.NONE) {
+            steps.add(Step.ofRead(trace.call(before.lastRight), "read " + before.lastRight + " is the last right one"));
+        }
+        if (before.firstBehind != ReadsBefore.NONE) {
+            String note = "read " + before.firstBehind + " lacks acknowledged adds, as do all later ones";
+            steps.add(Step.ofRead(trace.call(before.firstBehind), note));
+        }
+        String finding = "The reads at " + first.node() + " went wrong here";
+        if (!searched) {
+            return new Cause(KIND, finding, steps, "").about(first.call());
+        }
+        return new Cause(KIND, "No message shows a known cause. " + finding, steps, advice(trace, first))
+                .about(first.call());
+    }
+
+    private static String advice(Trace trace, WrongRead read) {
+        boolean isolated = trace.receivedBy(read.node(), read.call().end()).stream()
+                .allMatch(delivery -> Names.isClient(delivery.packet().src()));
+        if (isolated && read.isFinal() && read.isLow() && trace.nodes().size() > 1) {
+            return read.node() + " received nothing from other nodes or a store. Each add has to reach every node.";
+        }
+        return "Check what the node did in that time. If the test passes with --concurrency 1, look for a race between "
+                + "requests.";
+    }
+
+    /**
+     * Follows the reads of one node up to a wrong one. Reads may lag, so no check rejects them when an add gets lost.
+     * Before a low final read, the last right one is therefore the last that had all acknowledged adds.
+     */
+    private static final class ReadsBefore implements History.Visitor {
+        private static final int NONE = -1;
+
+        private final History history;
+        private final WrongRead wrong;
+        private final Map<Integer, Long> acknowledgedAtBegin = new HashMap<>();
+        private long acknowledged;
+        private int lastRight = NONE;
+        private int firstBehind = NONE;
+        private boolean done;
+
+        ReadsBefore(History history, WrongRead wrong) {
+            this.history = history;
+            this.wrong = wrong;
+        }
+
+        @Override
+        public void begun(int row) {
+            done |= row == wrong.call().row();
+            if (!done && history.operation(row) == Operation.READ
+                    && history.node(row) == history.node(wrong.call().row())) {
+                acknowledgedAtBegin.put(row, acknowledged);
+            }
+        }
+
+        @Override
+        public void ended(int row) {
+            Long expected = acknowledgedAtBegin.remove(row);
+            if (done || history.outcome(row) != Outcome.OK) {
+                return;
+            }
+            if (history.operation(row) == Operation.ADD) {
+                acknowledged += history.value(row);
+            } else if (expected != null) {
+                onRead(row, expected);
+            }
+        }
+
+        private void onRead(int row, long expected) {
+            boolean isBehind = wrong.isFinal() && wrong.isLow() && history.value(row) < expected;
+            if (!isBehind) {
+                lastRight = row;
+                firstBehind = NONE;
+            } else if (firstBehind == NONE) {
+                firstBehind = row;
+            }
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package gcounter.maelstrom.cause;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
+import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.Packet;
+import gcounter.maelstrom.cause.trace.StoreLog;
+import gcounter.maelstrom.cause.trace.Trace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Evidence that a node left a peer or a key out of a read, because its request got no reply. The read must fit that:
+ * it is no higher than the adds of all other nodes, and the missing ones cover its error.
+ */
+final class UnreachablePeer {
+    private UnreachablePeer() {
+    }
+
+    static Optional<Cause> find(Trace trace, WrongRead read) {
+        Call call = read.call();
+        Set<String> types = typesSentInReads(trace, read.node());
+        List<Packet> unanswered = trace.sentDuring(call).stream()
+                .filter(packet -> types.contains(packet.type()) && isUnanswered(trace, packet, call))
+                .filter(packet -> !ownersBehind(trace, packet).isEmpty())
+                .sorted(Comparator.comparing(packet -> !packet.isExchangeLost())).toList();
+        Set<String> missing = new HashSet<>();
+        for (Packet request : unanswered) {
+            missing.addAll(ownersBehind(trace, request));
+            if (fits(trace, read, ownersBehind(trace, request)) || fits(trace, read, missing)) {
+                return Optional.of(cause(request, read));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The types of request that most reads cause. Gossip on a timer falls into a read only by chance. */
+    private static Set<String> typesSentInReads(Trace trace, String node) {
+        Multiset<String> types = HashMultiset.create();
+        List<Call> reads = trace.readsAt(node);
+        for (Call read : reads) {
+            trace.sentDuring(read).stream().filter(packet -> packet.request() == null).map(Packet::type).distinct()
+                    .forEach(types::add);
+        }
+        types.entrySet().removeIf(type -> type.getCount() <= reads.size() / 2);
+        return types.elementSet();
+    }
+
+    private static boolean isUnanswered(Trace trace, Packet request, Call read) {
+        if (request.isDelivered() && request.replies().isEmpty()) { // the peer may answer without in_reply_to
+            return Lists.reverse(trace.receivedBy(read.node(), read.end())).stream()
+                    .takeWhile(delivery -> delivery.time() >= request.sent())
+                    .noneMatch(delivery -> delivery.packet().src().equals(request.dest()));
+        }
+        return request.replies().stream().noneMatch(reply -> reply.isDeliveredBy(read.end()));
+    }
+
+    /** The nodes whose adds the reply would have brought: the peer itself, or the writers of the key. */
+    private static Set<String> ownersBehind(Trace trace, Packet request) {
+        if (request.isBetweenNodes()) {
+            return Set.of(request.dest());
+        }
+        if (!request.type().equals("read") || !request.isExchangeLost()) {
+            return Set.of();
+        }
+        return trace.store().writes().stream().filter(write -> write.key().equals(StoreLog.Key.of(request)))
+                .map(StoreLog.Write::node).collect(Collectors.toSet());
+    }
+
+    private static boolean fits(Trace trace, WrongRead read, Set<String> missing) {
+        Call call = read.call();
+        long leftOut = 0;
+        long least = 0;
+        long most = 0;
+        for (String node : trace.nodes()) {
+            if (missing.contains(node)) {
+                leftOut += trace.requestedSum(node, call.end());
+            } else {
+                least += trace.acknowledgedSum(node, call.begin());
+                most += trace.requestedSum(node, call.end());
+            }
+        }
+        return leftOut >= read.minError() && call.value() >= least && call.value() <= most;
+    }
+
+    private static Cause cause(Packet request, WrongRead read) {
+        List<Step> steps = new ArrayList<>(List.of(Step.of(read.call().request()), read.step()));
+        if (request.isExchangeLost()) {
+            steps.addAll(Step.ofExchange(request));
+        } else {
+            steps.add(Step.of(request, "no reply before the read ended"));
+        }
+        String finding = read.node() + " answered a read without a reply from " + request.dest()
+                + ", and the value lacks that part";
+        return new Cause("unreachable-peer", finding, steps,
+                "A missing reply is not 0. Use the last total that you saw, or answer with an error.");
+    }
+}

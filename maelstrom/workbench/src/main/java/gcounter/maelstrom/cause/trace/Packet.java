@@ -1,0 +1,107 @@
+package gcounter.maelstrom.cause.trace;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import gcounter.maelstrom.cluster.net.Names;
+import gcounter.maelstrom.report.lamport.TimedMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A message of the journal, parsed, and linked to its request and its replies. */
+public final class Packet {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final TimedMessage message;
+    private final JsonNode body;
+    private final List<Packet> replies = new ArrayList<>(1);
+    private Packet request;
+
+    Packet(TimedMessage message) {
+        this.message = message;
+        this.body = parse(message.body());
+    }
+
+    private static JsonNode parse(String body) {
+        try {
+            return JSON.readTree(body);
+        } catch (JsonProcessingException e) {
+            return MissingNode.getInstance(); // the network passes a body on without decoding its strings
+        }
+    }
+
+    void addReply(Packet reply) {
+        replies.add(reply);
+        reply.request = this;
+    }
+
+    public TimedMessage message() {
+        return message;
+    }
+
+    public long id() {
+        return message.id();
+    }
+
+    public String src() {
+        return message.src();
+    }
+
+    public String dest() {
+        return message.dest();
+    }
+
+    public long sent() {
+        return message.sent();
+    }
+
+    public String type() {
+        return body.path("type").asText();
+    }
+
+    public JsonNode field(String name) {
+        return body.path(name);
+    }
+
+    /** The whole numbers in the body by their paths, without the ids of messages. */
+    public Map<String, Long> numbers() {
+        return Fields.of(body);
+    }
+
+    /** The message that this one answers, or null. */
+    public Packet request() {
+        return request;
+    }
+
+    /** A request that arrived twice may have two replies. */
+    public List<Packet> replies() {
+        return replies;
+    }
+
+    public boolean isStale() {
+        return message.newest() != null;
+    }
+
+    public boolean isBetweenNodes() {
+        return Stream.of(src(), dest()).noneMatch(name -> Names.isClient(name) || Names.isService(name));
+    }
+
+    public boolean isDelivered() {
+        return !message.received().isEmpty();
+    }
+
+    public boolean isDeliveredBy(long time) {
+        return isDelivered() && message.received().get(0) <= time;
+    }
+
+    /** Whether the network kept this request from being answered: it lost the request, or each reply. */
+    public boolean isExchangeLost() {
+        if (replies.isEmpty()) {
+            return !isDelivered();
+        }
+        return replies.stream().noneMatch(Packet::isDelivered);
+    }
+}

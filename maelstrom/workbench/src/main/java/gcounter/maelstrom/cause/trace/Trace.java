@@ -1,0 +1,196 @@
+package gcounter.maelstrom.cause.trace;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import gcounter.maelstrom.cluster.fault.FaultKind;
+import gcounter.maelstrom.cluster.net.Names;
+import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.workload.History;
+import gcounter.maelstrom.workload.Operation;
+import gcounter.maelstrom.workload.Outcome;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** The messages, operations and kills of a test, as far as its journal reaches. */
+public final class Trace {
+    private static final double NANOS = 1e9;
+
+    private final History history;
+    private final List<String> nodes;
+    private final List<Packet> packets;
+    private final ListMultimap<String, Packet> bySender = ArrayListMultimap.create();
+    private final ListMultimap<String, Delivery> byReceiver = ArrayListMultimap.create();
+    private final List<Call> calls = new ArrayList<>();
+    private final ListMultimap<String, Call> adds = ArrayListMultimap.create();
+    private final ListMultimap<String, Call> reads = ArrayListMultimap.create();
+    private final List<Kill> kills = new ArrayList<>();
+    private final StoreLog store;
+
+    /** The moment at which a fault killed a node. */
+    public record Kill(String node, long time) {
+    }
+
+    private record RequestId(String src, String dest, String msgId) {
+    }
+
+    /** @param results the content of {@code results.json} */
+    public Trace(JsonNode results, History history, List<TimedMessage> messages) {
+        this.history = history;
+        nodes = results.at("/test/nodes").valueStream().map(JsonNode::asText).toList();
+        packets = messages.stream().map(Packet::new).toList();
+        indexPackets();
+        linkReplies();
+        indexCalls();
+        for (JsonNode fault : results.path("faults")) {
+            if (fault.path("fault").asText().equals(FaultKind.KILL.toString())) {
+                long time = TimeUnit.NANOSECONDS.toMicros(Math.round(fault.path("begin").asDouble() * NANOS));
+                fault.path("nodes").forEach(node -> kills.add(new Kill(node.asText(), time)));
+            }
+        }
+        store = new StoreLog(packets, adds);
+    }
+
+    private void indexPackets() {
+        List<Delivery> deliveries = new ArrayList<>();
+        for (Packet packet : packets) {
+            bySender.put(packet.src(), packet);
+            packet.message().received().forEach(time -> deliveries.add(new Delivery(time, packet)));
+        }
+        deliveries.sort(Comparator.comparingLong(Delivery::time));
+        deliveries.forEach(delivery -> byReceiver.put(delivery.packet().dest(), delivery));
+    }
+
+    /**
+     * A node may reuse an id, or send none. So a reply belongs to the request with its id that arrived last. Requests
+     * that arrived together are answered in order.
+     */
+    private void linkReplies() {
+        Map<RequestId, NavigableMap<Long, Deque<Packet>>> arrivals = new HashMap<>();
+        for (Packet packet : packets) {
+            JsonNode inReplyTo = packet.field("in_reply_to");
+            RequestId answered = new RequestId(packet.dest(), packet.src(), inReplyTo.asText(""));
+            var latest = arrivals.getOrDefault(answered, Collections.emptyNavigableMap()).floorEntry(packet.sent());
+            if (latest != null && (inReplyTo.isNumber() || Names.isService(packet.src()))) {
+                Deque<Packet> requests = latest.getValue();
+                requests.getFirst().addReply(packet);
+                if (requests.size() > 1) {
+                    requests.removeFirst();
+                }
+                continue;
+            }
+            RequestId id = new RequestId(packet.src(), packet.dest(), packet.field("msg_id").asText(""));
+            for (long time : packet.message().received()) {
+                var byTime = arrivals.computeIfAbsent(id, added -> new TreeMap<>());
+                byTime.computeIfAbsent(time, added -> new ArrayDeque<>(1)).add(packet);
+            }
+        }
+    }
+
+    /** The journal has the clients' requests in the order of the history. */
+    private void indexCalls() {
+        for (Packet packet : packets) {
+            int row = calls.size();
+            if (row < history.size() && packet.src().equals("c" + history.client(row))) {
+                Call call = call(row, packet);
+                calls.add(call);
+                if (call.operation() == Operation.ADD) {
+                    adds.put(call.node(), call);
+                } else {
+                    reads.put(call.node(), call);
+                }
+            }
+        }
+    }
+
+    /** Any operation of the history, even one beyond the journal. */
+    public Call call(int row) {
+        return row < calls.size() ? calls.get(row) : call(row, null);
+    }
+
+    private Call call(int row, Packet request) {
+        Outcome outcome = history.outcome(row);
+        long begin = TimeUnit.NANOSECONDS.toMicros(history.invoked(row));
+        long end = outcome == Outcome.OPEN ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.toMicros(history.completed(row));
+        return new Call(row, "c" + history.client(row), nodes.get(history.node(row)), history.operation(row), outcome,
+                history.value(row), begin, end, request);
+    }
+
+    public History history() {
+        return history;
+    }
+
+    public List<String> nodes() {
+        return nodes;
+    }
+
+    public StoreLog store() {
+        return store;
+    }
+
+    public List<Kill> kills() {
+        return kills;
+    }
+
+    /** All messages in the order of sending. */
+    public List<Packet> packets() {
+        return packets;
+    }
+
+    /** The operations whose requests are in the journal. */
+    public List<Call> calls() {
+        return calls;
+    }
+
+    public List<Call> addsAt(String node) {
+        return adds.get(node);
+    }
+
+    public List<Call> readsAt(String node) {
+        return reads.get(node);
+    }
+
+    public List<Packet> sentBy(String node) {
+        return bySender.get(node);
+    }
+
+    /** The messages that an operation's node sent to nodes and services between the request and its end. */
+    public List<Packet> sentDuring(Call call) {
+        List<Packet> sent = sentBy(call.node());
+        int first = -1 - Collections.binarySearch(sent, call.request(), Comparator.comparingLong(Packet::id));
+        return sent.subList(first, sent.size()).stream()
+                .takeWhile(packet -> packet.sent() <= call.end() && !call.request().equals(packet.request()))
+                .filter(packet -> !Names.isClient(packet.dest()))
+                .toList();
+    }
+
+    /** The messages that a node received until a time, in the order of arrival. */
+    public List<Delivery> receivedBy(String node, long time) {
+        return byReceiver.get(node).stream().takeWhile(delivery -> delivery.time() <= time).toList();
+    }
+
+    /** The sum of the adds that a node had acknowledged at a time. */
+    public long acknowledgedSum(String node, long time) {
+        return addsAt(node).stream().filter(add -> add.isAcknowledged() && add.end() <= time)
+                .mapToLong(Call::value).sum();
+    }
+
+    /** The sum of the adds that a node had received at a time. */
+    public long requestedSum(String node, long time) {
+        return addsAt(node).stream().filter(add -> add.begin() <= time).mapToLong(Call::value).sum();
+    }
+
+    /** The number of other adds with the same delta that were open at the same node. Their messages look alike. */
+    public long twinsOf(Call add) {
+        return addsAt(add.node()).stream().filter(other -> other.value() == add.value() && other.overlaps(add)).count();
+    }
+}

@@ -1,0 +1,35 @@
+package gcounter.maelstrom.cause;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RerunTest {
+    private static Rerun rerun(String command, long messages) {
+        return new Rerun(command, new ObjectMapper().valueToTree(Map.of(
+                "test", Map.of("seed", -7, "time-limit", 60, "rate", 30_000),
+                "net", Map.of("all", Map.of("msg-count", messages)))));
+    }
+
+    @Test
+    void replacesFlagsAndLeavesTheArgumentsOfTheNodeAlone() {
+        Rerun rerun = rerun("m test --bin 'Al'\\''s -- node' --deltas=small --seed 1 --test-count 9 -- --seed ''", 0);
+        assertThat(rerun.set("--deltas", "large").command())
+                .isEqualTo("m test --bin 'Al'\\''s -- node' --seed -7 --deltas large -- --seed ''");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "100, --keep-messages 50000",
+        "100000, --keep-messages 150000",
+        "900000, --time-limit 22 --keep-messages 500000",
+        "7000000, --time-limit 5 --rate 17143 --keep-messages 500000",
+    })
+    void changesNoMoreThanTheJournalNeeds(long messages, String flags) {
+        assertThat(rerun("m test", messages).withJournal().command()).isEqualTo("m test --seed -7 " + flags);
+    }
+}
