@@ -3,6 +3,7 @@ package gcounter.maelstrom.cause;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.PeerField;
 import gcounter.maelstrom.cause.trace.StoreLog;
@@ -42,14 +43,20 @@ final class AppliedTwice {
         Packet first = writes.get(0).request();
         List<Step> steps = new ArrayList<>(List.of(Step.of(add.request(), "operation " + add.row()),
                 Step.of(first, "applied"), Step.of(writes.get(1).request(), "applied again"), read.step()));
-        steps.add(Step.of(first.replies().get(0)));
-        if (first.replies().size() > 1) {
-            steps.add(Step.of(first.replies().get(1), "answers a duplicate"));
-        }
+        first.replies().stream().limit(2).map(AppliedTwice::arrival).forEach(steps::add);
         Cause cause = new Cause(KIND, add.node() + " wrote one delta to " + first.dest() + " twice", steps,
                 "A CAS may have been applied even if its reply is lost or an error. Let each node write its whole "
                 + "total to a key of its own, so that a retry is harmless.");
-        return Optional.of(cause.ambiguousIf(trace.twinsOf(add) > 0));
+        return Optional.of(cause.ambiguousIf(trace.hasTwin(add)));
+    }
+
+    /** The order of arrival matters, because the error for a duplicate may overtake the first reply. */
+    private static Step arrival(Packet reply) {
+        if (!reply.isDelivered()) {
+            return Step.of(reply);
+        }
+        String note = reply.type().equals("error") ? "arrives, for a duplicate of the CAS" : "arrives";
+        return Step.of(new Delivery(reply.message().received().get(0), reply), note);
     }
 
     /** Finds deltas that a node received more often than their sender did, and that add up to the read's error. */

@@ -42,7 +42,7 @@ final class FailedCas {
                 + store.addedBy(add.node()) + " in all, and it acknowledged "
                 + trace.acknowledgedSum(add.node(), Long.MAX_VALUE);
         String advice = "Send add_ok only after cas_ok. If a CAS fails, read the key again and retry.";
-        return Optional.of(new Cause("failed-cas", finding, steps, advice).ambiguousIf(trace.twinsOf(add) > 0));
+        return Optional.of(new Cause("failed-cas", finding, steps, advice).ambiguousIf(trace.hasTwin(add)));
     }
 
     /** The node may carry the delta while it serves a concurrent add. */

@@ -37,8 +37,7 @@ final class NoTimeout {
         }
         List<Packet> later = requests.stream()
                 .filter(packet -> packet.id() > lost.id() && packet.dest().equals(lost.dest())).toList();
-        List<Call> others = trace.calls().stream()
-                .filter(other -> other.node().equals(call.node()) && other.overlaps(call)).toList();
+        List<Call> others = trace.concurrentWith(call);
         // Without retries, each further loss costs one more operation.
         long laterLosses = later.stream().filter(Packet::isExchangeLost).count();
         long otherFailures = others.stream().filter(other -> other.outcome() != Outcome.OK).count();

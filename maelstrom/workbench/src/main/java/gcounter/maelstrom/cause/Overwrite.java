@@ -7,7 +7,10 @@ import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.workload.Operation;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Evidence that a write destroyed a part of the counter in the store. */
@@ -16,24 +19,33 @@ final class Overwrite {
     }
 
     static Optional<Cause> find(Trace trace, WrongRead read) {
-        StoreLog store = trace.store();
-        long stored = 0;
-        StoreLog.Write firstLowering = null;
-        for (StoreLog.Write write : store.writes()) {
-            if (write.answer().sent() <= read.call().end()) {
-                stored += write.growth();
-                if (write.growth() < 0 && firstLowering == null) {
-                    firstLowering = write;
-                }
-            }
-        }
+        List<StoreLog.Write> writes = trace.store().writes().stream()
+                .takeWhile(write -> write.answer().sent() <= read.call().end()).toList();
+        long stored = writes.stream().mapToLong(StoreLog.Write::growth).sum();
         if (stored >= read.call().value() + read.minError()) {
             return Optional.empty(); // the store had all that the read lacks
         }
-        if (firstLowering == null) {
-            return lostUpdate(trace, read);
+        return lastingLowering(writes).map(write -> lowered(trace, write, read)).or(() -> lostUpdate(trace, read));
+    }
+
+    /** The first write that lowered a key. A node's late write does not count if the node's next one repairs it. */
+    private static Optional<StoreLog.Write> lastingLowering(List<StoreLog.Write> writes) {
+        Map<StoreLog.Key, StoreLog.Write> newest = new HashMap<>();
+        Map<StoreLog.Key, StoreLog.Write> unrepaired = new LinkedHashMap<>();
+        for (StoreLog.Write write : writes) {
+            StoreLog.Write previous = newest.getOrDefault(write.key(), write);
+            boolean isLate = previous.node().equals(write.node()) && previous.request().id() > write.request().id();
+            if (!isLate) {
+                if (write.growth() < 0) {
+                    return Optional.of(write);
+                }
+                newest.put(write.key(), write);
+                unrepaired.remove(write.key());
+            } else if (write.growth() < 0) {
+                unrepaired.putIfAbsent(write.key(), write);
+            }
         }
-        return Optional.of(lowered(trace, firstLowering, read));
+        return unrepaired.values().stream().findFirst();
     }
 
     private static Cause lowered(Trace trace, StoreLog.Write write, WrongRead read) {
@@ -44,6 +56,9 @@ final class Overwrite {
     /** Finds a write that adds a delta to a value that the key no longer had. */
     private static Optional<Cause> lostUpdate(Trace trace, WrongRead read) {
         StoreLog store = trace.store();
+        if (store.writes().stream().noneMatch(write -> write.request().type().equals("write"))) {
+            return Optional.empty();
+        }
         for (Call add : trace.calls()) {
             if (add.operation() != Operation.ADD || add.end() > read.call().end()) {
                 continue;

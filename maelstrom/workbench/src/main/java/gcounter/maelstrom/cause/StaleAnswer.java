@@ -32,8 +32,7 @@ final class StaleAnswer {
         List<Packet> answers = trace.receivedBy(read.node(), call.end()).stream().map(Delivery::packet)
                 .filter(packet -> packet.id() < call.reply().id() && store.revealsAmount(packet)).toList();
         // Concurrent operations get later answers. So the node may have replied at any point since the request.
-        boolean concurrent = trace.calls().stream()
-                .anyMatch(other -> other.node().equals(call.node()) && other.overlaps(call));
+        boolean concurrent = !trace.concurrentWith(call).isEmpty();
         Map<StoreLog.Key, Packet> latest = new LinkedHashMap<>();
         Packet guilty = null;
         for (int i = 0; i < answers.size(); i++) {

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cause;
 
+import gcounter.maelstrom.cause.trace.Call;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.cluster.net.Names;
 import gcounter.maelstrom.workload.History;
@@ -49,8 +50,13 @@ final class Unexplained {
         if (isolated && read.isFinal() && read.isLow() && trace.nodes().size() > 1) {
             return read.node() + " received nothing from other nodes or a store. Each add has to reach every node.";
         }
-        return "Check what the node did in that time. If the test passes with --concurrency 1, look for a race between "
-                + "requests.";
+        Call contradicted = read.contradicted();
+        if (read.isLow() && contradicted != null && !contradicted.node().equals(read.node())) {
+            return "--check-fresh demands that a read includes the adds of all nodes at once. Gossip alone can't do "
+                    + "that: each read has to ask the store or the peers.";
+        }
+        return "Check what the node did in that time. If the test passes with one client for each node "
+                + "(--concurrency 1n), look for a race between requests.";
     }
 
     /**

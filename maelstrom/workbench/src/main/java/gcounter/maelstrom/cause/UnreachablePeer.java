@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
  * it is no higher than the adds of all other nodes, and the missing ones cover its error.
  */
 final class UnreachablePeer {
+    private static final int SAMPLED_READS = 200;
+
     private UnreachablePeer() {
     }
 
@@ -43,7 +45,7 @@ final class UnreachablePeer {
     /** The types of request that most reads cause. Gossip on a timer falls into a read only by chance. */
     private static Set<String> typesSentInReads(Trace trace, String node) {
         Multiset<String> types = HashMultiset.create();
-        List<Call> reads = trace.readsAt(node);
+        List<Call> reads = trace.readsAt(node).stream().limit(SAMPLED_READS).toList();
         for (Call read : reads) {
             trace.sentDuring(read).stream().filter(packet -> packet.request() == null).map(Packet::type).distinct()
                     .forEach(types::add);

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.maelstrom.cause.Cause;
 import gcounter.maelstrom.cause.Diagnosis;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.process.Cluster;
@@ -25,8 +26,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Runs one test from the start of the nodes to the verdict. It always stops the nodes, from a shutdown hook if a signal
@@ -37,6 +42,8 @@ public final class TestRun {
     private static final long SIGNAL_MILLIS = 200;
     /** How long the shutdown hook waits for the partial report. */
     private static final long REPORT_SECONDS = 30;
+    /** Bounds the search for a cause, whose cost depends on what the nodes sent. */
+    private static final long DIAGNOSIS_SECONDS = 60;
 
     private final TestOptions options;
     private final Path directory;
@@ -214,17 +221,25 @@ public final class TestRun {
     }
 
     /** Adds the cause to the results of a test that went wrong. A failure is printed, and the verdict stands. */
-    private void diagnose(TestRecord recorded, TestResults results) {
+    private void diagnose(TestRecord recorded, TestResults results) throws InterruptedException {
         if (results.valid() == Verdict.VALID || results.valid() == Verdict.UNKNOWN && recorded.interrupted()) {
             return;
         }
-        try {
+        JsonNode json = StoredResults.of(results.map()).json();
+        FutureTask<Optional<Cause>> search = new FutureTask<>(() -> {
             List<TimedMessage> messages = TimedMessage.of(recorded.messages(), recorded.start());
-            JsonNode json = StoredResults.of(results.map()).json();
-            Diagnosis diagnosis = new Diagnosis(json, recorded.history(), messages, options.command());
-            diagnosis.cause().ifPresent(cause -> results.map().put("cause", cause));
-        } catch (RuntimeException | OutOfMemoryError e) {
-            console.line("The search for the cause failed: " + e + ".");
+            return new Diagnosis(json, recorded.history(), messages, options.command()).cause();
+        });
+        Thread thread = new Thread(search, "diagnosis");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            search.get(DIAGNOSIS_SECONDS, TimeUnit.SECONDS).ifPresent(cause -> results.map().put("cause", cause));
+        } catch (ExecutionException e) {
+            console.line("The search for the cause failed: " + e.getCause() + ".");
+        } catch (TimeoutException e) {
+            console.line("The search for the cause was given up after " + DIAGNOSIS_SECONDS + " s. Try a shorter test, "
+                    + "or fewer clients.");
         }
     }
 

@@ -46,7 +46,7 @@ class WorkloadCheckTest {
     @Test
     void aWrongSumIsTheFirstReason() {
         timeline.add(5, Outcome.OK).finalRead(4);
-        assertThat(check(RuleSet.ALL).reason()).contains("final reads");
+        assertThat(check(RuleSet.ALL).reason()).contains("final read is wrong");
         assertThat(check(RuleSet.ALL).details().get("reads-below-own-adds").toString())
                 .contains("valid?=false");
     }

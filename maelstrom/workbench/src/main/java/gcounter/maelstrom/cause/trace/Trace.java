@@ -189,8 +189,13 @@ public final class Trace {
         return addsAt(node).stream().filter(add -> add.begin() <= time).mapToLong(Call::value).sum();
     }
 
-    /** The number of other adds with the same delta that were open at the same node. Their messages look alike. */
-    public long twinsOf(Call add) {
-        return addsAt(add.node()).stream().filter(other -> other.value() == add.value() && other.overlaps(add)).count();
+    /** The other operations that were open at the same node at the same time. */
+    public List<Call> concurrentWith(Call call) {
+        return calls.stream().filter(other -> other.node().equals(call.node()) && other.overlaps(call)).toList();
+    }
+
+    /** Whether another add with the same delta was open at the same node. Their messages look alike. */
+    public boolean hasTwin(Call add) {
+        return addsAt(add.node()).stream().anyMatch(other -> other.value() == add.value() && other.overlaps(add));
     }
 }

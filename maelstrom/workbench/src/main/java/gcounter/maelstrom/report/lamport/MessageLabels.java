@@ -9,7 +9,7 @@ import java.util.Set;
 public final class MessageLabels {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int LONGEST = 30;
-    private static final int LONGEST_IN_TEXT = 44;
+    private static final int LONGEST_IN_TEXT = 60;
     private static final int LONGEST_VALUE = 20;
     private static final String[] FIELDS = {"key", "delta", "value", "code"};
     private static final Set<String> ROUTINE = Set.of("type", "msg_id", "in_reply_to", "node_id", "node_ids");
