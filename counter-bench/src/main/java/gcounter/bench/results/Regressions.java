@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -49,6 +50,8 @@ public final class Regressions {
     private final List<Change> changes;
     private final Set<String> remarks = new LinkedHashSet<>();
     private final Set<String> unjudged = new TreeSet<>();
+    /** The labels of benchmarks, by the condition that prevents their comparison. */
+    private final Map<String, List<String>> incomparable = new TreeMap<>();
     private int shared;
 
     /** @param percent the largest acceptable slowdown; 0 or more */
@@ -57,6 +60,8 @@ public final class Regressions {
         this.threshold = 1 + percent / PERCENT;
         this.labels = new Labels(before.scores(), now.scores());
         this.changes = judge(pair(before.scores(), now.scores()));
+        incomparable.forEach((condition, names) ->
+                remarkOn("Not compared, because the runs differ in " + condition, names));
         remarkOn("Figures without a verdict", unjudged);
         remark(before.environment(), now.environment());
     }
@@ -102,8 +107,7 @@ public final class Regressions {
         }
         Optional<String> obstacle = old.conditions().obstacle(now.conditions());
         if (obstacle.isPresent()) {
-            remarks.add(labels.of(old) + " can't be compared, because the runs differ in " + obstacle.get()
-                    + ": measure both with the same command.");
+            incomparable.computeIfAbsent(obstacle.get(), unseen -> new ArrayList<>()).add(labels.of(old));
             return List.of(withoutRatio(old, now, old.decisive()));
         }
         List<String> judged = old.judged();

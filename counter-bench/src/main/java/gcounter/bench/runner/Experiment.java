@@ -73,8 +73,15 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     /** Builds the variants, and returns the same plan for all of them. */
     public Experiment with(List<Variant> wanted, Path home, Consumer<String> console)
             throws IOException, InterruptedException, Revision.BuildException {
-        boolean hasBaselines = cases().stream().filter(one -> wanted.size() == 1 || isNamed(one))
-                .anyMatch(one -> one.isWholeNode() && one.params().containsKey("node") && !one.resultKey().isProduct());
+        List<BenchmarkCase> baselines = cases().stream()
+                .filter(one -> isNamed(one) || wanted.size() == 1)
+                .filter(one -> !one.resultKey().isProduct()).toList();
+        boolean hasRevisions = wanted.stream().anyMatch(variant -> !variant.revision().isEmpty());
+        if (hasRevisions && !baselines.stream().allMatch(BenchmarkCase::isWholeNode)) {
+            console.accept("bench: --rev replaces only the node's classes in this benchmark; the code of its baselines"
+                    + " is today's on all sides");
+        }
+        boolean hasBaselines = baselines.stream().anyMatch(one -> one.params().containsKey("node"));
         List<BuiltVariant> built = BuiltVariant.of(wanted, hasBaselines, home, console);
         return new Experiment(arguments, selections, built, profile, rule);
     }

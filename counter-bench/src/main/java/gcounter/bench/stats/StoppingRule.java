@@ -1,11 +1,10 @@
 package gcounter.bench.stats;
 
-import gcounter.bench.experiment.Rounds;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * Decides when a comparison has had enough rounds. {@link Rounds} applies it, for sweeps and benchmarks alike.
+ * Decides when a comparison has had enough rounds. It serves sweeps and benchmarks alike.
  *
  * <p>Stopping as soon as an interval excludes 1 would find differences that don't exist, because some interval among
  * many does so by chance. So the rule looks at the width of an interval, and not at its position. The exception is a

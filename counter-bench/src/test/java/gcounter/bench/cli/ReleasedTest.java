@@ -64,6 +64,7 @@ class ReleasedTest {
         int status = bench("report", "--out", directory.toString(), results("20e1b48", "experiment"));
 
         assertThat(status).as(text.toString()).isZero();
-        assertThat(directory.resolve("report.txt")).content().contains("while cold", "once warm", "of c1", "20e1b48");
+        assertThat(directory.resolve("report.txt")).content()
+                .contains("while cold", "Once warm, c1 takes 57 % more", "20e1b48");
     }
 }
