@@ -12,33 +12,34 @@ final class ReplyEncoder {
 
     private static final Phrase REPLY = Phrase.of(StreamOutbox.REPLY);
     private static final Phrase ADD_OK = Phrase.of(StreamOutbox.ADD_OK);
-    private static final Phrase READ_OK = Phrase.of(StreamOutbox.READ_OK);
     private static final Phrase END = Phrase.of(StreamOutbox.END);
 
     private final ByteBuilder buffer;
     private final Phrase header;
+    /** The end of a {@code read_ok}, after its id. Many reads in a row get the same value. */
+    private final byte[] readOkEnd = Arrays.copyOf(StreamOutbox.READ_OK, ROOM);
+    private int readOkEndLength;
+    private long readOkValue = -1;
 
-    /** Fixed text with its first four words. HotSpot compiles the fields of a constant record into the code. */
+    /** Fixed text with its first three words. HotSpot compiles the fields of a constant record into the code. */
     @SuppressWarnings("ArrayRecordComponent") // phrases are never compared or changed
-    private record Phrase(byte[] text, long first, long second, long third, long fourth) {
-        private static final int MAX_IN_WORDS = 4 * Long.BYTES;
+    private record Phrase(byte[] text, int length, long first, long second, long third) {
+        private static final int MAX_IN_WORDS = 3 * Long.BYTES;
 
         static Phrase of(byte[] text) {
             byte[] padded = Arrays.copyOf(text, MAX_IN_WORDS);
-            return new Phrase(text, Words.get(padded, 0), Words.get(padded, 8), Words.get(padded, 16),
-                    Words.get(padded, 24));
+            return new Phrase(text, text.length, Words.get(padded, 0), Words.get(padded, 8), Words.get(padded, 16));
         }
 
         int put(byte[] bytes, int at) {
-            if (text.length > MAX_IN_WORDS) {
-                System.arraycopy(text, 0, bytes, at, text.length);
+            if (length > MAX_IN_WORDS) {
+                System.arraycopy(text, 0, bytes, at, length);
             } else {
                 Words.put(bytes, at, first);
                 Words.put(bytes, at + 8, second);
                 Words.put(bytes, at + 16, third);
-                Words.put(bytes, at + 24, fourth);
             }
-            return at + text.length;
+            return at + length;
         }
     }
 
@@ -57,15 +58,19 @@ final class ReplyEncoder {
 
     /** Both numbers are 0 or more. */
     void readOk(Client client, long inReplyTo, long value) {
+        if (value != readOkValue) {
+            int valueEnd = Words.putDecimal(readOkEnd, StreamOutbox.READ_OK.length, value);
+            readOkEndLength = END.put(readOkEnd, valueEnd);
+            readOkValue = value;
+        }
         byte[] bytes = reserve(client);
         int at = putStart(bytes, client, inReplyTo);
-        at = READ_OK.put(bytes, at);
-        at = Words.putDecimal(bytes, at, value);
-        buffer.setLength(END.put(bytes, at));
+        System.arraycopy(readOkEnd, 0, bytes, at, readOkEndLength);
+        buffer.setLength(at + readOkEndLength);
     }
 
     private byte[] reserve(Client client) {
-        return buffer.reserve(header.text.length + client.quotedLength() + ROOM);
+        return buffer.reserve(header.length + client.quotedLength() + ROOM);
     }
 
     private int putStart(byte[] bytes, Client client, long inReplyTo) {

@@ -112,27 +112,21 @@ public final class ShapeScanner {
 
     private int number(byte[] bytes, int at, Then hole) {
         long word = Words.get(bytes, at);
-        int digits = Words.countDigits(word);
-        if (digits == 0 || (digits > 1 && (byte) word == '0')) {
+        int inWord = Words.countDigits(word);
+        int digits = inWord;
+        while (inWord == Long.BYTES && digits < TokenScanner.MAX_DIGITS) {
+            inWord = Words.countDigits(Words.get(bytes, at + digits));
+            digits += inWord;
+        }
+        if (digits == 0 || digits > TokenScanner.MAX_DIGITS || (digits > 1 && (byte) word == '0')) {
             return NO_MATCH;
         }
-        long value = Words.parseDigits(word, digits);
-        if (digits == Long.BYTES) {
-            while (digits < TokenScanner.MAX_DIGITS && isDigit(bytes[at + digits])) {
-                value = value * 10 + bytes[at + digits] - '0';
-                digits++;
-            }
-        }
         if (hole == Then.MESSAGE_ID) {
-            messageId = value;
+            messageId = Words.parseDecimal(bytes, at, digits);
         } else if (hole == Then.DELTA) {
-            delta = value;
+            delta = digits == 1 ? bytes[at] - '0' : Words.parseDecimal(bytes, at, digits);
         }
         return at + digits;
-    }
-
-    private static boolean isDigit(byte b) {
-        return b >= '0' && b <= '9';
     }
 
     private void submit(byte[] bytes, ClientTable clients, RequestSink sink) {

@@ -33,10 +33,10 @@ final class Step {
         secondMask = Words.get(padded, Long.BYTES);
     }
 
-    /** Whether the literal bytes are at this place. Reads {@link #MAX_LITERAL} bytes. */
+    /** Whether the literal bytes are at this place. May read {@link #MAX_LITERAL} bytes. */
     boolean matches(byte[] bytes, int at) {
         return (Words.get(bytes, at) & firstMask) == firstWord
-                && (Words.get(bytes, at + Long.BYTES) & secondMask) == secondWord;
+                && (length <= Long.BYTES || (Words.get(bytes, at + Long.BYTES) & secondMask) == secondWord);
     }
 
     /** Compares literal and hole. Equal words have equal lengths, because no request has a byte of 0. */

@@ -55,8 +55,17 @@ final class Words {
         return Long.numberOfTrailingZeros(failures & HIGH_BITS) >>> 3;
     }
 
+    /** Converts 1 to 18 digits. May read seven bytes after them. */
+    static long parseDecimal(byte[] bytes, int at, int digits) {
+        if (digits <= Long.BYTES) {
+            return parseDigits(get(bytes, at), digits);
+        }
+        int leading = digits - Long.BYTES;
+        return parseDecimal(bytes, at, leading) * NINE_DIGITS + parseDigits(get(bytes, at + leading), Long.BYTES);
+    }
+
     /** Converts the first 1 to 8 bytes of a word, which are digits. Each multiplication joins neighbouring groups. */
-    static long parseDigits(long word, int count) {
+    private static long parseDigits(long word, int count) {
         long digits = (word ^ ZEROS) << (Long.SIZE - Byte.SIZE * count);
         long pairs = (digits * 10 + (digits >>> 8)) & 0x00FF_00FF_00FF_00FFL;
         long fours = (pairs * 100 + (pairs >>> 16)) & 0x0000_FFFF_0000_FFFFL;
