@@ -13,6 +13,7 @@ import org.openjdk.jcstress.infra.results.J_Result;
 /**
  * Four requests pass through a lane with two places. Each has to be drained as it was put, although the handler reuses
  * its place as soon as possible. The result has one digit for each column of each request, in their order.
+ * The handler sleeps while the lane is full, so a lost wake-up ends in a time-out.
  */
 @JCStressTest
 @Outcome(id = "111222333444", expect = Expect.ACCEPTABLE, desc = "Each request as it was put.")

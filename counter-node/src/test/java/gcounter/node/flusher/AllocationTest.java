@@ -8,14 +8,18 @@ import gcounter.node.handler.RequestHandler;
 import gcounter.node.handler.Warnings;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
+import gcounter.node.wire.ClientTable;
+import gcounter.node.wire.ShapeScanner;
 import gcounter.node.wire.StreamOutbox;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What an add allocates from the bytes of its line to the bytes of its acknowledgement: nothing. What is left is what a
@@ -30,22 +34,24 @@ class AllocationTest {
     private final Flusher flusher = new Flusher(intake, new StreamOutbox(out), System::nanoTime, new Random(1),
             new FlusherSettings(false, false, GROUP, GROUP, TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1)),
             null);
-    private final RequestHandler handler = new RequestHandler(
-            new Submitter(intake, intake.lane(0), System::nanoTime, 1 << 20),
-            new Warnings(System.err, System::nanoTime));
+    private final Submitter submitter = new Submitter(intake, intake.lane(0), System::nanoTime, 1 << 20);
+    private final RequestHandler handler = new RequestHandler(submitter, new Warnings(System.err, System::nanoTime));
+    private final ShapeScanner shapes = new ShapeScanner();
+    private final ClientTable clients = new ClientTable(null);
 
-    @Test
-    void allocatesNothingForAnAdd() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void allocatesNothingForAnAdd(boolean byShapes) throws IOException {
         byte[] init = line("c0", "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}");
         byte[] add = line("c1", "{\"type\":\"add\",\"delta\":3,\"msg_id\":123456}");
         handler.line(init, 0, init.length);
         turn();
         turn();
-        group(add);
+        group(add, byShapes);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < GROUPS; i++) {
-            group(add);
+            group(add, byShapes);
         }
         long bytes = threads.getCurrentThreadAllocatedBytes() - before;
         assertThat(flusher.value()).isEqualTo(3L * GROUP * (GROUPS + 1));
@@ -53,10 +59,14 @@ class AllocationTest {
     }
 
     /** A group of adds comes in, is committed, and is acknowledged. */
-    private void group(byte[] add) throws IOException {
+    private void group(byte[] add, boolean byShapes) throws IOException {
+        byte[] input = Arrays.copyOf(add, 2 * add.length);
+        input[add.length] = '\n';
         handler.startBatch();
         for (int i = 0; i < GROUP; i++) {
-            handler.line(add, 0, add.length);
+            if (!byShapes || shapes.scan(input, 0, add.length + 1, clients, submitter) == 0) {
+                handler.line(add, 0, add.length);
+            }
         }
         handler.endBatch();
         turn();

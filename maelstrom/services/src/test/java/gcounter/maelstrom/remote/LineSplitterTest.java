@@ -41,6 +41,26 @@ class LineSplitterTest {
     }
 
     @Test
+    void keepsTheLimitForAReceiverThatFramesLinesItself() {
+        channel.pipeline().addFirst(new LineSplitter(5, new LineSplitter.Receiver() {
+            @Override
+            public void line(byte[] bytes, int offset, int length) {
+                lines.add("split");
+            }
+
+            @Override
+            public int lines(byte[] bytes, int offset, int limit) {
+                String offered = new String(bytes, offset, limit - offset, StandardCharsets.US_ASCII);
+                String whole = offered.substring(0, offered.lastIndexOf('\n') + 1);
+                whole.lines().forEach(lines::add);
+                return offset + whole.length();
+            }
+        }));
+        assertThatThrownBy(() -> send("one\n".repeat(501) + "abcdef\n")).hasMessage("a line may have 5 bytes");
+        assertThat(lines).hasSize(501).containsOnly("split", "one");
+    }
+
+    @Test
     void doesNotAskForInputWhileReadingIsSwitchedOff() {
         channel.config().setAutoRead(false);
         channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
