@@ -25,10 +25,10 @@ final class AppliedTwice {
     private AppliedTwice() {
     }
 
-    /** Finds two writes for one add, at a node whose writes add more than its clients asked for. */
+    /** Finds two writes for one add, at a node whose writes add more than it acknowledged. */
     static Optional<Cause> inStore(Trace trace, WrongRead read) {
         return Cause.clearest(trace.nodes().stream()
-                .filter(node -> trace.store().addedBy(node) > trace.requestedSum(node, Long.MAX_VALUE))
+                .filter(node -> trace.store().addedBy(node) > trace.acknowledgedSum(node, Long.MAX_VALUE))
                 .flatMap(node -> trace.addsAt(node).stream())
                 .filter(add -> add.value() > 0 && add.begin() <= read.call().end())
                 .map(add -> examine(trace, add, read)));

@@ -68,7 +68,7 @@ public final class Diagnosis {
 
     private Cause ofWrongReads(List<WrongRead> reads) {
         Stream<WrongRead> recorded = reads.stream().filter(read -> read.call().isAcknowledged());
-        Optional<Cause> found = Cause.clearest(recorded.map(this::ofRead));
+        Optional<Cause> found = Cause.clearest(recorded.map(read -> ofRead(read, reads.get(0))));
         if (found.isPresent() && !found.get().ambiguous()) {
             return found.get();
         }
@@ -84,9 +84,13 @@ public final class Diagnosis {
                 new Rerun(command, results).set("--deltas", "large").command());
     }
 
-    private Optional<Cause> ofRead(WrongRead read) {
+    /** @param named the read that the verdict names */
+    private Optional<Cause> ofRead(WrongRead read, WrongRead named) {
         List<Evidence> kinds = read.isLow() ? OF_LOW_READS : OF_HIGH_READS;
         Optional<Cause> found = Cause.clearest(kinds.stream().map(kind -> kind.find(trace, read)));
+        if (named.isFinal() && !read.isFinal()) { // a mere suspicion about an earlier read says little about this one
+            found = found.filter(cause -> !cause.ambiguous());
+        }
         return found.map(cause -> cause.about(read.call()));
     }
 

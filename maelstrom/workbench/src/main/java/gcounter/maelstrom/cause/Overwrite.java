@@ -21,8 +21,7 @@ final class Overwrite {
     static Optional<Cause> find(Trace trace, WrongRead read) {
         List<StoreLog.Write> writes = trace.store().writes().stream()
                 .takeWhile(write -> write.answer().sent() <= read.call().end()).toList();
-        long stored = writes.stream().mapToLong(StoreLog.Write::growth).sum();
-        if (stored >= read.call().value() + read.minError()) {
+        if (trace.store().amountAt(read.call().end()) >= read.call().value() + read.minError()) {
             return Optional.empty(); // the store had all that the read lacks
         }
         return lastingLowering(writes).map(write -> lowered(trace, write, read)).or(() -> lostUpdate(trace, read));

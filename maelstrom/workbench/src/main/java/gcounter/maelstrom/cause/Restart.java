@@ -40,6 +40,9 @@ final class Restart {
                 .filter(answer -> answer.sent() > kill.time() && trace.store().revealsAmount(answer))
                 .filter(answer -> answer.id() < write.request().id())
                 .filter(answer -> StoreLog.Key.of(answer.request()).equals(write.key())).findFirst();
+        if (loaded.isPresent() && write.after() > 0 && trace.store().writersOf(write.key()).size() > 1) {
+            return Optional.empty(); // it did load the value, and a shared key is overwritten without a kill too
+        }
         loaded.ifPresent(answer -> steps.add(Step.of(answer)));
         if (loaded.isPresent() && loaded.get().isStale()) {
             String finding = node + " got a stale answer after its restart, and then lowered the stored value";
@@ -91,7 +94,10 @@ final class Restart {
         return Optional.of(new Cause(KIND, node + " had a lower value after its restart than before", steps, ADVICE));
     }
 
-    /** False if the node uses a service in a way that the store's log does not understand. */
+    /**
+     * Whether the node had written less than it acknowledged, and nothing since its last add. False if it uses a
+     * service in a way that the store's log does not understand.
+     */
     private static boolean isUnstored(Trace trace, Trace.Kill kill, long acknowledged) {
         List<Packet> requests = trace.sentBy(kill.node()).stream()
                 .filter(packet -> packet.sent() <= kill.time() && Names.isService(packet.dest())).toList();
@@ -99,7 +105,11 @@ final class Restart {
         if (writes.isEmpty() && !requests.isEmpty()) {
             return false;
         }
-        return writes.stream().mapToLong(write -> Math.max(0, write.growth())).sum() < acknowledged;
+        long lastAdd = lastBefore(trace.addsAt(kill.node()), kill).map(add -> add.request().id()).orElse(0L);
+        boolean wroteSince = requests.stream().filter(request -> request.id() > lastAdd)
+                .flatMap(request -> request.replies().stream())
+                .anyMatch(answer -> trace.store().revealsAmount(answer) && !answer.request().type().equals("read"));
+        return !wroteSince && writes.stream().mapToLong(write -> Math.max(0, write.growth())).sum() < acknowledged;
     }
 
     private static Optional<Call> lastBefore(List<Call> calls, Trace.Kill kill) {

@@ -29,28 +29,35 @@ final class StaleAnswer {
     static Optional<Cause> find(Trace trace, WrongRead read) {
         StoreLog store = trace.store();
         Call call = read.call();
+        if (store.amountAt(call.begin()) < call.value() + read.minError()) {
+            return Optional.empty(); // the newest state was too low as well, so a barrier would not have helped
+        }
         List<Packet> answers = trace.receivedBy(read.node(), call.end()).stream().map(Delivery::packet)
                 .filter(packet -> packet.id() < call.reply().id() && store.revealsAmount(packet)).toList();
         // Concurrent operations get later answers. So the node may have replied at any point since the request.
         boolean concurrent = !trace.concurrentWith(call).isEmpty();
         Map<StoreLog.Key, Packet> latest = new LinkedHashMap<>();
         Packet guilty = null;
+        Packet suspect = null;
         for (int i = 0; i < answers.size(); i++) {
             latest.put(StoreLog.Key.of(answers.get(i).request()), answers.get(i));
             boolean isLast = i == answers.size() - 1;
             boolean mayHaveReplied = isLast || concurrent && !answers.get(i + 1).isDeliveredBy(call.begin());
+            if (!mayHaveReplied || latest.values().stream().mapToLong(store::lagOf).sum() < read.minError()) {
+                continue;
+            }
+            suspect = Collections.max(latest.values(), Comparator.comparingLong(store::lagOf));
             boolean showsFalseBarrier = guilty != null && !guilty.request().type().equals("read");
-            if (mayHaveReplied && !showsFalseBarrier && addsUp(store, latest.values(), read)) {
-                guilty = Collections.max(latest.values(), Comparator.comparingLong(store::lagOf));
+            if (!showsFalseBarrier && addsUp(store, latest.values(), read)) {
+                guilty = suspect;
             }
         }
         if (guilty != null) {
             return Optional.of(cause(store, answers, guilty, read));
         }
         // A node that caches values, or mixes the answers of concurrent reads, leaves no exact sum.
-        if (read.isFinal() && latest.values().stream().mapToLong(store::lagOf).sum() >= read.minError()) {
-            Packet stalest = Collections.max(latest.values(), Comparator.comparingLong(store::lagOf));
-            return Optional.of(cause(store, answers, stalest, read).ambiguousIf(true));
+        if (suspect != null && read.isFinal()) {
+            return Optional.of(cause(store, answers, suspect, read).ambiguousIf(true));
         }
         return Optional.empty();
     }
@@ -58,8 +65,7 @@ final class StaleAnswer {
     private static boolean addsUp(StoreLog store, Collection<Packet> answers, WrongRead read) {
         long lag = answers.stream().mapToLong(store::lagOf).sum();
         long sum = answers.stream().mapToLong(store::amountIn).sum();
-        boolean isTheValue = sum == read.call().value() && lag >= read.minError();
-        return isTheValue || read.isOffBy(lag) && read.hasDistinctiveError();
+        return sum == read.call().value() || read.isOffBy(lag) && read.hasDistinctiveError();
     }
 
     private static Cause cause(StoreLog store, List<Packet> answers, Packet stale, WrongRead read) {

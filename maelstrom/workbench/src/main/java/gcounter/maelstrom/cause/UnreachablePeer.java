@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Evidence that a node left a peer or a key out of a read, because its request got no reply. The read must fit that:
@@ -71,8 +70,7 @@ final class UnreachablePeer {
         if (!request.type().equals("read") || !request.isExchangeLost()) {
             return Set.of();
         }
-        return trace.store().writes().stream().filter(write -> write.key().equals(StoreLog.Key.of(request)))
-                .map(StoreLog.Write::node).collect(Collectors.toSet());
+        return trace.store().writersOf(StoreLog.Key.of(request));
     }
 
     private static boolean fits(Trace trace, WrongRead read, Set<String> missing) {

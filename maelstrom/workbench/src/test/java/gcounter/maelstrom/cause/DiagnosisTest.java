@@ -12,10 +12,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each wrong node gets its own cause, and never another one. {@code -Dcause.failures=100} tries more seeds. */
+/** Each wrong node gets its own cause, and never another one. */
 @Execution(ExecutionMode.CONCURRENT)
 class DiagnosisTest {
-    private static final int FAILURES = Integer.getInteger("cause.failures", 8);
+    private static final int FAILURES = 12;
 
     /** Some mistakes show in only one test of ten. So it tries seeds until enough tests have failed. */
     @ParameterizedTest

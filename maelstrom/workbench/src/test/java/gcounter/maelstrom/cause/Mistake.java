@@ -9,7 +9,7 @@ public enum Mistake {
     CAS_AS_BARRIER(Design.SHARED_KEY, "stale-answer", "a cas that changes nothing"),
     OWN_KEYS_WITHOUT_BARRIER(Design.OWN_KEY, "stale-answer", "stale: the newest value is"),
     ACKNOWLEDGES_FAILED_CAS(Design.SHARED_KEY, "failed-cas", "error 22"),
-    WRITES_WITHOUT_CAS(Design.SHARED_KEY, "overwrite", "replaces"),
+    WRITES_WITHOUT_CAS(Design.SHARED_KEY, "overwrite", "replaces", FaultKind.KILL),
     RETRIES_APPLIED_CAS(Design.SHARED_KEY, "applied-twice", "applied again", FaultKind.LOSS, FaultKind.DUPLICATE),
     COUNTS_DUPLICATES(Design.DELTAS, "applied-twice", "arrives again", FaultKind.DUPLICATE),
     SENDS_ONCE(Design.DELTAS, "lost-gossip", "blocked by a fault", FaultKind.PARTITION),
@@ -22,8 +22,8 @@ public enum Mistake {
     ANSWERS_INIT_TWICE(Design.GOSSIP, "second-reply", "the second reply to init", FaultKind.LOSS),
     /** The faults leave many late, lost and repeated messages that are not to blame. */
     RACE(Design.GOSSIP, "unknown", "is below", FaultKind.PARTITION, FaultKind.LOSS, FaultKind.DUPLICATE),
-    /** The store gives many stale answers and errors that are not to blame. */
-    RACE_BEFORE_THE_STORE(Design.SHARED_KEY, "unknown", "is below");
+    /** There are many stale answers, errors and kills that are not to blame. */
+    RACE_BEFORE_THE_STORE(Design.SHARED_KEY, "unknown", "read_ok", FaultKind.KILL);
 
     /** How the nodes share the counter. */
     enum Design { SHARED_KEY, OWN_KEY, GOSSIP, DELTAS, ASKS_PEERS }

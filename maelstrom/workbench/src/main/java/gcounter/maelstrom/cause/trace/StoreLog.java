@@ -182,6 +182,16 @@ public final class StoreLog {
                 .findFirst();
     }
 
+    /** The amount that the stores held at a time, over all keys. */
+    public long amountAt(long time) {
+        return writes.stream().filter(write -> write.answer.sent() <= time).mapToLong(Write::growth).sum();
+    }
+
+    /** The nodes that have written a key. */
+    public Set<String> writersOf(Key key) {
+        return writes.stream().filter(write -> write.key().equals(key)).map(Write::node).collect(Collectors.toSet());
+    }
+
     /** The sum of all increases that a node's writes have caused. */
     public long addedBy(String node) {
         return writes.stream().filter(write -> write.node().equals(node) && write.growth() > 0)
