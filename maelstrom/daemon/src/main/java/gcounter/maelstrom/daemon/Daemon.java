@@ -229,6 +229,9 @@ public final class Daemon {
             listeners.forEach(listener -> listener.close().awaitUninterruptibly());
             dutyCycle.end(DutyCycle.End.FINISH);
             flusherThread.join(TimeUnit.SECONDS.toMillis(END_SECONDS));
+            for (EventLoop loop : handlers.keySet()) {
+                loop.submit(() -> { }).await(END_SECONDS, TimeUnit.SECONDS); // it has written the last answers then
+            }
             store.close();
             loops.shutdownGracefully(0, END_SECONDS, TimeUnit.SECONDS).await();
         } catch (InterruptedException e) {

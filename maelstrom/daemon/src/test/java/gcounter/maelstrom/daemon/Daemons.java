@@ -1,6 +1,7 @@
 package gcounter.maelstrom.daemon;
 
 import com.google.common.net.HostAndPort;
+import gcounter.maelstrom.cluster.service.Backend;
 import gcounter.maelstrom.remote.Credentials;
 import java.io.Closeable;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 
 /** Daemons of one cluster, in this process, each with a store of its own in memory. */
 public final class Daemons implements Closeable {
@@ -18,6 +20,7 @@ public final class Daemons implements Closeable {
     private final Map<String, HostAndPort> addresses = new LinkedHashMap<>();
     private final Map<String, Daemon> daemons = new HashMap<>();
     private Credentials tls;
+    private Function<Runnable, Backend> store = waker -> new MemoryStore(Duration.ofMinutes(10));
     private int clients = 50;
     private int idleSeconds = 60;
 
@@ -35,6 +38,11 @@ public final class Daemons implements Closeable {
 
     public Daemons idle(int seconds) {
         idleSeconds = seconds;
+        return this;
+    }
+
+    public Daemons store(Function<Runnable, Backend> backend) {
+        store = backend;
         return this;
     }
 
@@ -63,7 +71,7 @@ public final class Daemons implements Closeable {
         HostAndPort own = peers.remove(node);
         Daemon daemon = new Daemon(new DaemonOptions(node, peers, own, ANYWHERE, ANYWHERE, tls,
                 "memory", clients, 4096, idleSeconds, 0, 8),
-                waker -> new MemoryStore(Duration.ofMinutes(10)), MemoryStore.SERVICE, new Log(told::add, node),
+                store, MemoryStore.SERVICE, new Log(told::add, node),
                 reason -> told.add(node + ": " + reason));
         daemon.start();
         daemons.put(node, daemon);

@@ -7,12 +7,16 @@ import com.google.common.net.HostAndPort;
 import gcounter.maelstrom.daemon.Daemons;
 import gcounter.maelstrom.daemon.Fixtures;
 import gcounter.maelstrom.daemon.TestAuthority;
+import gcounter.maelstrom.etcd.EtcdOptions;
+import gcounter.maelstrom.etcd.EtcdStore;
 import gcounter.maelstrom.remote.Credentials;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
@@ -129,6 +133,23 @@ class HttpIT {
             assertThat(client.ask(HttpMethod.HEAD, "/openapi.json", "").get()).isEqualTo("200 ");
             daemons.stop("n0");
             client.goAway().get();
+        }
+    }
+
+    @Test
+    void aStreamThatWaitsForTheStoreGetsItsResponseBeforeTheEnd() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            List<URI> members = List.of(URI.create("http://127.0.0.1:" + silent.getLocalPort()));
+            EtcdOptions etcd = new EtcdOptions(members, "c/", Duration.ofSeconds(1), false);
+            Credentials me = withTls();
+            daemons.stop("n0");
+            daemons.store(waker -> new EtcdStore(etcd, waker, (kind, sentence) -> { })).start("n0");
+            try (Http2Client client = new Http2Client(address(), me)) {
+                CompletableFuture<String> add = client.ask(HttpMethod.POST, "/v1/counter/add", "{\"delta\":3}");
+                client.ask(HttpMethod.GET, "/readyz", "").get(); // the add has arrived before it
+                daemons.stop("n0");
+                assertThat(add.get()).startsWith("503 ");
+            }
         }
     }
 
