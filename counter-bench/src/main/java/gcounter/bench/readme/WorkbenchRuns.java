@@ -88,8 +88,11 @@ public final class WorkbenchRuns {
     }
 
     public Results daemon(String command) throws IOException, InterruptedException {
+        String launcher = home.resolve("maelstrom/counterd").toString();
+        // In a clone, the first start builds the daemon. The load would not wait for that.
+        start(DAEMON + "-build", List.of(launcher, "--version")).waitFor();
         String address = "127.0.0.1:" + freePort();
-        Process daemon = start(DAEMON, List.of(home.resolve("maelstrom/counterd").toString(), "--listen", address));
+        Process daemon = start(DAEMON, List.of(launcher, "--listen", address));
         Score score;
         try {
             String output = workbench(List.of("load", "--connect", "n0=" + address), LOAD_FLAGS, DAEMON + "-load");
