@@ -16,7 +16,7 @@ import java.util.List;
  * Messages without any further effect are dropped: an answer whose id nobody holds, a call that changes nothing and
  * whose answer nobody waits for, and a barrier that nobody waits for.
  *
- * <p><b>The store</b> keeps the promises that the README assumes, and no others. Changes have one order and run on the
+ * <p><b>The store</b> keeps the promises that the proof assumes, and no others. Changes have one order and run on the
  * newest state. An operation that changes nothing may be answered from any state since its process's last change. This
  * is weaker than Maelstrom's store, where a process never sees a state older than one it has read. Such an answer
  * affects no other step, so making it and delivering it are one step, which is tried with every state that it may come
