@@ -225,6 +225,11 @@
           </plugin>
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <package.zip>${maven.multiModuleProjectDirectory}/target/gcounter-${project.version}.zip</package.zip>
+              </systemPropertyVariables>
+            </configuration>
           </plugin>
           <plugin>
             <!-- Builds the package: a .tar.gz and a .zip. -->

@@ -43,6 +43,8 @@
         <include>README.md</include>
         <include>*/README.md</include>
         <include>*/doc/*</include>
+        <include>maelstrom/*/README.md</include>
+        <include>maelstrom/*/doc/*</include>
         <include>counter-bench/results/report.*</include>
         <include>counter-bench/results/plots/*</include>
       </includes>
