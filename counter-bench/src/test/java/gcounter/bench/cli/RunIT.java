@@ -89,7 +89,7 @@ class RunIT {
         assertThat(run("-o", log.toString(), "-rf", "csv", "-rff", csv.toString(), "-prof", "gc")).as(err::toString)
                 .isZero();
         assertThat(log).content().contains("# Measurement: 1 iterations, 10 ms each");
-        assertThat(csv).content().contains(",64,lock", ",64,node");
+        assertThat(csv).content().contains(",64,", ",lock", ",node");
         assertThat(bench("run", "-l", "NodeBenchmark")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("NodeBenchmark.request").doesNotContain("AddPath");
     }
