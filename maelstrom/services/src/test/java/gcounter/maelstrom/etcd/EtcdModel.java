@@ -1,5 +1,6 @@
 package gcounter.maelstrom.etcd;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KeyValue;
@@ -144,10 +145,14 @@ final class EtcdModel {
         return erased;
     }
 
-    /** The total in a slot; 0 if there is none. */
+    /** The total in a slot; 0 if there is none. A restore may bring back a value that announces further slots. */
     long total(String key) throws IOException {
         KeyValue slot = values.get(key);
-        return slot == null ? 0 : CanonicalJson.value(slot.getValue().toByteArray()).path("total").longValue();
+        if (slot == null) {
+            return 0;
+        }
+        JsonNode value = CanonicalJson.value(slot.getValue().toByteArray());
+        return Math.max(value.path("total").longValue(), value.path("atLeast").longValue());
     }
 
     long shortestKeyLife() {
