@@ -16,7 +16,7 @@ import org.jctools.queues.MessagePassingQueue;
 
 /**
  * The single consumer of the handlers' requests, and the only writer of the {@link Replica} and the output. In each
- * turn it drains the intake, starts a commit if one is due, checks its timers, and writes its output with one call.
+ * turn it drains the intake, starts a commit if one is due, checks its timers, and writes its output.
  * One thread at a time runs it: {@link DutyCycle} sees to that. Init has to come before the first request.
  */
 public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.Sink {

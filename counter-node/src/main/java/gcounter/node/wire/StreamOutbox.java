@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Encodes messages into one buffer, which {@link #flush()} writes with a single call. Above a MiB it writes earlier.
+ * Encodes messages into one buffer, which {@link #flush()} writes with a single call. Near 64 KiB it writes earlier.
  * While nobody reads a full pipe, the write blocks: that is the back-pressure. Used by the flusher thread alone.
  */
 public final class StreamOutbox implements Outbox {
     private static final int INITIAL_BUFFER = 1 << 16;
-    /** Leaves room for one more message in a buffer of a MiB. */
-    private static final int FULL_BUFFER = (1 << 20) - (1 << 12);
+    /** A write of this size fits into a pipe, so the flusher encodes the next part while the reader takes this one. */
+    private static final int FULL_BUFFER = INITIAL_BUFFER - 512;
     /** A write of so many bytes is the sign of a flood. */
     private static final int LARGE_WRITE = 1 << 12;
 

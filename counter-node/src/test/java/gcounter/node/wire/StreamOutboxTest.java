@@ -49,26 +49,26 @@ class StreamOutboxTest {
     void writesAllMessagesOfATurnAtOnce() throws IOException {
         outbox.identify("n0");
         Client client = new Client("c1");
-        for (int i = 0; i < 10_000; i++) {
+        for (int i = 0; i < 700; i++) {
             outbox.readOk(client, i, i);
         }
         assertThat(stream.writes).isZero();
         outbox.flush();
         assertThat(stream.writes).isEqualTo(1);
-        assertThat(messages()).hasSize(10_000);
+        assertThat(messages()).hasSize(700);
         outbox.flush();
         assertThat(stream.writes).isEqualTo(1);
     }
 
     @Test
-    void writesEarlierAboveAMebibyte() throws IOException {
+    void writesNoMoreAtOnceThanAPipeHolds() throws IOException {
         outbox.identify("n0");
         Client client = new Client("c1");
         for (int i = 0; i < 100_000; i++) {
             outbox.error(client, i, 0, "a text of some length, so that this comes to more than ten mebibytes in all");
-            assertThat(stream.largest).isLessThanOrEqualTo(1 << 20);
+            assertThat(stream.largest).isLessThanOrEqualTo(1 << 16);
         }
-        assertThat(stream.writes).isBetween(10, 20);
+        assertThat(stream.writes).isBetween(160, 320);
         outbox.flush();
         assertThat(messages()).hasSize(100_000);
     }
