@@ -55,7 +55,7 @@ final class CalibrateCommand implements Callable<Integer> {
     private static final String BENCHMARK = "NodeBenchmark -p node=counter -p mix=mixed -p window=4096"
             + " -jvmArgsAppend -D" + NodeBenchmark.WARM_ONLY + "=true";
     /** Half the usual iterations are enough for the larger slowdown. */
-    private static final String SHORT_BENCHMARK = BENCHMARK + " -i 10";
+    private static final String SHORT_BENCHMARK = BENCHMARK + " -i 30";
 
     @Option(names = "--same", paramLabel = "N", defaultValue = "20",
             description = "How often to compare the node with itself. Default: ${DEFAULT-VALUE}")
@@ -156,7 +156,7 @@ final class CalibrateCommand implements Callable<Integer> {
         Profile profile = calibration.equals(EXPLAINED) ? Profile.cpu : null;
         String[] jmh = (profile == null ? BENCHMARK : SHORT_BENCHMARK).split(" ");
         Experiment experiment = new Experiment(List.of(), List.of(new CommandLineOptions(jmh)),
-                List.of(variant("a", SAME), variant("b", calibration)), profile,
+                List.of(variant("a", 0, calibration), variant("b", calibration.percent(), calibration)), profile,
                 StoppingRule.within(isDone ? Duration.ZERO : budget));
         PrintStream silence = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         if (!isDone) {
@@ -168,8 +168,9 @@ final class CalibrateCommand implements Callable<Integer> {
         return answers;
     }
 
-    private static BuiltVariant variant(String name, Calibration calibration) {
-        String agent = Handicap.option(calibration.percent() / PERCENT, calibration.equals(BURSTS));
+    /** Both sides have the agent, at the same interval, because its look at the clock takes CPU time too. */
+    private static BuiltVariant variant(String name, int extraPercent, Calibration calibration) {
+        String agent = Handicap.option(extraPercent / PERCENT, calibration.equals(BURSTS));
         return new BuiltVariant(name, null, new NodeJvm(null, agent));
     }
 }

@@ -174,10 +174,14 @@ public final class Driver {
         return replyTimes.nanos;
     }
 
-    /** Returns what the node has done since the last call. That includes its work while others had their turns. */
+    /**
+     * Returns what the node has done since the last call. That includes its work while others had their turns, but not
+     * its compiler threads: they reach rarely used code late, and that cost does not recur.
+     */
     Lap lap() {
         Lap before = laps;
-        laps = new Lap(cpuNanos(), answered);
+        CpuClock.Reading cpu = cpuClock.read();
+        laps = new Lap(cpu.total() - cpu.compiling(), answered);
         return new Lap(laps.cpuNanos - before.cpuNanos, laps.answered - before.answered);
     }
 

@@ -32,7 +32,7 @@ import org.openjdk.jmh.annotations.Warmup;
  */
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 10, time = 300, timeUnit = TimeUnit.MILLISECONDS) // the node is compiled after two million adds
-@Measurement(iterations = 20, time = 100, timeUnit = TimeUnit.MILLISECONDS)
+@Measurement(iterations = 60, time = 30, timeUnit = TimeUnit.MILLISECONDS)
 public class NodeBenchmark extends DrivenBenchmark {
     /** A system property of the fork. If it is true, {@code coldCpu} is not measured, which saves time. */
     public static final String WARM_ONLY = "bench.warmOnly";
