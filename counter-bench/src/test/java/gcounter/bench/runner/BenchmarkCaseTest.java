@@ -2,6 +2,7 @@ package gcounter.bench.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.wholenode.NodeBenchmark;
 import gcounter.maelstrom.program.NodeJvm;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
@@ -78,7 +80,8 @@ class BenchmarkCaseTest {
         List<BenchmarkCase> both = List.of(node(Map.of("node", "counter")), node(Map.of("node", "mutex")));
         Options options = fork(new CommandLineOptions("-wi", "3"), both.get(0), both.get(1));
         assertThat(options.getWarmupIterations().get()).isEqualTo(6);
-        assertThat(options.getMeasurementIterations().get()).isEqualTo(40);
+        int annotated = NodeBenchmark.class.getAnnotation(Measurement.class).iterations();
+        assertThat(options.getMeasurementIterations().get()).isEqualTo(2 * annotated);
         assertThat(options.getJvmArgsAppend().get()).singleElement().asString().contains("counter", "mutex");
     }
 
