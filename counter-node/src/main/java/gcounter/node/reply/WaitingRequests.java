@@ -23,7 +23,8 @@ public final class WaitingRequests extends Backlog {
         if (size == clients.length) {
             grow();
         }
-        int place = first + size++ & clients.length - 1;
+        int place = wrap(first + size);
+        size++;
         clients[place] = client;
         messageIds[place] = messageId;
         readAts[place] = readAt;
@@ -68,9 +69,13 @@ public final class WaitingRequests extends Backlog {
 
     private void removeFirst() {
         clients[first] = null;
-        first = first + 1 & clients.length - 1;
+        first = wrap(first + 1);
         size--;
         answered++;
+    }
+
+    private int wrap(int place) {
+        return place & (clients.length - 1);
     }
 
     private void grow() {
