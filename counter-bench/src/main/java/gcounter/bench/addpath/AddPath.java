@@ -52,7 +52,8 @@ public interface AddPath {
             case "adder+queue" -> new QueueAddPath(total);
             case "lock" -> new LockedAddPath(total);
             case "synchronized" -> new SynchronizedAddPath(total);
-            default -> throw new IllegalArgumentException("no add path is called \"" + name + "\"");
+            default -> throw new IllegalArgumentException("no add path is called \"" + name
+                    + "\"; bench list shows all");
         };
     }
 }

@@ -82,7 +82,8 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
                 .or(() -> Optional.ofNullable(owner().getAnnotation(type)));
     }
 
-    private Class<?> owner() {
+    /** Returns the benchmark's class. */
+    Class<?> owner() {
         try {
             return Class.forName(benchmark.substring(0, benchmark.lastIndexOf('.')));
         } catch (ClassNotFoundException e) {

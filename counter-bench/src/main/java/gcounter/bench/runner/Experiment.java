@@ -58,6 +58,9 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     /** Fails if JMH's options can't work. It writes no file, so a mistake costs no earlier result. */
     public void check(Consumer<String> console) throws ExperimentException {
         List<BenchmarkCase> cases = cases();
+        for (BenchmarkCase one : cases) {
+            ParameterCheck.check(one);
+        }
         JmhProfilers.check(jmh().getProfilers());
         if (jmh().getForkCount().hasValue() && rule != null) {
             console.accept("-f sets the number of rounds, so --budget has no effect");

@@ -203,7 +203,7 @@ class RunIT {
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-foe false");
         assertThat(run("-p", "path=none")).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("bench: no add path is called \"none\"; JMH's log is");
+                .contains("bench: no add path is called \"none\"; bench list shows all; JMH's log is");
         assertThat(bench("run", "NoSuchBenchmark", "--out", directory.toString())).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("NoSuchBenchmark").hasLineCount(1);
     }

@@ -147,6 +147,17 @@ class VerdictsTest {
     }
 
     @Test
+    void aMistypedParameterIsRejectedBeforeAnythingRuns() {
+        Path out = directory.resolve("out");
+
+        assertThat(bench("run", "NodeBenchmark", "-p", "mix=adds,reads", "--out", out.toString())).isEqualTo(255);
+        assertThat(output()).contains("-p mix takes one of adds, mixed, not \"reads\"").hasLineCount(1);
+        assertThat(bench("run", "FloodBenchmark", "-p", "window=16k", "--out", out.toString())).isEqualTo(255);
+        assertThat(output()).contains("-p window takes a whole number", "not \"16k\"");
+        assertThat(out).doesNotExist();
+    }
+
+    @Test
     void aCrashDoesNotHaveTheStatusOfAVerdict() throws IOException {
         PrintStream crashing = new PrintStream(output, true, StandardCharsets.UTF_8) {
             @Override
