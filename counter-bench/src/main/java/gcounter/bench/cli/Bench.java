@@ -1,6 +1,7 @@
 package gcounter.bench.cli;
 
 import gcounter.bench.Home;
+import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.report.BenchReport;
 import gcounter.bench.results.Environment;
 import gcounter.bench.results.Results;
@@ -153,12 +154,12 @@ public final class Bench {
         Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
         Results stored = Results.read(results);
         try {
-            BenchReport.write(stored, target);
+            ExperimentResult answers = BenchReport.write(stored, target);
+            context.printAnswer(target, stored, answers);
         } catch (IOException e) {
             throw new IOException("the report can't be written to " + target + ": " + FileErrors.describe(e)
                     + "; choose another directory with --out", e);
         }
-        context.out().println("Report: " + target.resolve("report.html"));
         return 0;
     }
 }

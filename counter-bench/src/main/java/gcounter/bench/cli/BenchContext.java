@@ -34,12 +34,17 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed) {
     /** Runs an experiment, and prints the path of its report and then its answer. */
     ExperimentResult answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
         ExperimentResult answers = new BenchmarkRun(experiment, home, directory, err).measure();
-        out.println("Report: " + directory.path().resolve("report.html"));
+        printAnswer(directory.path(), Results.read(directory.path()), answers);
+        return answers;
+    }
+
+    /** Prints the path of a report, and then its answer. */
+    void printAnswer(Path reportDirectory, Results results, ExperimentResult answers) {
+        out.println("Report: " + reportDirectory.resolve("report.html"));
         if (answers.all().isEmpty()) {
-            new Overview(ChartData.of(Results.read(directory.path()).scores())).sentences().forEach(out::println);
+            new Overview(ChartData.of(results.scores())).sentences().forEach(out::println);
         }
         out.print(answers.text());
         out.flush();
-        return answers;
     }
 }

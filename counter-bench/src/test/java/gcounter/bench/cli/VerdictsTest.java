@@ -158,6 +158,13 @@ class VerdictsTest {
     }
 
     @Test
+    void aReportPrintsItsAnswer() throws IOException {
+        report(time("a.B.c", 1).param("variant", "old"), time("a.B.c", 3).param("variant", "new"));
+
+        assertThat(output()).startsWith("Report: ").contains("new has 3.00 times the time per operation of old");
+    }
+
+    @Test
     void aCrashDoesNotHaveTheStatusOfAVerdict() throws IOException {
         PrintStream crashing = new PrintStream(output, true, StandardCharsets.UTF_8) {
             @Override
