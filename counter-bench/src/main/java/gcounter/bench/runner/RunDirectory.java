@@ -28,7 +28,8 @@ public record RunDirectory(Path path, boolean isResumed) {
         if (wanted != null) {
             return new RunDirectory(Files.createDirectories(wanted), false);
         }
-        Path path = Files.createDirectories(Path.of("store", "bench", TIME.format(LocalDateTime.now(ZoneOffset.UTC))));
+        Path path = Path.of("store", "bench", TIME.format(LocalDateTime.now(ZoneOffset.UTC)));
+        Files.createDirectories(path);
         Path latest = path.resolveSibling("latest");
         Files.deleteIfExists(latest);
         Files.createSymbolicLink(latest, path.getFileName());
