@@ -10,7 +10,10 @@ import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.plot.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Presents the comparison of two runs, as text and as a page. Decided changes come first. Immutable. */
@@ -28,7 +31,7 @@ public record RegressionReport(Regressions regressions) {
                 all ? undecided : undecided.stream().limit(SUSPECTS).toList()).flatMap(List::stream).toList();
         List<Block> blocks = new ArrayList<>();
         if (!shown.isEmpty()) {
-            blocks.add(new Block.Table(table(shown)));
+            blocks.add(new Block.Table(table("benchmark", shown, Change::label)));
         }
         int hidden = undecided.size() - SUSPECTS;
         if (!all && hidden > 0) {
@@ -58,14 +61,25 @@ public record RegressionReport(Regressions regressions) {
             return List.of();
         }
         DotPlot plot = DotPlot.ofRatios(title, Double.POSITIVE_INFINITY);
+        Map<String, List<Change>> byBenchmark = new LinkedHashMap<>();
         for (Change change : changes) {
-            String[] nameAndParams = change.label().split(" ", 2);
-            plot.add(nameAndParams[0], label(change).row(nameAndParams.length > 1 ? nameAndParams[1] : "score"));
+            plot.add(benchmark(change), label(change).row(params(change)));
+            byBenchmark.computeIfAbsent(benchmark(change), unseen -> new ArrayList<>()).add(change);
         }
-        List<Block> content = List.of(
-                new Block.Plot(plot, "Dots are ratios, lines are their 95 % confidence intervals."),
-                new Block.Table(table(changes)));
+        List<Block> content = new ArrayList<>();
+        content.add(new Block.Plot(plot, "Dots are ratios, lines are their 95 % confidence intervals."));
+        // A row that had both the name and the parameters would be wider than the page.
+        byBenchmark.forEach((name, rows) -> content.add(new Block.Table(table(name, rows, RegressionReport::params))));
         return isFolded ? List.of(new Block.Folded(title + ": " + changes.size(), content)) : content;
+    }
+
+    private static String benchmark(Change change) {
+        return change.label().split(" ", 2)[0];
+    }
+
+    private static String params(Change change) {
+        String[] nameAndParams = change.label().split(" ", 2);
+        return nameAndParams.length > 1 ? nameAndParams[1] : "score";
     }
 
     private static RatioLabel label(Change change) {
@@ -76,9 +90,9 @@ public record RegressionReport(Regressions regressions) {
         return Stream.of(Verdict.SLOWER, Verdict.FASTER).map(regressions::changes).flatMap(List::stream).toList();
     }
 
-    private static DataTable table(List<Change> changes) {
-        return new DataTable(List.of("benchmark", "the new run is", "#old", "#new", "unit"), changes.stream()
-                .map(change -> List.of(change.label(), label(change).cell(), change.before(), change.now(),
+    private static DataTable table(String heading, List<Change> changes, Function<Change, String> name) {
+        return new DataTable(List.of(heading, "the new run is", "#old", "#new", "unit"), changes.stream()
+                .map(change -> List.of(name.apply(change), label(change).cell(), change.before(), change.now(),
                         change.unit())).toList());
     }
 
