@@ -153,6 +153,7 @@ class RunIT {
 
         assertThat(run("-prof", "nosuch")).isEqualTo(255);
         assertThat(run("-p", "capacity=many")).isEqualTo(255);
+        assertThat(run("-p", "capacity=3")).isEqualTo(255); // fails only in its fork
         assertThat(directory.resolve("results.json")).hasContent(results);
         assertThat(Results.read(directory).environment()).isEqualTo(environment);
 
