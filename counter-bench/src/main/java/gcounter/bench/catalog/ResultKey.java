@@ -16,6 +16,10 @@ import java.util.TreeMap;
  */
 public record ResultKey(String benchmark, String mode, int threads, Map<String, String> params) {
     public static final String THROUGHPUT = "thrpt";
+    /** The parameter that selects a whole node. */
+    public static final String NODE = "node";
+    /** The parameter with the options of our node. */
+    public static final String OPTIONS = "options";
     private static final String SAMPLED = "sample";
 
     public ResultKey {

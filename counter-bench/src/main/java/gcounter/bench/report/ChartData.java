@@ -150,30 +150,45 @@ public final class ChartData {
 
     /** The subject against each other variant that was measured in a case. */
     List<Comparison> comparisons(String caseName) {
-        ForkValues own = forks(subject(), caseName);
+        return comparisons(subject(), caseName);
+    }
+
+    private List<Comparison> comparisons(String subject, String caseName) {
+        ForkValues own = forks(subject, caseName);
         List<Comparison> comparisons = new ArrayList<>();
         for (String other : variants()) {
             ForkValues theirs = forks(other, caseName);
-            if (own != null && theirs != null && !other.equals(subject())) {
-                comparisons.add(new Comparison(quantity(caseName), Phase.UNNAMED, new Comparison.Side(subject(), own),
+            if (own != null && theirs != null && !other.equals(subject)) {
+                comparisons.add(new Comparison(quantity(caseName), Phase.UNNAMED, new Comparison.Side(subject, own),
                         new Comparison.Side(other, theirs)));
             }
         }
         return comparisons;
     }
 
-    /**
-     * The subject against the best of its usual baselines, or of any others if the run has none of those. Ratios
-     * decide which is best. Means would mislead, because the variants have run in different numbers of rounds.
-     */
+    /** The subject against the best of its usual baselines, or of any others if the run has none of those. */
     public Optional<Comparison> againstBest(String caseName) {
-        List<Comparison> usual = comparisons(caseName).stream()
-                .filter(pair -> question.baselines().names().contains(pair.reference().name())).toList();
-        List<Comparison> ranked = (usual.isEmpty() ? comparisons(caseName) : usual).stream()
+        return againstBest(subject(), question.baselines().names(), caseName)
+                .or(() -> againstBest(subject(), variants(), caseName));
+    }
+
+    /**
+     * One variant against the best of these rivals; empty if none was measured. Ratios decide which is best. Means
+     * would mislead, because the variants have run in different numbers of rounds.
+     */
+    public Optional<Comparison> againstBest(String subject, List<String> rivals, String caseName) {
+        List<Comparison> ranked = comparisons(subject, caseName).stream()
+                .filter(pair -> rivals.contains(pair.reference().name()))
                 .sorted(Comparator.comparingDouble(pair -> pair.gain().value())).toList();
+        if (ranked.isEmpty()) {
+            return Optional.empty();
+        }
+        Comparison best = ranked.get(0);
         // A close runner-up may really be the best, so a win has to hold against it too.
-        return ranked.stream().filter(pair -> !pair.verdict().isWin()
-                        && pair.gain().value() <= CLOSE * ranked.get(0).gain().value())
-                .findFirst().or(() -> ranked.stream().findFirst());
+        Optional<Comparison> closeRunnerUp = ranked.stream()
+                .filter(pair -> pair.gain().value() <= CLOSE * best.gain().value())
+                .filter(pair -> !pair.verdict().isWin())
+                .findFirst();
+        return Optional.of(closeRunnerUp.orElse(best));
     }
 }

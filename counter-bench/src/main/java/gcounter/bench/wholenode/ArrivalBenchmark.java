@@ -36,7 +36,7 @@ public class ArrivalBenchmark extends DrivenBenchmark {
     /** The share of an iteration's adds that do not count, because the node has been idle before them. */
     private static final double RAMP = 0.25;
 
-    @Param({"counter", "mutex"})
+    @Param({"counter", "one_slot", "mutex"})
     public NodeKind node;
 
     /** The store's round trip in microseconds. */

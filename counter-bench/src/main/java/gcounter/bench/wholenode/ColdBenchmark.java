@@ -45,7 +45,7 @@ public class ColdBenchmark extends DrivenBenchmark {
     private static final int REHEARSALS = 4;
     private static final double MICRO = TimeUnit.MICROSECONDS.toNanos(1);
 
-    @Param
+    @Param({"counter", "locked", "mutex", "cas_per_add", "commit", "floor"})
     public NodeKind node;
 
     /** How many requests the node gets in its life. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
@@ -19,6 +20,10 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 5, time = 200, timeUnit = TimeUnit.MILLISECONDS)
 @Measurement(iterations = 10, time = 100, timeUnit = TimeUnit.MILLISECONDS)
 public abstract class DrivenBenchmark extends AbstractBenchmark {
+    /** Options of {@code counter}, separated by spaces. The other nodes get none. */
+    @Param("")
+    public String options;
+
     private final List<Driver> drivers = new ArrayList<>();
     private int turns;
 
@@ -32,7 +37,7 @@ public abstract class DrivenBenchmark extends AbstractBenchmark {
 
     @Setup
     public void startNodes() throws IOException, InterruptedException {
-        List<NodeSettings> nodes = NodeSettings.ofThisJvm();
+        List<NodeSettings> nodes = NodeSettings.ofThisJvm(options);
         rehearse(nodes);
         for (NodeSettings settings : nodes) {
             drivers.add(start(settings));

@@ -8,7 +8,6 @@ import gcounter.maelstrom.cluster.process.CpuClock;
 import gcounter.node.intake.Doorbell;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.Executors;
@@ -41,6 +40,7 @@ public final class Driver {
     private static final byte[] END = ascii("}}\n");
 
     private final Process node;
+    private final NodeErrors errors;
     private final CpuClock cpuClock;
     private final OutputStream input;
     /** Fair, so that a flood of requests does not hold back the store's replies. */
@@ -95,10 +95,12 @@ public final class Driver {
      */
     Driver(Process node, int window, int storeMicros) {
         this.node = node;
+        this.errors = new NodeErrors(node);
         this.cpuClock = new CpuClock(node.toHandle());
         this.input = node.getOutputStream();
         this.window = window;
         this.storeMicros = storeMicros;
+        daemon(errors::copy).start();
         daemon(this::readOutput).start();
         ask(INIT);
         awaitAll();
@@ -236,9 +238,12 @@ public final class Driver {
         long deadline = System.nanoTime() + TIMEOUT;
         while (answered < count) {
             doorbell.sleep(TIMEOUT, () -> answered >= count || ended);
-            if (ended || System.nanoTime() - deadline > 0) {
+            if (ended) {
+                throw errors.ended();
+            }
+            if (System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException("the node has answered " + answered + " of " + sent
-                        + " requests, and then " + (ended ? "ended" : "none for 30 s"));
+                        + " requests, and then none for 30 s");
             }
         }
     }
@@ -256,7 +261,7 @@ public final class Driver {
             input.write(lines, 0, length);
             input.flush();
         } catch (IOException e) {
-            throw new UncheckedIOException("the node does not read", e);
+            throw errors.ended();
         } finally {
             inputLock.unlock();
         }

@@ -43,7 +43,7 @@ public class NodeBenchmark extends DrivenBenchmark {
     /** The number of requests that a cold node gets before the next one has its turn. */
     private static final int COLD_TURN = 500;
 
-    @Param
+    @Param({"counter", "locked", "mutex", "cas_per_add", "commit", "floor"})
     public NodeKind node;
 
     @Param
@@ -52,10 +52,6 @@ public class NodeBenchmark extends DrivenBenchmark {
     /** How many requests are under way. */
     @Param({"64", "4096"})
     public int window;
-
-    /** Options of {@code counter}, separated by spaces; the other nodes have none. */
-    @Param("")
-    public String options;
 
     /** In the order of the nodes. */
     private final List<Double> coldCpu = new ArrayList<>();
@@ -101,10 +97,7 @@ public class NodeBenchmark extends DrivenBenchmark {
 
     @Override
     Driver start(NodeSettings settings) throws IOException {
-        NodeKind kind = settings.kind(node);
-        String own = settings.param("options", options).strip();
-        boolean has = kind == NodeKind.counter && !own.isEmpty();
-        return new Driver(kind.start(settings, has ? own.split(" +") : new String[0]), window, 0);
+        return new Driver(settings.kind(node).start(settings), window, 0);
     }
 
     @Override

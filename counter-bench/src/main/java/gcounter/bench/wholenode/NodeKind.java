@@ -1,5 +1,6 @@
 package gcounter.bench.wholenode;
 
+import com.google.common.collect.ImmutableList;
 import gcounter.bench.Home;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,8 @@ import java.util.List;
 public enum NodeKind {
     /** The node of this repository. */
     counter("maelstrom/counter"),
+    /** The same node with one slot, also on a slow store. */
+    one_slot("maelstrom/counter", "--slots", "1"),
     /** The same flusher with a locked hand-over. */
     locked("counter-bench/locked-node"),
     /** Group commit under one mutex. */
@@ -23,17 +26,23 @@ public enum NodeKind {
     floor("counter-bench/floor-node");
 
     private final String launcher;
+    private final ImmutableList<String> ownOptions;
 
-    NodeKind(String launcher) {
+    NodeKind(String launcher, String... ownOptions) {
         this.launcher = launcher;
+        this.ownOptions = ImmutableList.copyOf(ownOptions);
     }
 
-    /** Starts one by its launcher. */
+    /** Starts one by its launcher. Only {@code counter} gets the options in the settings. */
     Process start(NodeSettings settings, String... options) throws IOException {
         Path program = settings.counter() == null ? program() : settings.counter().getParent().resolveSibling(launcher);
         List<String> command = new ArrayList<>(List.of(program.toString()));
+        command.addAll(ownOptions);
         command.addAll(List.of(options));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        if (this == counter) {
+            command.addAll(settings.options());
+        }
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(settings.jvm().environment(program));
         builder.environment().put("GCOUNTER_AWAIT_ARCHIVE", "1");
         return builder.start();

@@ -3,6 +3,7 @@ package gcounter.bench.wholenode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.bench.catalog.ResultKey;
 import gcounter.maelstrom.program.NodeJvm;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,12 +21,18 @@ public record NodeSettings(Map<String, String> params, Path counter, NodeJvm jvm
     private static final String PROPERTY = "bench.nodes";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Returns the nodes of this fork, or one default node if {@code bench} did not start the fork. */
-    static List<NodeSettings> ofThisJvm() {
+    /**
+     * Returns the nodes of this fork, or one node if {@code bench} did not start the fork.
+     *
+     * @param options the options of that one node
+     */
+    static List<NodeSettings> ofThisJvm(String options) {
+        String nodes = System.getProperty(PROPERTY);
+        if (nodes == null) {
+            return List.of(new NodeSettings(Map.of(ResultKey.OPTIONS, options), null, new NodeJvm(null, "")));
+        }
         try {
-            String nodes = System.getProperty(PROPERTY);
-            return nodes == null ? List.of(new NodeSettings(Map.of(), null, new NodeJvm(null, "")))
-                    : JSON.readValue(nodes, new TypeReference<>() {});
+            return JSON.readValue(nodes, new TypeReference<>() {});
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the property " + PROPERTY + " can't be read", e);
         }
@@ -42,11 +49,12 @@ public record NodeSettings(Map<String, String> params, Path counter, NodeJvm jvm
 
     /** The kind of this node, or else the one that JMH has set. */
     NodeKind kind(NodeKind usual) {
-        return NodeKind.valueOf(param("node", usual));
+        return NodeKind.valueOf(params.getOrDefault(ResultKey.NODE, usual.name()));
     }
 
-    /** A parameter of the benchmark: this node's own, or else the one that JMH has set. */
-    String param(String name, Object usual) {
-        return params.getOrDefault(name, usual.toString());
+    /** The words for the command line of {@code counter}. */
+    List<String> options() {
+        String options = params.getOrDefault(ResultKey.OPTIONS, "").strip();
+        return options.isEmpty() ? List.of() : List.of(options.split("\\s+"));
     }
 }

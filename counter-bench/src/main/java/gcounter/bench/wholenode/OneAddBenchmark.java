@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @BenchmarkMode(Mode.SampleTime)
 @Warmup(iterations = 10, time = 700, timeUnit = TimeUnit.MILLISECONDS) // 100,000 adds, as in Driver.compileCommits
 public class OneAddBenchmark extends DrivenBenchmark {
-    @Param
+    @Param({"counter", "locked", "mutex", "cas_per_add", "commit", "floor"})
     public NodeKind node;
 
     @Override
