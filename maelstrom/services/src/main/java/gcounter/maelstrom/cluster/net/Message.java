@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
  * @param type  the body's type; empty when it has none
  * @param body  the body, a JSON object, byte for byte as the sender wrote it
  * @param reply the parsed body if {@code dest} is a client, otherwise null
- * @param newest the key's newest value if a store answered from an older one, otherwise null; the node never sees it
+ * @param staleness null unless this is a store's answer from an old state
  */
-public record Message(String src, String dest, String type, byte[] body, Reply reply, JsonNode newest) {
+public record Message(String src, String dest, String type, byte[] body, Reply reply, Staleness staleness) {
     private static final byte[] ID = JsonBuffer.utf8("{\"id\":");
     private static final byte[] SRC = JsonBuffer.utf8(",\"src\":\"");
     private static final byte[] DEST = JsonBuffer.utf8("\",\"dest\":\"");
@@ -34,8 +34,13 @@ public record Message(String src, String dest, String type, byte[] body, Reply r
     }
 
     /** This answer of a store, marked as stale. */
-    public Message markedStale(JsonNode newestValue) {
-        return new Message(src, dest, type, body, reply, newestValue);
+    public Message markedStale(Staleness mark) {
+        return new Message(src, dest, type, body, reply, mark);
+    }
+
+    /** The key's newest value if a store answered from an older one, otherwise null. */
+    public JsonNode newest() {
+        return staleness == null ? null : staleness.newest();
     }
 
     @Override

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ticker;
 import gcounter.maelstrom.cluster.net.Message;
+import gcounter.maelstrom.cluster.net.Staleness;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -41,19 +42,19 @@ public final class MemoryServices extends ImmediateBackend {
     public Message answer(Message request) {
         JsonNode msgId = NullNode.getInstance();
         ObjectNode answer;
-        JsonNode missed = null;
+        Staleness staleness = null;
         try {
             ObjectNode body = (ObjectNode) JSON.readTree(request.body());
             msgId = body.path("msg_id");
             Service service = services.get(request.dest());
             answer = service.handle(request.src(), body);
-            missed = service.missedValue();
+            staleness = service.staleness();
         } catch (ServiceException refusal) {
             answer = refusal.body();
         } catch (IOException e) {
             answer = Answers.error(ServiceException.MALFORMED, "the body can't be read as JSON");
         }
         Message reply = Answers.to(request, msgId, answer);
-        return missed == null ? reply : reply.markedStale(missed);
+        return staleness == null ? reply : reply.markedStale(staleness);
     }
 }

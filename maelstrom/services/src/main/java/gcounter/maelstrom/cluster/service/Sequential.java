@@ -2,11 +2,13 @@ package gcounter.maelstrom.cluster.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ticker;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Iterables;
+import gcounter.maelstrom.cluster.net.Staleness;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -23,7 +25,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>Two quirks of Maelstrom are kept. A write of the value that an old state already has changes nothing there, so it
  * may never reach the newest state. And states are looked up in a ring, so a client that is more than a ring behind can
- * see values go backwards.
+ * see values go backwards. Such an answer is marked as a {@linkplain Staleness#isRewind rewind}.
  *
  * <p>With only one state the store is linearizable, so this class is {@code lin-kv} too.
  */
@@ -37,11 +39,13 @@ final class Sequential implements Service {
     /** An undo log back to the oldest kept state, with the latest change first. */
     private final Deque<Change> changes = new ArrayDeque<>();
     private final Map<String, Long> seen = new HashMap<>();
+    /** The latest state that the ring has really given each client. It is ahead of {@link #seen} after a wrap. */
+    private final Map<String, Long> furthest = new HashMap<>();
     /** The idempotency keys of the applied adds, with their deltas. */
     private final Cache<String, Long> keys;
     private final RandomGenerator random;
     private long newest;
-    private JsonNode missedValue;
+    private Staleness staleness;
 
     /**
      * @param kept      how many states an operation may be tried on, the newest included
@@ -55,6 +59,7 @@ final class Sequential implements Service {
 
     @Override
     public ObjectNode handle(String client, ObjectNode body) throws ServiceException {
+        staleness = null;
         KeyValueRequest request = KeyValueRequest.of(body);
         if (request.kind() == KeyValueRequest.Kind.READ && !request.keys().isEmpty()) {
             ObjectNode known = knownKeys(request);
@@ -64,15 +69,18 @@ final class Sequential implements Service {
         }
         long last = seen.getOrDefault(client, 0L);
         long picked = last + random.nextLong(newest - last + 1);
-        JsonNode old = before(request.key(), (int) ((newest - picked) % (changes.size() + 1)));
+        long state = newest - (newest - picked) % (changes.size() + 1);
+        JsonNode old = valueIn(state, request.key());
         JsonNode current = values.get(request.key());
         KeyValueRequest.Effect effect = request.on(old);
         if (effect.written() == null || effect.written().equals(old) && request.keys().isEmpty()) {
             seen.put(client, picked);
-            missedValue = Objects.equals(old, current) ? null : current;
+            long reached = furthest.merge(client, state, Math::max);
+            if (!Objects.equals(old, current)) {
+                staleness = mark(request, old, valueIn(reached, request.key()));
+            }
             return effect.answer();
         }
-        missedValue = null;
         effect = unlessKnown(request, request.on(current));
         if (effect.written() != null) {
             values.put(request.key(), effect.written());
@@ -85,15 +93,23 @@ final class Sequential implements Service {
         return effect.answer();
     }
 
-    @Override
-    public JsonNode missedValue() {
-        return missedValue;
+    /** @param reached the key's value in the latest state that the client has been answered from */
+    private Staleness mark(KeyValueRequest request, JsonNode old, JsonNode reached) {
+        boolean showsValue = request.kind() != KeyValueRequest.Kind.WRITE;
+        boolean isRewind = showsValue && !Objects.equals(old, reached);
+        return new Staleness(request.key(), Objects.requireNonNullElse(old, MissingNode.getInstance()),
+                values.get(request.key()), isRewind ? reached : null);
     }
 
-    /** The key's value {@code age} changes ago, or null if it had none. */
-    private JsonNode before(JsonNode key, int age) {
+    @Override
+    public Staleness staleness() {
+        return staleness;
+    }
+
+    /** The key's value in one of the kept states, or null if it had none. */
+    private JsonNode valueIn(long state, JsonNode key) {
         JsonNode value = values.get(key);
-        for (Change change : Iterables.limit(changes, age)) {
+        for (Change change : Iterables.limit(changes, (int) (newest - state))) {
             value = change.key.equals(key) ? change.before : value;
         }
         return value;

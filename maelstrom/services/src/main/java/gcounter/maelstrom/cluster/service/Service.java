@@ -1,7 +1,7 @@
 package gcounter.maelstrom.cluster.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.maelstrom.cluster.net.Staleness;
 
 /** One of Maelstrom's services, such as {@code seq-kv}. Conductor's thread only. */
 @FunctionalInterface
@@ -14,8 +14,8 @@ interface Service {
      */
     ObjectNode handle(String client, ObjectNode body) throws ServiceException;
 
-    /** The key's newest value if the last reply came from an older one, otherwise null. */
-    default JsonNode missedValue() {
+    /** The mark for the last reply if it came from an old value of its key, otherwise null. */
+    default Staleness staleness() {
         return null;
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ticker;
+import gcounter.maelstrom.cluster.net.Staleness;
 import java.time.Duration;
 import java.util.Random;
 import java.util.TreeSet;
@@ -65,6 +66,26 @@ class SequentialTest {
             backwards = read("reader", 1) < first;
         }
         assertThat(backwards).isTrue();
+    }
+
+    @Test
+    void exactlyTheAnswersThatGoBackwardsAreMarkedAsRewinds() throws ServiceException {
+        int[] highest = new int[20];
+        int rewinds = 0;
+        for (int written = 1; written <= 20_000; written++) {
+            store.handle("writer", write(1, written));
+            int reader = random.nextInt(highest.length);
+            int value = read("reader" + reader, 1);
+            Staleness mark = store.staleness();
+            assertThat(mark != null).isEqualTo(value < written);
+            assertThat(mark != null && mark.isRewind()).isEqualTo(value < highest[reader] && highest[reader] > 0);
+            if (mark != null && mark.isRewind()) {
+                assertThat(mark.seen().asInt()).isEqualTo(highest[reader]);
+                rewinds++;
+            }
+            highest[reader] = Math.max(highest[reader], value);
+        }
+        assertThat(rewinds).isPositive();
     }
 
     @Test
