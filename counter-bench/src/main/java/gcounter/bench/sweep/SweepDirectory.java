@@ -6,6 +6,7 @@ import gcounter.bench.experiment.ExperimentException;
 import gcounter.bench.experiment.Explanation;
 import gcounter.maelstrom.report.NotATestException;
 import gcounter.maelstrom.report.StoredResults;
+import gcounter.maelstrom.results.TestResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,10 +98,10 @@ record SweepDirectory(Path directory) {
         return Files.exists(finished(point)) ? new TestFigures(results(point)) : null;
     }
 
-    private StoredResults results(Point point) throws ExperimentException {
+    private TestResults results(Point point) throws ExperimentException {
         Path file = finished(point);
         try {
-            return StoredResults.read(file, "'" + file + "'");
+            return StoredResults.read(file, "'" + file + "'").results();
         } catch (NotATestException e) {
             throw new ExperimentException(e.getMessage() + ": remove it to go on.");
         }

@@ -1,13 +1,15 @@
 package gcounter.bench.sweep;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
-import gcounter.maelstrom.report.StoredResults;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import gcounter.maelstrom.results.LatencyResult;
+import gcounter.maelstrom.results.RateResult;
+import gcounter.maelstrom.results.TestResults;
+import java.util.Optional;
 
 /** The figures of one finished test of a sweep. A figure that the test did not measure is NaN. Immutable. */
-record TestFigures(StoredResults results) {
+record TestFigures(TestResults results) {
     /** The remark on a test in which no operation after the warm-up got a reply. */
     static final String NO_LATENCIES = "no latencies";
 
@@ -24,7 +26,7 @@ record TestFigures(StoredResults results) {
 
     /** Returns the share of the scheduled operations that never began. */
     double missing() {
-        return results.figure("/rate/missing");
+        return rate().map(RateResult::missing).orElse(Double.NaN);
     }
 
     boolean keptUp() {
@@ -33,13 +35,16 @@ record TestFigures(StoredResults results) {
 
     /** Returns the name of the bottleneck, or an empty string if the test kept up. */
     String limit() {
-        return results.json().at("/rate/limit").asText("");
+        return rate().map(RateResult::limit).map(RateResult.Limit::label).orElse("");
     }
 
     /** Returns the share of the available processors that other programs used. */
     double others() {
-        double quota = results.figure("/rate/cores/quota");
-        return results.figure("/rate/cores/others") / (quota > 0 ? quota : results.figure("/rate/cores/machine"));
+        return rate().map(RateResult::cores).map(cores -> cores.others() / cores.available()).orElse(Double.NaN);
+    }
+
+    private Optional<RateResult> rate() {
+        return Optional.ofNullable(results.rate());
     }
 
     boolean isDisturbed() {
@@ -50,19 +55,19 @@ record TestFigures(StoredResults results) {
         return !Double.isNaN(get(SweepFigure.P99));
     }
 
-    /** Returns the columns of {@code sweep.csv} whose positions scripts may rely on. */
-    Map<String, Object> fixedColumns() {
-        Map<String, Object> columns = new LinkedHashMap<>();
-        columns.put(SweepFigure.THROUGHPUT.key(), get(SweepFigure.THROUGHPUT));
-        columns.put("missing", missing());
-        columns.put("limit", limit());
-        List.of("p50", "p95", "p99", "p99.9", "max").forEach(name -> columns.put(name, results.latency("all", name)));
-        for (String outcome : List.of("ok", "fail", "info")) {
-            columns.put(outcome, (long) results.figure("/stats/" + outcome + "-count"));
-        }
-        List.of(SweepFigure.MESSAGES, SweepFigure.CPU).forEach(figure -> columns.put(figure.key(), get(figure)));
-        columns.put("valid", valid());
-        columns.put("remark", hasLatencies() ? "" : NO_LATENCIES);
-        return columns;
+    /** The columns of {@code sweep.csv} whose positions scripts may rely on. Latencies are in milliseconds. */
+    record FixedColumns(double achieved, double missing, String limit, double p50, double p95, double p99,
+                        @JsonProperty("p99.9") double p999, double max, long ok, long fail, long info,
+                        @JsonProperty("messages-per-operation") double messages,
+                        @JsonProperty("node-cpu-us-per-op") double cpu, Verdict valid, String remark) {
+    }
+
+    FixedColumns fixedColumns() {
+        LatencyResult.Percentiles latency = results.latency().all().orNaN();
+        StatsResult stats = results.stats();
+        return new FixedColumns(get(SweepFigure.THROUGHPUT), missing(), limit(),
+                latency.p50(), latency.p95(), latency.p99(), latency.p999(), latency.max(),
+                stats.okCount(), stats.failCount(), stats.infoCount(),
+                get(SweepFigure.MESSAGES), get(SweepFigure.CPU), valid(), hasLatencies() ? "" : NO_LATENCIES);
     }
 }

@@ -77,7 +77,7 @@ class ReleasedSweepTest {
         File file = directory.resolve("store/sweep/sample/" + point + "/results.json").toFile();
         ObjectMapper json = new ObjectMapper();
         JsonNode results = json.readTree(file);
-        if (results.path(Conditions.NAME) instanceof ObjectNode recorded) {
+        if (results.path("conditions") instanceof ObjectNode recorded) {
             Conditions.of(program, System.getenv()).all().forEach((name, value) -> {
                 if (recorded.has(name) || System.getenv(name) != null) {
                     recorded.put(name, value);

@@ -2,8 +2,8 @@ package gcounter.bench.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.maelstrom.report.StoredResults;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,7 +17,7 @@ class TestFiguresTest {
     })
     void isDisturbedWhenOtherProgramsUseMoreThanHalfOfTheProcessors(String cores, boolean disturbed) throws Exception {
         String results = "{\"rate\": {\"cores\": " + cores + "}}";
-        TestFigures figures = new TestFigures(new StoredResults(new ObjectMapper().readTree(results)));
+        TestFigures figures = new TestFigures(ResultsJson.read(results, TestResults.class));
         assertThat(figures.isDisturbed()).isEqualTo(disturbed);
     }
 }

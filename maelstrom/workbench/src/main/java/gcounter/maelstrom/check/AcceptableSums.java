@@ -98,10 +98,10 @@ final class AcceptableSums {
         return ranges.asRanges().size();
     }
 
-    /** The first ranges, as pairs of their lowest and highest number. */
-    List<List<Long>> first(int most) {
+    /** The lowest ranges. */
+    List<WorkloadResult.Sums> first(int most) {
         return ranges.asRanges().stream().limit(most)
-                .map(range -> List.of(range.lowerEndpoint(), range.upperEndpoint() - 1)).toList();
+                .map(range -> new WorkloadResult.Sums(range.lowerEndpoint(), range.upperEndpoint() - 1)).toList();
     }
 
     /** How many adds may or may not have happened. */

@@ -29,7 +29,7 @@ public enum Check {
         this.help = help;
     }
 
-    CheckResult run(History history, List<String> nodes, UnsolicitedReplies unsolicited) {
+    ViolationsResult run(History history, List<String> nodes, UnsolicitedReplies unsolicited) {
         return switch (this) {
             case READS_GOING_DOWN -> new ReadCheck(Rule.MONOTONIC, history, nodes).check();
             case READS_BELOW_OWN_ADDS -> new ReadCheck(Rule.OWN_ADDS, history, nodes).check();

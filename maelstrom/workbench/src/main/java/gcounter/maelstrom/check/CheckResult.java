@@ -1,32 +1,25 @@
 package gcounter.maelstrom.check;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import com.fasterxml.jackson.annotation.JsonProperty;
 
-/**
- * The result of one check: a verdict, its reason, and details.
- *
- * @param reason  a sentence; may be null if the check passed
- * @param details its part of the results, without {@code valid?}
- */
-public record CheckResult(Verdict valid, String reason, Map<String, Object> details) {
-    public static CheckResult valid(Map<String, Object> details) {
-        return new CheckResult(Verdict.VALID, null, details);
+/** The result of one check: a verdict and its reason. Each check has a record that adds its details. */
+public interface CheckResult {
+    @JsonProperty("valid?")
+    Verdict valid();
+
+    /** A sentence; null if the check passed. */
+    String reason();
+
+    /** A result without details. */
+    static CheckResult of(Verdict valid, String reason) {
+        record Plain(Verdict valid, String reason) implements CheckResult {
+        }
+
+        return new Plain(valid, reason);
     }
 
     /** Returns the worse of the two results, or this one if their verdicts are equal. */
-    public CheckResult orWorse(CheckResult other) {
-        return other.valid.compareTo(valid) > 0 ? other : this;
-    }
-
-    /** The results as they are printed and stored. */
-    public Map<String, Object> results() {
-        Map<String, Object> results = new LinkedHashMap<>();
-        results.put("valid?", valid.label());
-        if (valid != Verdict.VALID && reason != null) {
-            results.put("reason", reason);
-        }
-        results.putAll(details);
-        return results;
+    default CheckResult orWorse(CheckResult other) {
+        return other.valid().compareTo(valid()) > 0 ? other : this;
     }
 }

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.check;
 
-import com.google.common.collect.ImmutableMap;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
@@ -32,7 +31,7 @@ final class CounterCheck {
         this.requiresEvidence = requiresEvidence;
     }
 
-    CheckResult check(History history) {
+    WorkloadResult check(History history) {
         Map<Long, Integer> uncertain = new HashMap<>();
         List<Integer> reads = new ArrayList<>();
         long added = 0;
@@ -53,46 +52,48 @@ final class CounterCheck {
             }
             sums = new AcceptableSums(added, uncertain);
         } catch (ArithmeticException e) {
-            return new CheckResult(Verdict.UNKNOWN, "The sum of the adds leaves the range of 64 bits.",
-                    Map.of());
+            return WorkloadResult.unknown("The sum of the adds leaves the range of 64 bits.");
         }
         return checkReads(history, reads, adds, sums);
     }
 
-    private CheckResult checkReads(History history, List<Integer> reads, long adds, AcceptableSums sums) {
+    private WorkloadResult checkReads(History history, List<Integer> reads, long adds, AcceptableSums sums) {
         List<Integer> wrong = reads.stream()
                 .filter(row -> sums.contains(history.value(row)) == SubsetSums.Answer.NO).toList();
-        List<?> errors = wrong.stream()
-                .map(row -> ImmutableMap.of("node", nodes.get(history.node(row)), "client", "c" + history.client(row),
-                        "value", history.value(row), "operation", row)).toList();
-        Map<String, Object> details = ImmutableMap.of(
-                "final-reads", reads.stream().map(history::value).toList(),
-                "acceptable", sums.first(MOST_SHOWN),
-                "acceptable-span", List.of(sums.lowest(), sums.highest()),
-                "acceptable-count", sums.count(),
-                "acceptable-exact", sums.isExact(),
-                "errors", errors,
-                "adds-in-doubt", sums.inDoubt(),
-                "chance-to-hide", sums.chanceToHide());
-        if (!errors.isEmpty()) {
+        CheckResult verdict = judge(history, reads, wrong, adds, sums);
+        String agreement = wrong.isEmpty() ? agreement(reads.size(), failedFinalReads(history), adds) : null;
+        List<Long> values = reads.stream().map(history::value).toList();
+        WorkloadResult.Sums span = new WorkloadResult.Sums(sums.lowest(), sums.highest());
+        List<WorkloadResult.WrongFinalRead> errors = wrong.stream().map(row -> wrongRead(history, row)).toList();
+        return new WorkloadResult(verdict.valid(), verdict.reason(), agreement, values, sums.first(MOST_SHOWN), span,
+                (long) sums.count(), sums.isExact(), errors, sums.inDoubt(), sums.chanceToHide(), Map.of());
+    }
+
+    private WorkloadResult.WrongFinalRead wrongRead(History history, int row) {
+        return new WorkloadResult.WrongFinalRead(nodes.get(history.node(row)), "c" + history.client(row),
+                history.value(row), row);
+    }
+
+    private CheckResult judge(History history, List<Integer> reads, List<Integer> wrong, long adds,
+                              AcceptableSums sums) {
+        if (!wrong.isEmpty()) {
             String reason = WrongSums.describe(history, nodes, reads, wrong, sums);
             int failed = failedFinalReads(history);
             if (failed > 0) {
                 reason += " " + Text.count(failed, "more final read") + " failed or timed out.";
             }
-            return new CheckResult(Verdict.INVALID, reason, details);
+            return CheckResult.of(Verdict.INVALID, reason);
         }
         if (reads.isEmpty() && requiresEvidence) {
-            return new CheckResult(Verdict.UNKNOWN, "No final read succeeded: the counter is unknown.", details);
+            return CheckResult.of(Verdict.UNKNOWN, "No final read succeeded: the counter is unknown.");
         }
         if (adds == 0 && requiresEvidence) {
-            return new CheckResult(Verdict.UNKNOWN, "No add succeeded, so there was nothing to count.", details);
+            return CheckResult.of(Verdict.UNKNOWN, "No add succeeded, so there was nothing to count.");
         }
         if (reads.stream().anyMatch(row -> sums.contains(history.value(row)) == SubsetSums.Answer.UNKNOWN)) {
-            return new CheckResult(Verdict.UNKNOWN, "Too many adds are in doubt to say which sums are possible.",
-                    details);
+            return CheckResult.of(Verdict.UNKNOWN, "Too many adds are in doubt to say which sums are possible.");
         }
-        return new CheckResult(Verdict.VALID, agreement(reads.size(), failedFinalReads(history), adds), details);
+        return CheckResult.of(Verdict.VALID, null);
     }
 
     /** The final reads are the last rows. */

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.check;
 
-import com.google.common.collect.ImmutableMap;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -9,9 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
@@ -21,7 +18,6 @@ import org.HdrHistogram.HistogramLogWriter;
  * the wait for a free client. The final reads and the warm-up are left out.
  */
 public final class LatencySummary {
-    private static final double NANOS_PER_MILLI = 1e6;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final long LONGEST = TimeUnit.HOURS.toNanos(1);
 
@@ -52,26 +48,19 @@ public final class LatencySummary {
         return histogram;
     }
 
-    /** Counts and percentiles in milliseconds, for adds, reads and both. */
-    public Map<String, Object> results() {
-        Map<String, Object> latencies = new LinkedHashMap<>();
-        latencies.put("unit", "ms");
-        List.of(adds, reads, all).forEach(histogram -> latencies.put(histogram.getTag(), summary(histogram)));
-        return latencies;
+    /** The latencies of adds, in nanoseconds. */
+    public Histogram adds() {
+        return adds;
     }
 
-    private static Map<String, Object> summary(Histogram histogram) {
-        return ImmutableMap.of(
-                "count", histogram.getTotalCount(),
-                "p50", millis(histogram.getValueAtPercentile(50)),
-                "p95", millis(histogram.getValueAtPercentile(95)),
-                "p99", millis(histogram.getValueAtPercentile(99)),
-                "p99.9", millis(histogram.getValueAtPercentile(99.9)),
-                "max", millis(histogram.getMaxValue()));
+    /** The latencies of reads, in nanoseconds. */
+    public Histogram reads() {
+        return reads;
     }
 
-    private static double millis(long nanos) {
-        return Math.round(nanos / NANOS_PER_MILLI * 1000) / 1000.0;
+    /** The latencies of adds and reads, in nanoseconds. */
+    public Histogram all() {
+        return all;
     }
 
     /**

@@ -13,7 +13,7 @@ public final class OutcomeChecks {
     }
 
     /** Counts the operations by outcome. Invalid if adds or reads were sent and none of them succeeded. */
-    public static CheckResult stats(History history) {
+    public static StatsResult stats(History history) {
         long[] all = new long[Outcome.values().length];
         long[] adds = new long[all.length];
         long[] reads = new long[all.length];
@@ -21,31 +21,25 @@ public final class OutcomeChecks {
             (history.operation(row) == Operation.ADD ? adds : reads)[history.outcome(row).ordinal()]++;
         }
         Arrays.setAll(all, outcome -> adds[outcome] + reads[outcome]);
-        Map<String, Object> functions = new LinkedHashMap<>();
-        Map<String, Object> details = counts(all);
-        details.put("by-f", functions);
-        CheckResult stats = CheckResult.valid(details);
+        Map<String, StatsResult> functions = new LinkedHashMap<>();
+        String reason = null;
         for (Operation kind : new Operation[] {Operation.ADD, Operation.READ}) {
             long[] counts = kind == Operation.ADD ? adds : reads;
             if (Arrays.stream(counts).sum() > 0) {
-                CheckResult result = new CheckResult(Verdict.of(counts[Outcome.OK.ordinal()] > 0), null,
-                        counts(counts));
-                functions.put(kind.label(), result.results());
-                stats = stats.orWorse(new CheckResult(result.valid(), "Not one " + kind.label() + " succeeded.",
-                        details));
+                boolean succeeded = counts[Outcome.OK.ordinal()] > 0;
+                functions.put(kind.label(), stats(Verdict.of(succeeded), null, counts, null));
+                if (!succeeded && reason == null) {
+                    reason = "Not one " + kind.label() + " succeeded.";
+                }
             }
         }
-        return stats;
+        return stats(Verdict.of(reason == null), reason, all, functions);
     }
 
-    /** An operation that was still open when the test ended counts as in doubt. */
-    private static Map<String, Object> counts(long[] counts) {
-        Map<String, Object> details = new LinkedHashMap<>();
-        details.put("count", Arrays.stream(counts).sum());
-        details.put("ok-count", counts[Outcome.OK.ordinal()]);
-        details.put("fail-count", counts[Outcome.FAIL.ordinal()]);
-        details.put("info-count", counts[Outcome.INFO.ordinal()] + counts[Outcome.OPEN.ordinal()]);
-        return details;
+    private static StatsResult stats(Verdict valid, String reason, long[] counts, Map<String, StatsResult> functions) {
+        long inDoubt = counts[Outcome.INFO.ordinal()] + counts[Outcome.OPEN.ordinal()];
+        return new StatsResult(valid, reason, Arrays.stream(counts).sum(), counts[Outcome.OK.ordinal()],
+                counts[Outcome.FAIL.ordinal()], inDoubt, functions);
     }
 
     /**
@@ -54,17 +48,16 @@ public final class OutcomeChecks {
      *
      * @param demanded the fraction that has to succeed, from 0 to 1, or null
      */
-    public static CheckResult availability(History history, Double demanded) {
+    public static AvailabilityResult availability(History history, Double demanded) {
         int ok = history.count(Outcome.OK);
         double exact = history.size() == 0 ? 1 : (double) ok / history.size();
         float fraction = (float) exact;
-        Map<String, Object> details = Map.of("ok-fraction", fraction);
         if (demanded == null || fraction >= demanded) {
-            return CheckResult.valid(details);
+            return new AvailabilityResult(Verdict.VALID, null, fraction);
         }
         String part = exact < demanded ? ", fewer" : "; in single precision, which Maelstrom uses, that is "
                 + (double) fraction + ", less";
-        return new CheckResult(Verdict.INVALID, ok + " of " + history.size() + " operations succeeded" + part
-                + " than --availability demands.", details);
+        return new AvailabilityResult(Verdict.INVALID, ok + " of " + history.size() + " operations succeeded" + part
+                + " than --availability demands.", fraction);
     }
 }

@@ -6,7 +6,6 @@ import gcounter.maelstrom.workload.Outcome;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /**
  * Checks each read against a bound that other operations raise. It replays the history, and needs memory only for each
@@ -53,9 +52,9 @@ final class ReadCheck implements History.Visitor {
         Arrays.fill(raisedBy, Violations.NO_ROW);
     }
 
-    CheckResult check() {
+    ViolationsResult check() {
         history.replay(this);
-        return violations.result(Map.of("reads", checked));
+        return violations.result(checked, null);
     }
 
     /** The index of the bound that applies to an operation. */
@@ -112,6 +111,6 @@ final class ReadCheck implements History.Visitor {
         String why = history.value(row) < 0 ? "a counter that only grows is never below 0."
                 : String.format(Locale.ROOT, rule.why, node, broken);
         violations.add(() -> "Read " + row + " at " + node + " answered " + history.value(row) + ", though " + why,
-                row, against, Map.of("bound", broken));
+                row, against, broken);
     }
 }

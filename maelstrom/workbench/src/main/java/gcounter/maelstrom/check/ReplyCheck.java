@@ -7,7 +7,6 @@ import gcounter.maelstrom.workload.UnsolicitedReply;
 import gcounter.maelstrom.workload.UnsolicitedReply.Kind;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Checks that every reply matches a request, comes in time, and comes only once. */
@@ -25,16 +24,15 @@ final class ReplyCheck {
     }
 
     /** Reports the unsolicited replies of one kind as violations. */
-    CheckResult check(Kind kind) {
+    ViolationsResult check(Kind kind) {
         Violations violations = new Violations(history, nodes);
         List<UnsolicitedReply> first = unsolicited.first(kind);
         for (UnsolicitedReply reply : first) {
             int row = kind == Kind.UNKNOWN ? Violations.NO_ROW : row(reply);
-            violations.add(() -> sentence(reply, row), row, Violations.NO_ROW);
+            violations.add(() -> sentence(reply, row), row, Violations.NO_ROW, null);
         }
         violations.addUndescribed(unsolicited.count(kind) - first.size());
-        return violations.result(
-                kind == Kind.LATE ? Map.of("excused-count", unsolicited.count(Kind.EXCUSED)) : Map.of());
+        return violations.result(null, kind == Kind.LATE ? unsolicited.count(Kind.EXCUSED) : null);
     }
 
     /** The row of the client's n-th operation, where n is the request's id. */

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.check;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /** The verdict of a check or a test. A later constant prevails over an earlier one, as in Jepsen. */
@@ -25,8 +26,9 @@ public enum Verdict {
     }
 
     /** Parses the value of {@code valid?}. Anything but true and false is unknown. */
-    public static Verdict ofLabel(String label) {
-        return switch (label) {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public static Verdict ofLabel(Object label) {
+        return switch (label.toString()) {
             case "true" -> VALID;
             case "false" -> INVALID;
             default -> UNKNOWN;

@@ -4,9 +4,7 @@ import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,7 +24,7 @@ final class Violations {
 
     private final History history;
     private final List<String> nodes;
-    private final List<Map<String, Object>> shown = new ArrayList<>();
+    private final List<Violation> shown = new ArrayList<>();
     private long count;
 
     Violations(History history, List<String> nodes) {
@@ -45,50 +43,33 @@ final class Violations {
      * @param sentence describes it; called only for the first few
      * @param row      the operation that broke the rule, or {@link #NO_ROW}
      * @param against  the operation that it contradicts, or {@link #NO_ROW}
+     * @param bound    the bound that a read broke, or null
      */
-    void add(Supplier<String> sentence, int row, int against) {
-        add(sentence, row, against, Map.of());
-    }
-
-    /** @param details more entries for the violation in the results */
-    void add(Supplier<String> sentence, int row, int against, Map<String, Object> details) {
+    void add(Supplier<String> sentence, int row, int against, Long bound) {
         count++;
         if (shown.size() == MOST_SHOWN) {
             return;
         }
-        Map<String, Object> violation = new LinkedHashMap<>();
-        violation.put("what", sentence.get());
-        violation.putAll(details);
-        if (against != NO_ROW) {
-            violation.put("against", operation(against));
+        Violation.Row contradicted = against == NO_ROW ? null : operation(against);
+        if (row == NO_ROW) {
+            shown.add(new Violation(sentence.get(), bound, contradicted, null, null));
+        } else {
+            shown.add(new Violation(sentence.get(), bound, contradicted, row, around(row)));
         }
-        if (row != NO_ROW) {
-            violation.put("operation", row);
-            violation.put("around", around(row));
-        }
-        shown.add(violation);
     }
 
-    private Map<String, Object> operation(int row) {
-        Map<String, Object> operation = new LinkedHashMap<>();
+    private Violation.Row operation(int row) {
         Outcome outcome = history.outcome(row);
-        operation.put("operation", row);
-        operation.put("f", history.operation(row).label());
-        operation.put("client", "c" + history.client(row));
-        operation.put("node", nodes.get(history.node(row)));
-        operation.put("invoked", history.invoked(row) / NANOS_PER_MICRO);
-        if (outcome != Outcome.OPEN) {
-            operation.put("completed", history.completed(row) / NANOS_PER_MICRO);
-        }
-        operation.put("type", (outcome == Outcome.OPEN ? Outcome.INFO : outcome).label());
-        if (history.operation(row) == Operation.ADD || outcome == Outcome.OK) {
-            operation.put("value", history.value(row));
-        }
-        return operation;
+        Long completed = outcome == Outcome.OPEN ? null : history.completed(row) / NANOS_PER_MICRO;
+        String type = (outcome == Outcome.OPEN ? Outcome.INFO : outcome).label();
+        boolean hasValue = history.operation(row) == Operation.ADD || outcome == Outcome.OK;
+        return new Violation.Row(row, history.operation(row).label(), "c" + history.client(row),
+                nodes.get(history.node(row)), history.invoked(row) / NANOS_PER_MICRO, completed, type,
+                hasValue ? history.value(row) : null);
     }
 
     /** This operation and its nearest neighbours at the same node. */
-    private List<Map<String, Object>> around(int row) {
+    private List<Violation.Row> around(int row) {
         return Stream.of(near(row, -1), IntStream.of(row), near(row, 1)).flatMapToInt(rows -> rows).sorted()
                 .mapToObj(this::operation).toList();
     }
@@ -99,12 +80,10 @@ final class Violations {
                 i -> i + step).filter(i -> history.node(i) == history.node(row)).limit(AROUND);
     }
 
-    /** @param details more entries for the results */
-    CheckResult result(Map<String, Object> details) {
-        Map<String, Object> all = new LinkedHashMap<>(details);
-        all.put("violation-count", count);
-        all.put("violations", shown);
+    /** Takes the figures that only some checks have: see {@link ViolationsResult}. */
+    ViolationsResult result(Long reads, Long excusedCount) {
         String more = count > 1 ? " (And " + (count - 1) + " more of this kind.)" : "";
-        return new CheckResult(Verdict.of(count == 0), count == 0 ? null : shown.get(0).get("what") + more, all);
+        String reason = count == 0 ? null : shown.get(0).what() + more;
+        return new ViolationsResult(Verdict.of(count == 0), reason, reads, excusedCount, count, List.copyOf(shown));
     }
 }

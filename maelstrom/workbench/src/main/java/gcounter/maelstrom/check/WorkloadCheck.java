@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -23,25 +24,24 @@ public final class WorkloadCheck {
         this.rules = rules;
     }
 
-    public CheckResult check(History history, UnsolicitedReplies unsolicited) {
-        CheckResult counter = new CounterCheck(nodes, rules != RuleSet.MAELSTROM).check(history);
+    public WorkloadResult check(History history, UnsolicitedReplies unsolicited) {
+        WorkloadResult counter = new CounterCheck(nodes, rules != RuleSet.MAELSTROM).check(history);
         List<Check> checks = Stream.of(Check.values()).filter(check -> check.isIn(rules)).toList();
         // In parallel, because a check may replay millions of operations, and shares no state with the others.
-        List<CheckResult> results = checks.parallelStream().map(check -> check.run(history, nodes, unsolicited))
+        List<ViolationsResult> results = checks.parallelStream().map(check -> check.run(history, nodes, unsolicited))
                 .toList();
-        Map<String, Object> details = new LinkedHashMap<>(counter.details());
+        Map<String, ViolationsResult> byName = new LinkedHashMap<>();
         for (int i = 0; i < checks.size(); i++) {
-            details.put(checks.get(i).toString(), results.get(i).results());
+            byName.put(checks.get(i).toString(), results.get(i));
         }
-        CheckResult worst = results.stream().reduce(counter, CheckResult::orWorse);
-        return new CheckResult(worst.valid(), worst.reason(), details);
+        return counter.with(byName);
     }
 
     /** Warns if so many adds are in doubt that even large deltas may hide a wrong sum. Empty otherwise. */
-    public static String warning(Map<String, Object> workload, boolean largeDeltas) {
-        double chance = workload.get("chance-to-hide") instanceof Double part ? part : 0;
+    public static String warning(WorkloadResult workload, boolean largeDeltas) {
+        double chance = Objects.requireNonNullElse(workload.chanceToHide(), 0.0);
         return !largeDeltas || chance <= LARGEST_CHANCE ? "" : String.format(Locale.ROOT,
                 "With %s adds in doubt even large deltas tell little: a wrong sum in their range passes with "
-                + "a probability of %.2g.", workload.get("adds-in-doubt"), chance);
+                + "a probability of %.2g.", workload.addsInDoubt(), chance);
     }
 }

@@ -1,14 +1,16 @@
 package gcounter.maelstrom.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import gcounter.maelstrom.check.Violation;
 import gcounter.maelstrom.console.Text;
+import gcounter.maelstrom.report.NotATestException;
+import gcounter.maelstrom.report.StoredResults;
 import gcounter.maelstrom.report.lamport.Excerpt;
 import gcounter.maelstrom.report.lamport.MessageFile;
 import gcounter.maelstrom.report.lamport.SpaceTimeDiagram;
 import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -96,36 +98,36 @@ final class LamportCommand implements Callable<Integer> {
     private Excerpt excerpt() {
         List<TimedMessage> messages = read(store.resolve("messages.jsonl"), MessageFile::read);
         if (cause) {
-            JsonNode results = results();
-            OptionRules.require(results.has("cause"), "The results in '" + store + "' name no cause. Select messages "
-                    + "with --operation or --from");
-            return Excerpt.ofCause(messages, results);
+            TestResults results = results();
+            OptionRules.require(results.cause() != null, "The results in '" + store + "' name no cause. Select "
+                    + "messages with --operation or --from");
+            return Excerpt.ofCause(messages, results.cause());
         }
         if (operation == null) {
             OptionRules.require(to == null || to >= from, "--to is " + to + ", which is before --from, " + from);
             long end = to == null ? Long.MAX_VALUE : (long) (to * MICROS);
             return Excerpt.between(messages, (long) (from * MICROS), end, most);
         }
-        JsonNode line = read(store.resolve("history.jsonl"), this::line);
+        Violation.Row line = read(store.resolve("history.jsonl"), this::line);
         return Excerpt.ofOperation(messages, results(), operation, line, most);
     }
 
-    /** The test's results, or a missing node: an operation can be drawn without them. */
-    private JsonNode results() {
+    /** The test's results, if it has any: an operation can be drawn without them. */
+    private TestResults results() {
         Path file = store.resolve("results.json");
-        if (!Files.exists(file)) {
-            return MissingNode.getInstance();
+        try {
+            return Files.exists(file) ? StoredResults.readWhole(file, "'" + file + "'") : TestResults.NONE;
+        } catch (NotATestException e) {
+            throw new OptionRules.InvalidOptionException(e.getMessage() + ".");
         }
-        return read(file, path -> new ObjectMapper().readTree(path.toFile()));
     }
 
-    private JsonNode line(Path file) throws IOException {
+    private Violation.Row line(Path file) throws IOException {
         try (Stream<String> lines = Files.lines(file)) {
             Optional<String> line = lines.skip(operation).findFirst();
             OptionRules.require(line.isPresent(),
                     "--operation is " + operation + ", but the test had fewer operations");
-            // Not a constant: every command loads this class, and loading Jackson makes the start a third slower.
-            return new ObjectMapper().readTree(line.orElseThrow());
+            return ResultsJson.read(line.orElseThrow(), Violation.Row.class);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -1,13 +1,14 @@
 package gcounter.maelstrom.cli;
 
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.console.Progress;
 import gcounter.maelstrom.load.LoadOptions;
 import gcounter.maelstrom.load.LoadRun;
 import gcounter.maelstrom.report.TestDirectory;
+import gcounter.maelstrom.results.LoadResults;
+import gcounter.maelstrom.results.ResultsJson;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -94,14 +95,13 @@ final class LoadCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Console console = new Console(spec.commandLine().getErr());
         try {
-            CheckResult result = run(options, console);
-            out.println(TestDirectory.json(result.results()));
+            LoadResults result = run(options, console);
+            out.println(ResultsJson.text(result));
             out.println();
-            Object warning = result.details().get("warning");
-            if (warning != null) {
-                out.println(warning);
+            if (result.warning() != null) {
+                out.println(result.warning());
             }
-            out.println(result.valid().sentence(result.reason()));
+            out.println(result.sentence());
             out.flush();
             return result.valid().exitStatus();
         } catch (IOException e) {
@@ -111,16 +111,16 @@ final class LoadCommand implements Callable<Integer> {
     }
 
     /** Runs the load, reports its progress, and stores its results. */
-    private CheckResult run(LoadOptions options, Console console) throws IOException {
+    private LoadResults run(LoadOptions options, Console console) throws IOException {
         LoadRun run = new LoadRun(options, console::line);
         TestDirectory store = store();
-        try (LiveFile file = new LiveFile(store.directory(), Map.of("command",
-                     CommandText.of(spec.commandLine().getParseResult().originalArgs()), "test", options.results()));
+        String command = CommandText.of(spec.commandLine().getParseResult().originalArgs());
+        try (LiveFile file = new LiveFile(store.directory(), command, ResultsJson.tree(options.results()));
                 Progress progress = new Progress(console, file, run::latest)) {
             try {
-                CheckResult result = run.run();
+                LoadResults result = run.run();
                 progress.over();
-                store.writeResults(result.results());
+                store.writeResults(result);
                 return result;
             } catch (IOException e) {
                 file.failed(e.getMessage());

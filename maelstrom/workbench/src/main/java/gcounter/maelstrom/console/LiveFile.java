@@ -1,6 +1,7 @@
 package gcounter.maelstrom.console;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,11 +29,15 @@ public final class LiveFile implements AutoCloseable {
 
     /**
      * @param directory the test's directory
-     * @param head      the content of the first line
+     * @param command   its command line
+     * @param options   its options, as in the results
      */
-    public LiveFile(Path directory, Map<String, Object> head) throws IOException {
+    public LiveFile(Path directory, String command, JsonNode options) throws IOException {
         out = Files.newBufferedWriter(directory.resolve(NAME));
-        write(head);
+        write(new Head(command, options));
+    }
+
+    private record Head(String command, JsonNode test) {
     }
 
     void show(ProgressSnapshot snapshot) {

@@ -2,7 +2,7 @@ package gcounter.maelstrom.load;
 
 import com.google.common.net.HostAndPort;
 import gcounter.maelstrom.remote.Credentials;
-import java.util.LinkedHashMap;
+import gcounter.maelstrom.results.LoadResults;
 import java.util.List;
 import java.util.Map;
 
@@ -26,20 +26,9 @@ public record LoadOptions(Map<String, HostAndPort> nodes, Credentials tls, int c
     }
 
     /** The options, by the names of their flags. The addresses take the place of a node's arguments. */
-    public Map<String, Object> results() {
-        Map<String, Object> details = new LinkedHashMap<>();
-        details.put("workload", "load");
-        details.put("bin", "counterd");
-        details.put("arguments", nodes.entrySet().stream().map(Object::toString).toList());
-        details.put("nodes", names());
-        details.put("tls", tls != null);
-        details.put("connections", connections);
-        details.put("rate", rate);
-        details.put("concurrency", clients);
-        details.put("time-limit", timeLimit);
-        details.put("recovery-time", recoveryTime);
-        details.put("retry", retry);
-        details.put("seed", seed);
-        return details;
+    public LoadResults.Settings results() {
+        List<String> addresses = nodes.entrySet().stream().map(Object::toString).toList();
+        return new LoadResults.Settings("load", "counterd", addresses, names(), tls != null, connections, rate, clients,
+                timeLimit, recoveryTime, retry, seed);
     }
 }

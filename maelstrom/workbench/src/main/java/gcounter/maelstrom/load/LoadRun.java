@@ -1,15 +1,15 @@
 package gcounter.maelstrom.load;
 
-import gcounter.maelstrom.check.CheckResult;
-import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.cluster.net.Latency;
+import gcounter.maelstrom.cluster.net.MessageCounts;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import gcounter.maelstrom.console.ProgressSnapshot;
 import gcounter.maelstrom.remote.ReloadingSslContext;
+import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.Deltas;
@@ -91,7 +91,7 @@ public final class LoadRun {
         repeats = options.retry() ? new Repeats(UUID.randomUUID() + "-") : null;
         seeds = new SplittableRandom(options.seed());
         SimulatedNetwork counting = new SimulatedNetwork(new Latency(Latency.Shape.constant, 0),
-                new NetworkFaults(seeds.split()), new Journal(), MessageLog.off(), seeds.split());
+                new NetworkFaults(seeds.split()), new MessageCounts(), MessageLog.off(), seeds.split());
         ClientRegistry registry = new ClientRegistry();
         RequestWriter requests = new RequestWriter(names, counting, this::out);
         double adds = options.rate() * options.timeLimit() / 3;
@@ -111,7 +111,7 @@ public final class LoadRun {
      *
      * @throws IOException when the nodes could not be asked; the message is a sentence
      */
-    public CheckResult run() throws IOException {
+    public LoadResults run() throws IOException {
         loop.setOwningThread(Thread.currentThread());
         try {
             connections.forEach(NodeConnection::connect);
@@ -129,7 +129,7 @@ public final class LoadRun {
             phase = "final reads";
             clients.finalReads(System.nanoTime());
             await(() -> clients.outstanding() == 0, () -> "The final reads don't end.");
-            return LoadResults.judge(options, offset, history, unsolicited, asked / lasted, repeats);
+            return LoadEvaluation.judge(options, offset, history, unsolicited, asked / lasted, repeats);
         } finally {
             end();
         }

@@ -20,8 +20,6 @@ import java.util.stream.Stream;
  * @param all the value of each condition, by name
  */
 public record Conditions(Map<String, String> all) {
-    /** The key of the conditions in {@code results.json}. */
-    public static final String NAME = "conditions";
 
     private static final Pattern VARIABLES = Pattern.compile(
             "[A-Z0-9_]*(?:_OPTS|_OPTIONS)|GOMAXPROCS|GOGC|GODEBUG|LD_PRELOAD|MALLOC_[A-Z_]+");

@@ -1,23 +1,35 @@
 package gcounter.maelstrom.report;
 
 import gcounter.maelstrom.plot.Numbers;
+import gcounter.maelstrom.results.CpuResult;
+import gcounter.maelstrom.results.RateResult;
+import gcounter.maelstrom.results.TestResults;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The figures by which tests are listed and compared. Tables, comparisons and pages take a figure's names, its unit and
- * its place in {@code results.json} from here.
+ * its place in the results from here.
  */
 public enum Figure {
-    ASKED_RATE("requested rate", "asked", "/s", "/rate/asked", Better.NEITHER),
-    THROUGHPUT("throughput", "throughput", "/s", "/rate/achieved", Better.MORE),
-    P50("median latency", "p50", "ms", "/latency/all/p50", Better.LESS),
-    P99("99th percentile latency", "p99", "ms", "/latency/all/p99", Better.LESS),
-    ADD_P50("median latency of adds", "add p50", "ms", "/latency/add/p50", Better.LESS),
-    ADD_P99("99th percentile latency of adds", "add p99", "ms", "/latency/add/p99", Better.LESS),
-    READ_P99("99th percentile latency of reads", "read p99", "ms", "/latency/read/p99", Better.LESS),
-    NODE_CPU("node CPU per operation", "node CPU/op", "µs", "/node-cpu/us-per-op", Better.LESS),
-    COLD_CPU("cold node CPU per operation", "cold CPU/op", "µs", "/node-cpu/cold-us-per-op", Better.LESS),
-    WARM_CPU("warm node CPU per operation", "warm CPU/op", "µs", "/node-cpu/warm-us-per-op", Better.LESS),
-    MESSAGES("messages per operation", "messages/op", "", "/net/servers/msgs-per-op", Better.LESS);
+    ASKED_RATE("requested rate", "asked", "/s", Better.NEITHER, TestResults::rate, RateResult::asked),
+    THROUGHPUT("throughput", "throughput", "/s", Better.MORE, TestResults::rate, RateResult::achieved),
+    P50("median latency", "p50", "ms", Better.LESS, TestResults::latency, latency -> latency.all().orNaN().p50()),
+    P99("99th percentile latency", "p99", "ms", Better.LESS,
+            TestResults::latency, latency -> latency.all().orNaN().p99()),
+    ADD_P50("median latency of adds", "add p50", "ms", Better.LESS,
+            TestResults::latency, latency -> latency.add().orNaN().p50()),
+    ADD_P99("99th percentile latency of adds", "add p99", "ms", Better.LESS,
+            TestResults::latency, latency -> latency.add().orNaN().p99()),
+    READ_P99("99th percentile latency of reads", "read p99", "ms", Better.LESS,
+            TestResults::latency, latency -> latency.read().orNaN().p99()),
+    NODE_CPU("node CPU per operation", "node CPU/op", "µs", Better.LESS, TestResults::nodeCpu, CpuResult::usPerOp),
+    COLD_CPU("cold node CPU per operation", "cold CPU/op", "µs", Better.LESS,
+            TestResults::nodeCpu, CpuResult::coldUsPerOp),
+    WARM_CPU("warm node CPU per operation", "warm CPU/op", "µs", Better.LESS,
+            TestResults::nodeCpu, CpuResult::warmUsPerOp),
+    MESSAGES("messages per operation", "messages/op", "", Better.LESS,
+            TestResults::net, net -> net.servers() == null ? null : net.servers().msgsPerOp());
 
     /** The direction in which a figure improves. */
     public enum Better { MORE, LESS, NEITHER }
@@ -25,15 +37,19 @@ public enum Figure {
     private final String noun;
     private final String heading;
     private final String unit;
-    private final String pointer;
     private final Better better;
 
-    Figure(String noun, String heading, String unit, String pointer, Better better) {
+    @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
+    private final Function<TestResults, Optional<Double>> reader;
+
+    /** Either function may return null, if the test did not measure the figure. */
+    <P> Figure(String noun, String heading, String unit, Better better, Function<TestResults, P> part,
+               Function<P, Double> value) {
         this.noun = noun;
         this.heading = heading;
         this.unit = unit;
-        this.pointer = pointer;
         this.better = better;
+        this.reader = results -> Optional.of(results).map(part).map(value);
     }
 
     /** The name in a sentence. */
@@ -56,8 +72,8 @@ public enum Figure {
     }
 
     /** Reads this figure from a test's results. Returns NaN if the test did not measure it. */
-    public double of(StoredResults results) {
-        return results.figure(pointer);
+    public double of(TestResults results) {
+        return reader.apply(results).orElse(Double.NaN);
     }
 
     /** Formats a value with its unit, such as "1.5 ms" or "100/s". */

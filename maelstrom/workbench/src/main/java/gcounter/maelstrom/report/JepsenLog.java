@@ -1,8 +1,8 @@
 package gcounter.maelstrom.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.check.Verdict;
-import gcounter.maelstrom.report.edn.EdnWriter;
+import gcounter.maelstrom.results.FaultResult;
+import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -16,11 +16,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Writes {@code jepsen.log} in Maelstrom's format: operations, faults, results, and the verdict in the last line. It is
@@ -49,13 +49,14 @@ public final class JepsenLog {
      *
      * @param start   when the test began
      * @param command the command line
-     * @param results in Maelstrom's shape
+     * @param reason  the reason for the verdict
      */
-    public static void write(Path directory, Instant start, String command, History history, JsonNode results,
-                             Verdict valid, String reason) throws IOException {
+    public static void write(Path directory, Instant start, String command, History history, TestResults results,
+                             String reason) throws IOException {
+        Verdict valid = results.valid();
         write(directory, start, command, log -> {
-            log.operations(history, results);
-            log.line(log.nanos, "test runner", "core", EdnWriter.write(results));
+            log.operations(history, results.faults());
+            log.line(log.nanos, "test runner", "core", MaelstromResults.text(results));
             log.out.println("\n" + (valid.sentence(reason) + "\n" + valid.inMaelstrom()).strip());
         });
     }
@@ -89,21 +90,24 @@ public final class JepsenLog {
 
     private record FaultEvent(long time, String text) {
         /** The start of a fault, and its end if it was healed. */
-        static Stream<FaultEvent> of(JsonNode fault) {
-            return Stream.of("begin", "end").filter(fault::has).map(edge -> new FaultEvent(
-                    (long) (fault.path(edge).doubleValue() * NANOS), ":nemesis\t:info\t:"
-                    + (edge.equals("begin") ? "start-" : "stop-") + fault.path("fault").asText() + "\tnil"));
+        static Stream<FaultEvent> of(FaultResult fault) {
+            FaultEvent start = at(fault.begin(), "start-" + fault.fault());
+            return fault.end() == null ? Stream.of(start) : Stream.of(start, at(fault.end(), "stop-" + fault.fault()));
+        }
+
+        private static FaultEvent at(double seconds, String name) {
+            return new FaultEvent((long) (seconds * NANOS), ":nemesis\t:info\t:" + name + "\tnil");
         }
     }
 
     /** Writes operations and faults in the order of time. */
-    private void operations(History history, JsonNode results) {
+    private void operations(History history, List<FaultResult> allFaults) {
         if (history.size() > MOST_OPERATIONS) {
             line(0, "test runner", "core", "The " + history.size() + " operations are not listed here.");
             return;
         }
-        Deque<FaultEvent> faults = new ArrayDeque<>(StreamSupport.stream(results.path("faults").spliterator(), false)
-                .flatMap(FaultEvent::of).sorted(Comparator.comparingLong(FaultEvent::time)).toList());
+        Deque<FaultEvent> faults = new ArrayDeque<>(allFaults.stream().flatMap(FaultEvent::of)
+                .sorted(Comparator.comparingLong(FaultEvent::time)).toList());
         history.replay(new History.Visitor() {
             @Override
             public void begun(int row) {
@@ -122,7 +126,8 @@ public final class JepsenLog {
 
             private void operation(long at, int row, String type, String value) {
                 while (!faults.isEmpty() && faults.peek().time <= at) {
-                    line(faults.peek().time, "worker nemesis", "util", faults.remove().text);
+                    FaultEvent fault = faults.remove();
+                    line(fault.time, "worker nemesis", "util", fault.text);
                 }
                 line(at, "worker " + history.client(row), "util", history.client(row) + "\t:" + type + "\t:"
                         + history.operation(row).label() + "\t" + value);

@@ -1,17 +1,18 @@
 package gcounter.maelstrom.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.plot.Chart;
 import gcounter.maelstrom.plot.Chart.Axis;
 import gcounter.maelstrom.plot.Chart.Scale;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.plot.Page;
+import gcounter.maelstrom.results.FaultResult;
+import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.List;
 
 /** Adds a test's charts to a page, with a bar for each fault in the colour of its {@link FaultKind}. One thread. */
-record RunCharts(Page page, Analysis analysis, List<String> nodes, JsonNode results) {
+record RunCharts(Page page, Analysis analysis, List<String> nodes, TestResults results) {
     private static final String[] PERCENTILES = {"green", "orange", "red", "slate"};
     private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
     private static final int MOST_NODES = 8;
@@ -29,16 +30,11 @@ record RunCharts(Page page, Analysis analysis, List<String> nodes, JsonNode resu
 
     private Chart overTime(String title, Axis y) {
         Chart chart = new Chart(title, new Axis("time since the test began (s)", Scale.LINEAR), y);
-        for (JsonNode fault : results.path("faults")) {
-            FaultKind kind = FaultKind.named(fault.path("fault").asText()).orElseThrow();
-            chart.span(kind.toString(), kind.color(), fault.path("begin").asDouble(), end(results, fault));
+        for (FaultResult fault : results.faults()) {
+            FaultKind kind = fault.fault();
+            chart.span(kind.toString(), kind.color(), fault.begin(), results.endOf(fault));
         }
         return chart;
-    }
-
-    /** When a fault was healed, or when a crash ended the test before that. */
-    static double end(JsonNode results, JsonNode fault) {
-        return fault.path("end").asDouble(results.at("/nodes/crash/seconds").asDouble());
     }
 
     private double[] times() {

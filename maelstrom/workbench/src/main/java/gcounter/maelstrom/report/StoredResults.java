@@ -1,44 +1,50 @@
 package gcounter.maelstrom.report;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
 import com.fasterxml.jackson.core.filter.TokenFilter;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.maelstrom.check.Verdict;
-import gcounter.maelstrom.program.Conditions;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.maelstrom.console.LiveFile;
+import gcounter.maelstrom.report.edn.EdnReader;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The results of a stored test, read from {@code results.json} or {@code results.edn}.
+ * The one reader of stored results: {@code results.json} of every release, for tests and loads, and Maelstrom's
+ * {@code results.edn}. Immutable.
  *
- * @param json the results; only the options if the test is still running
+ * @param results the results without {@code workload}, which may list millions of acceptable sums
+ * @param options the options that the file has, by name, as text
+ * @param figures the measured numbers that the file has, by their keys, such as "latency add p50"
  */
-public record StoredResults(JsonNode json) {
+public record StoredResults(TestResults results, Map<String, String> options, Map<String, Double> figures) {
+    /** What is known of a test whose results can't be read. */
+    public static final StoredResults NONE = new StoredResults(TestResults.NONE, Map.of(), Map.of());
+
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final List<String> FIGURES = List.of("rate", "node-cpu", "latency", "stats", "availability", "net");
-    /** Skips the details of the checks, which may list millions of acceptable sums. */
-    private static final TokenFilter SHORT = new TokenFilter() {
+    private static final String VERDICT = "valid?";
+    private static final String WORKLOAD = "workload";
+    private static final String OPTIONS = "test";
+    private static final List<String> MEASURED = List.of("rate", "node-cpu", "latency", "stats", "availability", "net");
+    private static final TokenFilter WITHOUT_WORKLOAD = new TokenFilter() {
         @Override
         public TokenFilter includeProperty(String name) {
-            return name.equals("workload") ? null : INCLUDE_ALL;
+            return name.equals(WORKLOAD) ? null : INCLUDE_ALL;
         }
     };
-
-    /** Wraps results that are still in memory. */
-    public static StoredResults of(Map<String, Object> results) {
-        return new StoredResults(JSON.valueToTree(results));
-    }
 
     /** The file with a test's results. Maelstrom's own tests have only {@code results.edn}. */
     public static Path file(Path directory) {
@@ -54,16 +60,33 @@ public record StoredResults(JsonNode json) {
      * @throws NotATestException if the file is unreadable or does not hold a test's results
      */
     public static StoredResults read(Path file, String name) throws NotATestException {
-        if (file.endsWith(MaelstromResults.NAME)) {
-            return MaelstromResults.read(file, name);
+        boolean isEdn = file.endsWith(MaelstromResults.NAME);
+        return of(isEdn ? parseEdn(file, name) : parseJson(file, name, WITHOUT_WORKLOAD), name);
+    }
+
+    /** Reads a {@code results.json} with its {@code workload}. Otherwise like {@link #read}. */
+    public static TestResults readWhole(Path file, String name) throws NotATestException {
+        return bind(parseJson(file, name, TokenFilter.INCLUDE_ALL), name);
+    }
+
+    /** Reads the options of a test that has no results, from the first line of its {@code live.jsonl}. */
+    public static StoredResults ofUnfinished(Path directory) {
+        List<JsonNode> lines = LiveLog.all(directory);
+        try {
+            return lines.isEmpty() || !lines.get(0).isObject() ? NONE : of(lines.get(0), LiveFile.NAME);
+        } catch (NotATestException e) {
+            return NONE;
         }
-        try (JsonParser parser = new FilteringParserDelegate(JSON.createParser(file.toFile()), SHORT,
+    }
+
+    private static JsonNode parseJson(Path file, String name, TokenFilter filter) throws NotATestException {
+        try (JsonParser parser = new FilteringParserDelegate(JSON.createParser(file.toFile()), filter,
                 TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true)) {
-            JsonNode json = JSON.readTree(parser);
-            if (json == null || !json.has("valid?") || !json.path("test").isObject()) {
+            JsonNode tree = JSON.readTree(parser);
+            if (tree == null || !tree.has(VERDICT) || !tree.path(OPTIONS).isObject()) {
                 throw new NotATestException(name + " does not hold a test's results");
             }
-            return new StoredResults(json);
+            return tree;
         } catch (JsonProcessingException e) {
             throw new NotATestException(name + " ends early or is not JSON, as its line " + e.getLocation().getLineNr()
                     + " shows");
@@ -72,28 +95,46 @@ public record StoredResults(JsonNode json) {
         }
     }
 
-    public Verdict valid() {
-        return Verdict.ofLabel(json.path("valid?").asText());
+    private static JsonNode parseEdn(Path file, String name) throws NotATestException {
+        try {
+            if (EdnReader.read(Files.readString(file)) instanceof ObjectNode tree && tree.has(VERDICT)
+                    && tree.has(WORKLOAD)) {
+                return tree.without(WORKLOAD);
+            }
+            throw new NotATestException(name + " does not hold a test's results");
+        } catch (IllegalArgumentException e) {
+            throw new NotATestException(name + " " + e.getMessage());
+        } catch (IOException e) {
+            throw new NotATestException(name + " can't be read: " + e);
+        }
     }
 
-    /** The number at a JSON pointer. NaN if it is missing, or is a percentile of zero operations. */
-    public double figure(String pointer) {
-        JsonPointer place = JsonPointer.compile(pointer);
-        boolean noLatencies = pointer.startsWith("/latency/") && !pointer.endsWith("/count")
-                && json.at(place.head()).path("count").asLong() == 0;
-        return noLatencies ? Double.NaN : json.at(place).asDouble(Double.NaN);
+    private static TestResults bind(JsonNode tree, String name) throws NotATestException {
+        try {
+            return ResultsJson.read(tree, TestResults.class);
+        } catch (JsonProcessingException e) {
+            throw new NotATestException(name + " does not hold a test's results: " + keys(e) + " has a wrong value");
+        }
     }
 
-    /** A percentile of an operation's latency in milliseconds, or NaN if none succeeded. */
-    public double latency(String operation, String figure) {
-        return figure("/latency/" + operation + "/" + figure);
+    private static String keys(JsonProcessingException failure) {
+        if (failure instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
+            return mapping.getPath().stream().map(JsonMappingException.Reference::getFieldName)
+                    .filter(Objects::nonNull).collect(Collectors.joining(" ", "'", "'"));
+        }
+        return "a key";
     }
 
-    /** All measured numbers, by their paths in the results. */
-    public Map<String, Double> figures() {
+    /** Takes options and figures from the tree, so that a key which an older release lacks stays absent. */
+    private static StoredResults of(JsonNode tree, String name) throws NotATestException {
+        TestResults results = bind(tree, name);
+        Map<String, String> options = new TreeMap<>(asText(tree.path(OPTIONS)));
+        if (results.test() != null && results.test().nodes() != null) {
+            options.put("nodes", Integer.toString(results.test().nodes().size()));
+        }
         Map<String, Double> figures = new LinkedHashMap<>();
-        FIGURES.forEach(name -> collect(name, json.path(name), figures));
-        return figures;
+        MEASURED.forEach(key -> collect(key, tree.path(key), figures));
+        return new StoredResults(results, options, figures);
     }
 
     private static void collect(String name, JsonNode node, Map<String, Double> figures) {
@@ -103,38 +144,14 @@ public record StoredResults(JsonNode json) {
         node.properties().forEach(field -> collect(name + " " + field.getKey(), field.getValue(), figures));
     }
 
-    /** The number of faults of each kind, such as "2 kill, 1 pause". Empty if there were none. */
-    public String faults() {
-        Map<String, Integer> counts = new LinkedHashMap<>();
-        json.path("faults").forEach(fault -> counts.merge(fault.path("fault").asText(), 1, Integer::sum));
-        return counts.entrySet().stream().map(count -> count.getValue() + " " + count.getKey())
-                .collect(Collectors.joining(", "));
+    /** Formats each of the options for a table, in their order. */
+    static Map<String, String> asText(JsonNode options) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        options.properties().forEach(option -> texts.put(option.getKey(), plain(option.getValue())));
+        return texts;
     }
 
-    /** The node's program and its arguments. */
-    public String node() {
-        String bin = json.at("/test/bin").asText();
-        return Stream.concat(Stream.of(bin.substring(bin.lastIndexOf('/') + 1)),
-                json.at("/test/arguments").valueStream().map(JsonNode::asText)).collect(Collectors.joining(" "));
-    }
-
-    /** The test's options, by name. */
-    public Map<String, String> options() {
-        Map<String, String> options = new TreeMap<>();
-        json.path("test").properties().forEach(field -> options.put(field.getKey(), field.getKey().equals("nodes")
-                ? Integer.toString(field.getValue().size()) : plain(field.getValue())));
-        return options;
-    }
-
-    /** The conditions of the measurement, by name. Empty for tests of older versions. */
-    public Map<String, String> conditions() {
-        Map<String, String> conditions = new LinkedHashMap<>();
-        json.path(Conditions.NAME).properties().forEach(field -> conditions.put(field.getKey(),
-                field.getValue().asText()));
-        return conditions;
-    }
-
-    static String plain(JsonNode value) {
+    private static String plain(JsonNode value) {
         if (value.isNull() || value.isArray() && value.isEmpty()) {
             return "none";
         }

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.report;
 
+import gcounter.maelstrom.results.TestResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.HdrHistogram.HistogramLogReader;
  *
  * @param latencies by operation, in nanoseconds
  */
-record StoredTest(Path directory, StoredResults results, Map<String, Histogram> latencies) {
+record StoredTest(Path directory, StoredResults stored, Map<String, Histogram> latencies) {
     /** @throws NotATestException when the directory is missing or is not a test's */
     static StoredTest load(Path directory) throws NotATestException {
         Path file = StoredResults.file(directory);
@@ -51,9 +52,13 @@ record StoredTest(Path directory, StoredResults results, Map<String, Histogram> 
         return histograms;
     }
 
+    TestResults results() {
+        return stored.results();
+    }
+
     /** The verdict in a word or two. */
     String verdict() {
-        return results.valid().remark();
+        return results().valid().remark();
     }
 
     /** The latency distribution of an operation. Empty if none was stored. */

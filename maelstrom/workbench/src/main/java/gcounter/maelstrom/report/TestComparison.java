@@ -35,7 +35,7 @@ public final class TestComparison {
     }
 
     private List<List<String>> options() {
-        return differences(a.results().options(), b.results().options());
+        return differences(a.stored().options(), b.stored().options());
     }
 
     /** Tests of versions that recorded no conditions differ in all of them. */
@@ -49,8 +49,8 @@ public final class TestComparison {
     }
 
     private List<List<String>> figures() {
-        Map<String, Double> left = a.results().figures();
-        Map<String, Double> right = b.results().figures();
+        Map<String, Double> left = a.stored().figures();
+        Map<String, Double> right = b.stored().figures();
         return names(left, right).map(name -> figure(name, left.getOrDefault(name, Double.NaN),
                 right.getOrDefault(name, Double.NaN))).flatMap(Optional::stream).toList();
     }

@@ -1,8 +1,6 @@
 package gcounter.maelstrom.report;
 
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.results.ResultsJson;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
@@ -14,7 +12,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
-import java.util.Map;
 
 /** The directory of one test, {@code store/<workload>/<time>/}, and the {@code latest} links to it. */
 public final class TestDirectory {
@@ -91,17 +88,10 @@ public final class TestDirectory {
     }
 
     /** Writes {@code results.json} atomically, because {@code serve} may be reading it. */
-    public void writeResults(Map<String, Object> results) throws IOException {
+    public void writeResults(Record results) throws IOException {
         Path half = directory.resolve("results.json.tmp");
-        Files.writeString(half, json(results) + "\n");
+        Files.writeString(half, ResultsJson.text(results) + "\n");
         Files.move(half, directory.resolve("results.json"), StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    /** Formats results as indented JSON. */
-    public static String json(Object results) throws IOException {
-        DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
-        printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));
-        return new ObjectMapper().writer(printer).writeValueAsString(results);
     }
 
     /** The directory for flame graphs and flight recordings. */

@@ -1,23 +1,29 @@
 package gcounter.maelstrom.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.check.StatsResult;
+import gcounter.maelstrom.cluster.fault.Fault;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Html;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.plot.Page;
 import gcounter.maelstrom.profile.Profile;
-import gcounter.maelstrom.program.Conditions;
 import gcounter.maelstrom.report.lamport.Excerpt;
 import gcounter.maelstrom.report.lamport.SpaceTimeDiagram;
 import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.results.CauseResult;
+import gcounter.maelstrom.results.ErrorCount;
+import gcounter.maelstrom.results.FaultResult;
+import gcounter.maelstrom.results.LatencyResult;
+import gcounter.maelstrom.results.NetResult;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.History;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,34 +34,33 @@ public final class TestReport {
     private static final long NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Page page;
-    private final JsonNode results;
+    private final TestResults results;
     private final History history;
     private final List<TimedMessage> messages;
     private final List<String> nodes;
 
     /**
      * @param page     a page that already has the verdict
-     * @param results  the content of {@code results.json}
      * @param messages the messages that were kept
      */
-    public TestReport(Page page, Map<String, Object> results, History history, List<TimedMessage> messages) {
+    public TestReport(Page page, TestResults results, History history, List<TimedMessage> messages) {
         this.page = page;
-        this.results = new ObjectMapper().valueToTree(results);
+        this.results = results;
         this.history = history;
         this.messages = messages;
-        this.nodes = this.results.at("/test/nodes").valueStream().map(JsonNode::asText).toList();
+        this.nodes = results.test().nodes();
     }
 
     /** Writes the report to the directory of the test. */
     public void write(Path directory) throws IOException {
-        Analysis analysis = Analysis.of(history, nodes.size(), results.at("/test/time-limit").asLong() * NANOS);
+        Analysis analysis = Analysis.of(history, nodes.size(), results.test().timeLimit().longValue() * NANOS);
         cause();
         figures(analysis.lags().acknowledged());
         new ViolationSection(page, results, messages).write();
         errors();
         RunCharts charts = new RunCharts(page, analysis, nodes, results);
         page.section("Over time");
-        if (!results.path("faults").isEmpty()) {
+        if (!results.faults().isEmpty()) {
             page.paragraph("Bars above a chart show when each fault was active. These times are shaded.");
         }
         charts.overTime();
@@ -69,29 +74,31 @@ public final class TestReport {
     }
 
     private void cause() {
-        JsonNode lines = results.at("/cause/lines");
-        if (lines.isEmpty()) {
+        CauseResult cause = results.cause();
+        if (cause == null) {
             return;
         }
-        page.section("The cause").listing(lines.valueStream().map(JsonNode::asText).collect(Collectors.joining("\n")));
-        Excerpt excerpt = Excerpt.ofCause(messages, results);
+        page.section("The cause").listing(String.join("\n", cause.lines()));
+        Excerpt excerpt = Excerpt.ofCause(messages, cause);
         if (!excerpt.messages().isEmpty()) {
             page.figure(SpaceTimeDiagram.of(excerpt), "The same messages. Time runs downwards, and is not to scale.");
         }
     }
 
     private void figures(long acknowledged) {
-        JsonNode stats = results.path("stats");
+        StatsResult stats = results.stats();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("operations", figure(stats.path("count")), "final reads included"));
-        rows.add(List.of("ok", figure(stats.path("ok-count")), ""));
-        rows.add(List.of("fail", figure(stats.path("fail-count")), "certainly did not happen"));
-        rows.add(List.of("info", figure(stats.path("info-count")), "in doubt: may have happened"));
-        addFigure(rows, Figure.THROUGHPUT, "operations over " + results.at("/test/time-limit").asText() + " s");
-        rows.add(latency("add"));
-        rows.add(latency("read"));
-        addFigure(rows, Figure.NODE_CPU,
-                figure(results.at("/node-cpu/seconds")) + " s from the nodes' start to the final reads");
+        rows.add(List.of("operations", Numbers.format(stats.count()), "final reads included"));
+        rows.add(List.of("ok", Numbers.format(stats.okCount()), ""));
+        rows.add(List.of("fail", Numbers.format(stats.failCount()), "certainly did not happen"));
+        rows.add(List.of("info", Numbers.format(stats.infoCount()), "in doubt: may have happened"));
+        addFigure(rows, Figure.THROUGHPUT, "operations over " + results.test().timeLimit() + " s");
+        rows.add(latency("add", results.latency().add()));
+        rows.add(latency("read", results.latency().read()));
+        if (results.nodeCpu() != null) {
+            addFigure(rows, Figure.NODE_CPU,
+                    Numbers.format(results.nodeCpu().seconds()) + " s from the nodes' start to the final reads");
+        }
         addFigure(rows, Figure.COLD_CPU, "while the nodes were new");
         addFigure(rows, Figure.WARM_CPU, "once their code was compiled");
         addFigure(rows, Figure.MESSAGES, "between nodes and services");
@@ -100,39 +107,38 @@ public final class TestReport {
     }
 
     private void addFigure(List<List<String>> rows, Figure figure, String note) {
-        double value = figure.of(new StoredResults(results));
+        double value = figure.of(results);
         if (!Double.isNaN(value)) {
             rows.add(List.of(figure.noun(), figure.text(value), note));
         }
     }
 
     private void errors() {
-        if (!results.path("errors").isEmpty()) {
-            page.section("Errors that clients received").table(List.of("#count", "#code", "error", "text",
-                    "from"), results.path("errors").valueStream().map(error -> List.of(figure(error.path("count")),
-                            error.path("code").asText(), error.path("name").asText(), error.path("text").asText(),
-                            StoredResults.plain(error.path("nodes")))).toList());
+        if (!results.errors().isEmpty()) {
+            page.section("Errors that clients received").table(List.of("#count", "#code", "error", "text", "from"),
+                    results.errors().stream().map(TestReport::row).toList());
         }
     }
 
-    private List<String> latency(String operation) {
-        JsonNode latency = results.path("latency").path(operation);
-        String figures = latency.path("count").asLong() == 0 ? "–" : Stream.of("p50", "p99", "p99.9", "max")
-                .map(name -> figure(latency.path(name))).collect(Collectors.joining(" / ")) + " ms";
+    private static List<String> row(ErrorCount error) {
+        return List.of(Numbers.format(error.count()), Objects.toString(error.code(), ""), error.name(), error.text(),
+                String.join(" ", error.nodes()));
+    }
+
+    private static List<String> latency(String operation, LatencyResult.Percentiles latency) {
+        String figures = latency.count() == 0 ? "–"
+                : Stream.of(latency.p50(), latency.p99(), latency.p999(), latency.max()).map(Numbers::format)
+                        .collect(Collectors.joining(" / ")) + " ms";
         return List.of("latency of " + operation + "s, p50 / p99 / p99.9 / max", figures,
                 "from the scheduled start to the reply");
     }
 
-    private static String figure(JsonNode number) {
-        return Numbers.format(number.asDouble(Double.NaN));
-    }
-
     private void messages() {
         DotPlot plot = DotPlot.ofValues("Messages per operation, by type, with the total count in parentheses");
-        for (JsonNode type : results.at("/net/types")) {
-            double each = type.path("msg-count").asDouble() / Math.max(1, history.size());
-            plot.add(type.path("link").asText(), new DotPlot.Row(type.path("type").asText(), "blue", 0, each, each,
-                    List.of(), perOperation(each) + " (" + figure(type.path("msg-count")) + ")", ""));
+        for (NetResult.TypeCount type : results.net().types()) {
+            double each = (double) type.msgCount() / Math.max(1, history.size());
+            plot.add(type.link(), new DotPlot.Row(type.type(), "blue", 0, each, each, List.of(),
+                    perOperation(each) + " (" + Numbers.format(type.msgCount()) + ")", ""));
         }
         page.drawing(plot, "");
     }
@@ -142,21 +148,24 @@ public final class TestReport {
     }
 
     private void faults() {
-        if (!results.path("faults").isEmpty()) {
-            page.section("Faults").table(List.of("fault", "target", "#from (s)", "#to (s)"), results.path("faults")
-                    .valueStream().map(fault -> List.of(fault.path("fault").asText(),
-                            StoredResults.plain(fault.has("nodes") ? fault.path("nodes") : fault.path("kind")),
-                            figure(fault.path("begin")), Numbers.format(RunCharts.end(results, fault)))).toList());
+        if (!results.faults().isEmpty()) {
+            page.section("Faults").table(List.of("fault", "target", "#from (s)", "#to (s)"),
+                    results.faults().stream().map(this::row).toList());
         }
+    }
+
+    private List<String> row(FaultResult fault) {
+        Fault.Target target = fault.target();
+        String whom = target.nodes() == null ? Objects.toString(target.kind(), "") : String.join(" ", target.nodes());
+        return List.of(fault.fault().toString(), whom, Numbers.format(fault.begin()),
+                Numbers.format(results.endOf(fault)));
     }
 
     private void test() {
         List<List<String>> rows = new ArrayList<>();
-        results.path("test").properties().forEach(option ->
-                rows.add(List.of(option.getKey(), StoredResults.plain(option.getValue()))));
-        results.path(Conditions.NAME).properties().forEach(condition ->
-                rows.add(List.of(condition.getKey(), condition.getValue().asText())));
-        rows.add(List.of("workbench", results.path("version").asText()));
+        StoredResults.asText(ResultsJson.tree(results.test())).forEach((name, value) -> rows.add(List.of(name, value)));
+        results.conditions().forEach((name, value) -> rows.add(List.of(name, value)));
+        rows.add(List.of("workbench", results.version()));
         rows.add(List.of("machine", Machine.describe()));
         page.section("The test").table(List.of("option", "value"), rows);
     }

@@ -4,6 +4,7 @@ import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.Inbox;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.console.ProgressSnapshot;
+import gcounter.maelstrom.results.ErrorCount;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Outcome;
@@ -173,12 +174,16 @@ final class Conductor implements AutoCloseable {
     TestRecord recorded() {
         List<String> unfinished = IntStream.range(0, options.nodes().names().size())
                 .mapToObj(this::unfinishedLine).toList();
-        return new TestRecord(clock.start(), clock.began(), asked / NANOS, behind / NANOS,
-                interrupted && !done, interrupted ? null : bed.crash(), bed.history,
-                bed.unsolicited, bed.router.protocolErrors(), FrequentError.of(options.nodes().names(),
-                        bed.router.errors(), bed.history, unfinished), bed.journal,
-                bed.messages, bed.router.output(),
-                bed.nemesis.faults(), saturation, cluster.cpuUse(), cluster.cpuSeconds(), cpuPhases);
+        List<ErrorCount> errors =
+                FrequentErrors.of(options.nodes().names(), bed.router.errors(), bed.history, unfinished);
+        NodeCrash crash = interrupted ? null : bed.crash();
+        return new TestRecord(
+                new TestRecord.Timing(clock.start(), clock.began(), asked / NANOS, behind / NANOS,
+                        interrupted && !done),
+                new TestRecord.Workload(bed.history, bed.unsolicited, errors),
+                new TestRecord.Nodes(crash, bed.router.protocolErrors(), bed.router.output()),
+                new TestRecord.Network(bed.counts, bed.messages, bed.nemesis.faults()),
+                new TestRecord.Resources(saturation, cluster.cpuUse(), cluster.cpuSeconds(), cpuPhases));
     }
 
     /** A node that keeps sending is often in the middle of a line. Only a silent node has left a line unfinished. */

@@ -1,8 +1,6 @@
 package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.cluster.process.CpuClock;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -60,17 +58,18 @@ public final class CpuPhases {
         }
     }
 
-    /** Returns the figures of the phases that the test completed, once the nodes are stopped. */
-    Map<String, Object> results() {
-        Map<String, Object> results = new LinkedHashMap<>();
-        if (coldEnd != null) {
-            results.put("cold-us-per-op", micros(coldEnd.cpu.total(), coldEnd.operations));
+    /** Microseconds per cold operation, once the nodes are stopped. Null if the test did not complete that phase. */
+    Double coldMicros() {
+        return coldEnd == null ? null : micros(coldEnd.cpu.total(), coldEnd.operations);
+    }
+
+    /** The same for a warm operation. */
+    Double warmMicros() {
+        if (warmStart == null || warmEnd == null) {
+            return null;
         }
-        if (warmStart != null && warmEnd != null) {
-            results.put("warm-us-per-op", micros(warmEnd.withoutCompiling() - warmStart.withoutCompiling(),
-                    warmEnd.operations - warmStart.operations));
-        }
-        return results;
+        return micros(warmEnd.withoutCompiling() - warmStart.withoutCompiling(),
+                warmEnd.operations - warmStart.operations);
     }
 
     private static double micros(double nanos, long operations) {

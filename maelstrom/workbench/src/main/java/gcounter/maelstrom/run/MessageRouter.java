@@ -9,11 +9,12 @@ import gcounter.maelstrom.cluster.process.NodeEvent;
 import gcounter.maelstrom.cluster.service.Backend;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.console.Text;
+import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.ErrorReplies;
+import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,11 +26,6 @@ import java.util.stream.Stream;
  * Conductor's thread only.
  */
 final class MessageRouter {
-    private static final String UNPARSABLE = "unparsable-lines";
-    private static final String UNKNOWN_DESTINATION = "unknown-destinations";
-    private static final String FALSE_SOURCE = "false-sources";
-    private static final String MALFORMED_REPLY = "malformed-replies";
-    private static final String IGNORED_NODE = "nodes-no-longer-heard";
     private static final long REPORTED = 5;
     private static final int MOST_NAMED = 5;
     /** How many characters of a malformed reply are quoted in the summary, and on stderr. */
@@ -45,11 +41,13 @@ final class MessageRouter {
     private final NodeSupervisor supervisor;
     private final Clients clients;
     private final Console console;
-    /** Counts the protocol errors that don't end a test, by kind. */
-    private final Map<String, Long> protocolErrors = new LinkedHashMap<>();
+    private final Map<Mistake, Long> protocolErrors = new EnumMap<>(Mistake.class);
     private final ErrorReplies errors = new ErrorReplies();
     private final boolean strict;
     private final NodeOutput output;
+
+    /** The protocol errors that don't end a test. */
+    private enum Mistake { UNPARSABLE, UNKNOWN_DESTINATION, FALSE_SOURCE, MALFORMED_REPLY, IGNORED_NODE }
 
     /** @param strict whether to ignore a node after its first undeliverable message, as Maelstrom does */
     MessageRouter(List<String> nodes, SimulatedNetwork network, Backend services, Cluster cluster,
@@ -66,9 +64,6 @@ final class MessageRouter {
         this.strict = strict;
         output = new NodeOutput(nodes);
         nodes.forEach(node -> places.put(node, places.size()));
-        for (String kind : List.of(UNPARSABLE, UNKNOWN_DESTINATION, FALSE_SOURCE, MALFORMED_REPLY, IGNORED_NODE)) {
-            protocolErrors.put(kind, 0L);
-        }
     }
 
     /** Routes a batch of messages from one node. */
@@ -79,7 +74,7 @@ final class MessageRouter {
             boolean known = true;
             if (!message.src().equals(node)) {
                 known = isThere(message.src());
-                report(FALSE_SOURCE, "Node " + node + " sent a message in the name of '" + message.src()
+                report(Mistake.FALSE_SOURCE, "Node " + node + " sent a message in the name of '" + message.src()
                         + "': the src of its messages has to be the node_id that it got with init.");
             }
             boolean deliverable = !strict || known && isThere(message.dest());
@@ -104,7 +99,7 @@ final class MessageRouter {
             if (Names.isClient(message.dest())) {
                 clients.receiveForNobody(node, message.dest(), now);
             }
-            report(UNKNOWN_DESTINATION, "Node " + nodes.get(node) + " sent a message to '"
+            report(Mistake.UNKNOWN_DESTINATION, "Node " + nodes.get(node) + " sent a message to '"
                     + message.dest() + "', which does not exist. " + suggestion(message.dest()));
         }
     }
@@ -116,8 +111,8 @@ final class MessageRouter {
             String body = message.text();
             String expected = ", but " + clients.expected(reply) + (body.contains("null") ? ", not even as null" : "");
             errors.add(node, Reply.NONE, "answered with " + Text.shorten(body, SHORT_QUOTE) + expected);
-            report(MALFORMED_REPLY, "Node " + nodes.get(node) + " answered with " + Text.shorten(body, LONG_QUOTE)
-                    + expected + ".");
+            report(Mistake.MALFORMED_REPLY, "Node " + nodes.get(node) + " answered with "
+                    + Text.shorten(body, LONG_QUOTE) + expected + ".");
         } else if (reply.type().equals("error")) {
             errors.add(node, reply.code(), reply.text());
         }
@@ -160,7 +155,8 @@ final class MessageRouter {
     private void ignore(int node, String reason) {
         if (!output.isIgnored(node)) {
             output.ignore(node, reason);
-            report(IGNORED_NODE, "As in Maelstrom, all further output of node " + nodes.get(node) + " is ignored.");
+            report(Mistake.IGNORED_NODE,
+                    "As in Maelstrom, all further output of node " + nodes.get(node) + " is ignored.");
         }
     }
 
@@ -169,7 +165,7 @@ final class MessageRouter {
     }
 
     void unparsable(NodeEvent.Unparsable unparsable) {
-        report(UNPARSABLE, "Node " + nodes.get(unparsable.node()) + " " + describe(unparsable) + ".");
+        report(Mistake.UNPARSABLE, "Node " + nodes.get(unparsable.node()) + " " + describe(unparsable) + ".");
         if (strict) {
             ignore(unparsable.node(), "printed a line that is not a message");
         }
@@ -181,7 +177,7 @@ final class MessageRouter {
     }
 
     /** Counts a protocol error, and prints the first few of each kind. */
-    private void report(String kind, String sentence) {
+    private void report(Mistake kind, String sentence) {
         long count = protocolErrors.merge(kind, 1L, Long::sum);
         if (count <= REPORTED) {
             console.line(sentence);
@@ -214,7 +210,12 @@ final class MessageRouter {
         return errors;
     }
 
-    Map<String, Long> protocolErrors() {
-        return protocolErrors;
+    NodesResult.ProtocolErrors protocolErrors() {
+        return new NodesResult.ProtocolErrors(count(Mistake.UNPARSABLE), count(Mistake.UNKNOWN_DESTINATION),
+                count(Mistake.FALSE_SOURCE), count(Mistake.MALFORMED_REPLY), count(Mistake.IGNORED_NODE));
+    }
+
+    private long count(Mistake kind) {
+        return protocolErrors.getOrDefault(kind, 0L);
     }
 }

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.run;
 
+import gcounter.maelstrom.results.CpuResult;
 import gcounter.maelstrom.workload.History;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ final class NodeCpu {
      * @param seconds each node's CPU time, or NaN if it is unknown
      * @return null if any node's time is unknown
      */
-    static Map<String, Object> results(List<String> nodes, List<Double> seconds, History history) {
+    static CpuResult results(List<String> nodes, List<Double> seconds, CpuPhases phases, History history) {
         double all = seconds.stream().mapToDouble(Double::doubleValue).sum();
         if (Double.isNaN(all)) {
             return null;
@@ -30,19 +31,20 @@ final class NodeCpu {
         for (int row = 0; row < history.size(); row++) {
             operations[history.node(row)]++;
         }
-        Map<String, Object> each = new LinkedHashMap<>();
+        Map<String, CpuResult.Node> each = new LinkedHashMap<>();
         for (int node = 0; node < nodes.size(); node++) {
             each.put(nodes.get(node), figures(seconds.get(node), operations[node]));
         }
-        Map<String, Object> results = figures(all, history.size());
-        results.put("nodes", each);
-        return results;
+        CpuResult.Node total = figures(all, history.size());
+        return new CpuResult(total.seconds(), total.usPerOp(), each, phases.coldMicros(), phases.warmMicros());
     }
 
-    private static Map<String, Object> figures(double seconds, long operations) {
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("seconds", Math.round(seconds * 1000) / 1000.0);
-        figures.put("us-per-op", operations == 0 ? null : Math.round(seconds * MICROS / operations * 1000) / 1000.0);
-        return figures;
+    private static CpuResult.Node figures(double seconds, long operations) {
+        Double micros = operations == 0 ? null : rounded(seconds * MICROS / operations);
+        return new CpuResult.Node(rounded(seconds), micros);
+    }
+
+    private static double rounded(double value) {
+        return Math.round(value * 1000) / 1000.0;
     }
 }

@@ -3,7 +3,7 @@ package gcounter.maelstrom.run;
 import java.util.List;
 
 /**
- * A node's failure that ended the test, as stored in the results.
+ * A node's failure that ended the test.
  *
  * @param what    what happened, in a sentence
  * @param seconds  when, since the test began

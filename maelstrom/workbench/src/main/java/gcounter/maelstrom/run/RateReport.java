@@ -2,12 +2,12 @@ package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.cluster.process.CpuUse;
 import gcounter.maelstrom.plot.Numbers;
+import gcounter.maelstrom.results.RateResult;
+import gcounter.maelstrom.results.RateResult.Limit;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -43,7 +43,7 @@ final class RateReport {
     /** The cores that the test may use: the machine's, or a CPU quota. */
     private final double cores;
     private final List<Double> waits;
-    private final Map<String, Object> results = new LinkedHashMap<>();
+    private final RateResult results;
     private String remark = "";
 
     /**
@@ -60,43 +60,35 @@ final class RateReport {
         this.saturation = saturation;
         this.cpu = cpu;
         this.cores = cpu.quota() == null ? cores : cpu.quota().processors();
-        results.put("asked", options.load().rate());
-        if (began >= 0 && seconds > 0) {
-            compare(began / seconds, behind / seconds);
-        }
+        boolean isMeasured = began >= 0 && seconds > 0;
+        results = isMeasured ? compare(began / seconds, behind / seconds) : RateResult.of(options.load().rate(), null);
     }
 
     /**
      * @param achieved operations a second
      * @param missing  the final backlog, as a fraction of the test's duration
      */
-    private void compare(double achieved, double missing) {
-        Limit limit = missing > TOLERATED ? limit(achieved) : null;
-        results.put("achieved", achieved);
-        results.put("missing", missing);
-        results.put("limit", limit == null ? null : limit.name());
-        results.put("clients-all-waiting", saturation.starved());
-        results.put("unread", IntStream.range(0, nodes.size()).mapToObj(saturation::backlogged).toList());
-        Map<String, Object> used = new LinkedHashMap<>();
-        used.put("machine", (int) Math.ceil(cores));
-        if (cpu.quota() != null) {
-            used.put("quota", cores);
-        }
-        used.put("workbench", cpu.workbench());
-        used.put("workbench-thread", cpu.thread());
-        used.put("nodes", cpu.nodes());
-        used.put("others", cpu.others());
-        results.put("cores", used);
+    private RateResult compare(double achieved, double missing) {
+        Bottleneck limit = missing > TOLERATED ? limit(achieved) : null;
         if (limit != null) {
             remark = text("The rate fell short by %.1f %%: %,.0f operations a second of %,.0f. The limit was %s%s.",
                     missing * 100, achieved, options.load().rate(), limit.reason(),
                     options.network().nemesis().isEmpty() ? "" : ". Faults may have lowered the rate too");
             remark += noCoreLeft() ? coreUse() : "";
-            if (!limit.name().equals("concurrency") && saturation.starved() >= FULL && Collections.max(waits) <= QUICK
+            if (limit.kind() != Limit.CONCURRENCY && saturation.starved() >= FULL && Collections.max(waits) <= QUICK
                     && options.load().concurrency() < FEW_CLIENTS * nodes.size()) {
                 remark += " All clients were waiting, so a higher --concurrency, such as 100n, may reach more.";
             }
         }
+        List<Double> unread = IntStream.range(0, nodes.size()).mapToObj(saturation::backlogged).toList();
+        return new RateResult(options.load().rate(), achieved, missing, limit == null ? Limit.NONE : limit.kind(),
+                saturation.starved(), unread, usedCores());
+    }
+
+    private RateResult.Cores usedCores() {
+        Double quota = cpu.quota() == null ? null : cores;
+        return new RateResult.Cores((int) Math.ceil(cores), quota, cpu.workbench(), cpu.thread(), cpu.nodes(),
+                cpu.others());
     }
 
     private String coreUse() {
@@ -107,29 +99,29 @@ final class RateReport {
                         + "%.2f.", cpu.quota(), cpu.workbench(), cpu.ofNodes(), cpu.others());
     }
 
-    private record Limit(String name, String reason) {
+    private record Bottleneck(Limit kind, String reason) {
     }
 
-    private Limit limit(double achieved) {
+    private Bottleneck limit(double achieved) {
         int slowest = IntStream.range(0, nodes.size()).boxed().max(Comparator.comparingDouble(this::load))
                 .orElseThrow();
         if (cpu.thread() >= FULL) {
-            return new Limit("workbench", text("the workbench, one of whose threads kept %.2f of a core busy",
-                    cpu.thread()));
+            return new Bottleneck(Limit.WORKBENCH,
+                    text("the workbench, one of whose threads kept %.2f of a core busy", cpu.thread()));
         } else if (load(slowest) >= 1) {
-            return new Limit("node", text("node %s, which kept %.1f cores busy and left messages unread %.0f %% of the "
-                    + "time", nodes.get(slowest), cores(slowest), saturation.backlogged(slowest) * 100));
+            return new Bottleneck(Limit.NODE, text("node %s, which kept %.1f cores busy and left messages unread %.0f "
+                    + "%% of the time", nodes.get(slowest), cores(slowest), saturation.backlogged(slowest) * 100));
         } else if (noCoreLeft() && cpu.workbench() + cpu.ofNodes() >= SHARE * cores) {
-            return new Limit("machine", cpu.quota() == null ? "the machine" : "the CPU quota");
+            return new Bottleneck(Limit.MACHINE, cpu.quota() == null ? "the machine" : "the CPU quota");
         }
         int latest = IntStream.range(0, waits.size()).boxed().max(Comparator.comparingDouble(waits::get)).orElseThrow();
         if (waits.get(latest) > QUICK + HOPS * options.network().latency().mean()) {
-            return new Limit("node", text("node %s, which took %s ms for an answer on average and kept %.1f cores "
-                    + "busy: %s", nodes.get(latest),
-                    Numbers.format(waits.get(latest)), cores(latest), whySlow()));
+            return new Bottleneck(Limit.NODE, text("node %s, which took %s ms for an answer on average and kept %.1f "
+                    + "cores busy: %s", nodes.get(latest), Numbers.format(waits.get(latest)), cores(latest),
+                    whySlow()));
         }
-        return new Limit("concurrency", text("concurrency: all %d clients were waiting for answers %.0f %% of the "
-                + "time, each for %s ms on average. Raise --concurrency", options.load().concurrency(),
+        return new Bottleneck(Limit.CONCURRENCY, text("concurrency: all %d clients were waiting for answers %.0f %% "
+                + "of the time, each for %s ms on average. Raise --concurrency", options.load().concurrency(),
                 saturation.starved() * 100, Numbers.format(1000 * options.load().concurrency() / achieved)));
     }
 
@@ -158,7 +150,7 @@ final class RateReport {
         return String.format(Locale.ROOT, format, values);
     }
 
-    Map<String, Object> results() {
+    RateResult results() {
         return results;
     }
 

@@ -6,6 +6,7 @@ import gcounter.maelstrom.report.TestDirectory;
 import gcounter.maelstrom.report.TestReport;
 import gcounter.maelstrom.report.lamport.MessageFile;
 import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.results.TestResults;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -16,19 +17,19 @@ final class ReportWriter {
     }
 
     /** Writes the files that the options ask for. A failure is printed, and does not change the verdict. */
-    static void write(TestOptions options, TestRecord recorded, TestResults results, TestDirectory store,
-                      Console console) {
+    static void write(TestOptions options, TestRecord recorded, Evaluation evaluation, TestResults results,
+                      TestDirectory store, Console console) {
         try {
-            List<TimedMessage> messages = TimedMessage.of(recorded.messages(), recorded.start());
+            List<TimedMessage> messages = recorded.timedMessages();
             MessageFile.write(messages, store.messages());
             if (!options.output().report()) {
                 return;
             }
             Page page = new Page("A test of a grow-only counter").verdict(
-                    results.valid().name().toLowerCase(Locale.ROOT), results.valid().headline(), results.reason());
-            results.remarks().forEach(page::paragraph);
+                    results.valid().name().toLowerCase(Locale.ROOT), results.valid().headline(), evaluation.reason());
+            evaluation.remarks().forEach(page::paragraph);
             page.listing(options.command());
-            new TestReport(page, results.map(), recorded.history(), messages).write(store.directory());
+            new TestReport(page, results, recorded.history(), messages).write(store.directory());
         } catch (IOException | RuntimeException | Error e) {
             // Errors too: the verdict is already printed, and the exit status has to match it.
             console.line("The report could not be made: " + e + ".");

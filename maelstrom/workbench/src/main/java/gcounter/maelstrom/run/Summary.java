@@ -1,18 +1,24 @@
 package gcounter.maelstrom.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.check.Violation;
+import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.report.Figure;
 import gcounter.maelstrom.report.HistoryFile;
-import gcounter.maelstrom.report.StoredResults;
 import gcounter.maelstrom.report.TestDirectory;
+import gcounter.maelstrom.results.CauseResult;
+import gcounter.maelstrom.results.ErrorCount;
+import gcounter.maelstrom.results.LatencyResult;
+import gcounter.maelstrom.results.TestResults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -27,20 +33,20 @@ final class Summary {
     private static final int LINES_OF_VIOLATION = 5;
 
     private final TestResults results;
-    private final StoredResults stored;
+    private final Evaluation evaluation;
     private final List<String> lines = new ArrayList<>();
 
-    Summary(TestResults results, boolean report, TestDirectory store) {
+    Summary(Evaluation evaluation, TestResults results, boolean report, TestDirectory store) {
         this.results = results;
-        this.stored = StoredResults.of(results.map());
-        List<String> headline = Text.wrap(results.valid().sentence(results.reason()), WIDTH);
+        this.evaluation = evaluation;
+        List<String> headline = Text.wrap(results.valid().sentence(evaluation.reason()), WIDTH);
         // The launcher finds out whether stdout is a terminal.
         lines.addAll(Boolean.getBoolean("maelstrom.colour") ? coloured(headline, results.valid()) : headline);
         lines.add("");
         cause();
         figures();
         errors();
-        results.remarks().forEach(remark -> lines.addAll(Text.wrap(remark, WIDTH)));
+        evaluation.remarks().forEach(remark -> lines.addAll(Text.wrap(remark, WIDTH)));
         violation();
         drawing();
         files(report, store);
@@ -63,38 +69,40 @@ final class Summary {
     }
 
     private void cause() {
-        JsonNode cause = stored.json().path("cause");
-        if (cause.isObject()) {
-            cause.path("lines").forEach(line -> lines.add(line.asText()));
+        if (results.cause() != null) {
+            lines.addAll(results.cause().lines());
             lines.add("");
         }
     }
 
     private void figures() {
-        line("operations", number("/stats/count") + ": " + number("/stats/ok-count") + " ok, "
-                + number("/stats/fail-count") + " failed, " + number("/stats/info-count") + " in doubt");
+        StatsResult stats = results.stats();
+        line("operations", Numbers.format(stats.count()) + ": " + Numbers.format(stats.okCount()) + " ok, "
+                + Numbers.format(stats.failCount()) + " failed, " + Numbers.format(stats.infoCount()) + " in doubt");
         if (has(Figure.THROUGHPUT)) {
             line("rate", text(Figure.THROUGHPUT) + " of " + text(Figure.ASKED_RATE) + " asked for");
         }
-        for (String operation : List.of("add", "read")) {
-            if (stored.latency(operation, "count") > 0) {
-                line(operation + "s", Stream.of("p50", "p99", "p99.9", "max")
-                        .map(name -> name + " " + Numbers.format(stored.latency(operation, name)))
-                        .collect(Collectors.joining(", ")) + " ms");
-            }
-        }
+        latency("adds", results.latency().add());
+        latency("reads", results.latency().read());
         line("messages", text(Figure.MESSAGES) + " between servers for each operation");
-        line("faults", stored.faults().isEmpty() ? "none" : stored.faults());
+        line("faults", results.faults().isEmpty() ? "none" : results.faultCounts());
         if (has(Figure.NODE_CPU)) {
-            line("node CPU", text(Figure.NODE_CPU) + " for each operation, " + number("/node-cpu/seconds")
-                    + " s in all, start included");
+            line("node CPU", text(Figure.NODE_CPU) + " for each operation, "
+                    + Numbers.format(results.nodeCpu().seconds()) + " s in all, start included");
+        }
+    }
+
+    private void latency(String label, LatencyResult.Percentiles latency) {
+        if (latency.count() > 0) {
+            line(label, "p50 " + Numbers.format(latency.p50()) + ", p99 " + Numbers.format(latency.p99()) + ", p99.9 "
+                    + Numbers.format(latency.p999()) + ", max " + Numbers.format(latency.max()) + " ms");
         }
     }
 
     private void errors() {
-        List<FrequentError> errors = results.errors();
+        List<ErrorCount> errors = results.errors();
         for (int i = 0; i < Math.min(MOST_ERRORS, errors.size()); i++) {
-            List<String> wrapped = Text.wrap(errors.get(i).sentence(), WIDTH - LABEL, LINES_OF_ERROR);
+            List<String> wrapped = Text.wrap(FrequentErrors.sentence(errors.get(i)), WIDTH - LABEL, LINES_OF_ERROR);
             for (int row = 0; row < wrapped.size(); row++) {
                 line(i == 0 && row == 0 ? "errors" : "", wrapped.get(row));
             }
@@ -103,27 +111,27 @@ final class Summary {
 
     /** Adds the first violation, unless the verdict has named it. */
     private void violation() {
-        for (JsonNode check : stored.json().path("workload")) {
-            JsonNode first = check.path("violations").path(0);
-            if (first.isObject()) {
-                String what = first.path("what").asText();
-                if (!results.reason().contains(what)) {
-                    lines.addAll(Text.wrap("First violation: " + what, WIDTH, LINES_OF_VIOLATION));
-                }
-                return;
-            }
-        }
+        results.workload().violations().findFirst().map(Violation::what)
+                .filter(what -> !evaluation.reason().contains(what))
+                .ifPresent(what -> lines.addAll(Text.wrap("First violation: " + what, WIDTH, LINES_OF_VIOLATION)));
     }
 
     /** Adds the command that draws the cause, or else the first violation. */
     private void drawing() {
-        JsonNode cause = stored.json().path("cause");
-        JsonNode operation = stored.json().path("workload").findPath("operation");
-        if (cause.path("steps").findPath("message").isNumber()) {
+        CauseResult cause = results.cause();
+        if (cause != null && cause.hasMessages()) {
             line("to draw it", "maelstrom/maelstrom lamport store/latest --cause");
-        } else if (cause.isMissingNode() && operation.isNumber() && results.hasMessages()) {
-            line("to draw it", "maelstrom/maelstrom lamport store/latest --operation " + operation);
+        } else if (cause == null && evaluation.hasMessages()) {
+            firstWrongOperation().ifPresent(
+                    number -> line("to draw it", "maelstrom/maelstrom lamport store/latest --operation " + number));
         }
+    }
+
+    private Optional<Integer> firstWrongOperation() {
+        WorkloadResult workload = results.workload();
+        Stream<Integer> finalReads = workload.errors().stream().map(WorkloadResult.WrongFinalRead::operation);
+        Stream<Integer> others = workload.violations().map(Violation::operation).filter(Objects::nonNull);
+        return Stream.concat(finalReads, others).findFirst();
     }
 
     private void files(boolean report, TestDirectory store) {
@@ -146,14 +154,10 @@ final class Summary {
     }
 
     private boolean has(Figure figure) {
-        return !Double.isNaN(figure.of(stored));
+        return !Double.isNaN(figure.of(results));
     }
 
     private String text(Figure figure) {
-        return figure.text(figure.of(stored));
-    }
-
-    private String number(String pointer) {
-        return Numbers.format(stored.figure(pointer));
+        return figure.text(figure.of(results));
     }
 }

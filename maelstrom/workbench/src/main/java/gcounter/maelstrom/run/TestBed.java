@@ -4,7 +4,7 @@ import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.cluster.fault.FaultInjector;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.fault.Nemesis;
-import gcounter.maelstrom.cluster.net.Journal;
+import gcounter.maelstrom.cluster.net.MessageCounts;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
@@ -48,7 +48,7 @@ final class TestBed {
 
     final History history = new History();
     final UnsolicitedReplies unsolicited = new UnsolicitedReplies(history, this::wasPaused);
-    final Journal journal = new Journal();
+    final MessageCounts counts = new MessageCounts();
     final MessageLog messages;
     final InitHandshake handshake;
     final Clients clients;
@@ -77,7 +77,7 @@ final class TestBed {
                 options.output().logNetSend() ? console::line : null,
                 options.output().logNetRecv() ? console::line : null);
         NetworkFaults networkFaults = new NetworkFaults(seeds.split());
-        network = new SimulatedNetwork(options.network().latency(), networkFaults, journal, messages, seeds.split());
+        network = new SimulatedNetwork(options.network().latency(), networkFaults, counts, messages, seeds.split());
         RandomGenerator staleness = seeds.split();
         services = options.network().etcd() == null ? new MemoryServices(staleness)
                 : new EtcdStore(options.network().etcd(), inbox::wake,

@@ -6,11 +6,10 @@ import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.etcd.EtcdOptions;
 import gcounter.maelstrom.profile.Profile;
 import gcounter.maelstrom.program.NodeJvm;
+import gcounter.maelstrom.results.TestSettings;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -106,29 +105,15 @@ public record TestOptions(Nodes nodes, Load load, Network network, Demands deman
     }
 
     /** The options, by the names of their flags. */
-    public Map<String, Object> results() {
-        Map<String, Object> details = new LinkedHashMap<>();
-        details.put("workload", WORKLOAD);
-        details.put("bin", nodes.bin.toString());
-        details.put("arguments", nodes.arguments);
-        details.put("nodes", nodes.names);
-        details.put("rate", load.rate);
-        details.put("concurrency", load.concurrency);
-        details.put("time-limit", load.timeLimit);
-        details.put("latency", network.latency.mean());
-        details.put("latency-dist", network.latency.shape().name());
-        details.put("nemesis", network.nemesis.stream().map(FaultKind::toString).toList());
-        details.put("nemesis-interval", network.nemesisInterval);
-        details.put("loss", network.loss);
-        details.put("duplicate", network.duplicate);
-        details.put("deltas", load.largeDeltas ? "large" : "small");
-        details.put("checks", demands.rules == RuleSet.MAELSTROM ? "maelstrom" : "all");
-        details.put("check-fresh", demands.rules == RuleSet.ALL_AND_FRESH);
-        details.put("availability", demands.availability);
-        details.put("recovery-time", load.recoveryTime);
-        details.put("warm-up", load.warmUp);
-        details.put("kv", network.kv);
-        details.put("seed", seed);
-        return details;
+    public TestSettings results() {
+        String deltas = load.largeDeltas ? "large" : "small";
+        String checks = demands.rules == RuleSet.MAELSTROM ? "maelstrom" : "all";
+        boolean checkFresh = demands.rules == RuleSet.ALL_AND_FRESH;
+        return new TestSettings(WORKLOAD, nodes.bin.toString(), nodes.arguments, nodes.names,
+                load.rate, load.concurrency, load.timeLimit,
+                network.latency.mean(), network.latency.shape(),
+                List.copyOf(network.nemesis), network.nemesisInterval, network.loss, network.duplicate,
+                deltas, checks, checkFresh, demands.availability,
+                load.recoveryTime, load.warmUp, network.kv, seed);
     }
 }

@@ -1,8 +1,5 @@
 package gcounter.maelstrom.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import gcounter.maelstrom.cause.Cause;
-import gcounter.maelstrom.cause.Diagnosis;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.Inbox;
@@ -15,10 +12,9 @@ import gcounter.maelstrom.program.Conditions;
 import gcounter.maelstrom.report.HistoryFile;
 import gcounter.maelstrom.report.JepsenLog;
 import gcounter.maelstrom.report.MaelstromResults;
-import gcounter.maelstrom.report.StoredResults;
 import gcounter.maelstrom.report.TestDirectory;
-import gcounter.maelstrom.report.lamport.TimedMessage;
-import gcounter.node.ProgramVersion;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -26,12 +22,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Runs one test from the start of the nodes to the verdict. It always stops the nodes, from a shutdown hook if a signal
@@ -42,8 +34,6 @@ public final class TestRun {
     private static final long SIGNAL_MILLIS = 200;
     /** How long the shutdown hook waits for the partial report. */
     private static final long REPORT_SECONDS = 30;
-    /** Bounds the search for a cause, whose cost depends on what the nodes sent. */
-    private static final long DIAGNOSIS_SECONDS = 60;
 
     private final TestOptions options;
     private final Path directory;
@@ -122,8 +112,7 @@ public final class TestRun {
         Conditions conditions = Conditions.of(options.nodes().bin(), environment);
         try (Recorder recorder = new Recorder(options.nodes().bin(), environment, options.nodes().profile());
              Conductor conductor = new Conductor(options, () -> System.nanoTime() - origin, inbox, cluster, console);
-             LiveFile file = new LiveFile(store.directory(), Map.of("command", options.command(), "test",
-                     options.results()));
+             LiveFile file = new LiveFile(store.directory(), options.command(), ResultsJson.tree(options.results()));
              Progress progress = new Progress(console, file, conductor::latest)) {
             running = conductor;
             if (interrupted) { // before there was a conductor to interrupt
@@ -150,7 +139,7 @@ public final class TestRun {
             }
             TestRecord recorded = conductor.recorded();
             Verdict valid = checkAndReport(recorded, conditions, store);
-            if (recorded.interrupted()) {
+            if (recorded.timing().interrupted()) {
                 throw new InterruptedException();
             }
             return valid;
@@ -179,7 +168,7 @@ public final class TestRun {
      */
     private void explain(TestRecord recorded, TestDirectory store) throws InterruptedException {
         Thread.sleep(SIGNAL_MILLIS);
-        NodeCrash crash = recorded.crash();
+        NodeCrash crash = recorded.nodes().crash();
         if (interrupted && recorded.history().ended() == 0) {
             throw new InterruptedException();
         } else if (!interrupted && crash != null) {
@@ -208,58 +197,34 @@ public final class TestRun {
     }
 
     /** Stores the results. It does not throw, so that the verdict is printed even if the disk is full. */
-    private void save(TestRecord recorded, TestResults results, TestDirectory store) {
+    private void save(TestRecord recorded, Evaluation evaluation, TestResults results, TestDirectory store) {
         try {
-            results.latencies().write(store.latencies());
-            store.writeResults(results.map());
+            evaluation.latencies().write(store.latencies());
+            store.writeResults(results);
             HistoryFile.write(recorded.history(), options.nodes().names(), store.history());
-            JepsenLog.write(store.directory(), recorded.began(), options.command(), recorded.history(),
-                    MaelstromResults.write(results.map(), store.directory()), results.valid(), results.reason());
+            MaelstromResults.write(results, store.directory());
+            JepsenLog.write(store.directory(), recorded.timing().began(), options.command(), recorded.history(),
+                    results, evaluation.reason());
         } catch (IOException e) {
             console.line("Not everything could be stored: " + e + ".");
-        }
-    }
-
-    /** Adds the cause to the results of a test that went wrong. A failure is printed, and the verdict stands. */
-    private void diagnose(TestRecord recorded, TestResults results) throws InterruptedException {
-        if (results.valid() == Verdict.VALID || results.valid() == Verdict.UNKNOWN && recorded.interrupted()) {
-            return;
-        }
-        JsonNode json = StoredResults.of(results.map()).json();
-        FutureTask<Optional<Cause>> search = new FutureTask<>(() -> {
-            List<TimedMessage> messages = TimedMessage.of(recorded.messages(), recorded.start());
-            return new Diagnosis(json, recorded.history(), messages, options.command()).cause();
-        });
-        Thread thread = new Thread(search, "diagnosis");
-        thread.setDaemon(true);
-        thread.start();
-        try {
-            search.get(DIAGNOSIS_SECONDS, TimeUnit.SECONDS).ifPresent(cause -> results.map().put("cause", cause));
-        } catch (ExecutionException e) {
-            console.line("The search for the cause failed: " + e.getCause() + ".");
-        } catch (TimeoutException e) {
-            console.line("The search for the cause was given up after " + DIAGNOSIS_SECONDS + " s. Try a shorter test, "
-                    + "or fewer clients.");
         }
     }
 
     /** Runs the checks, stores the results, prints the summary, and writes the report. */
     private Verdict checkAndReport(TestRecord recorded, Conditions conditions, TestDirectory store)
             throws IOException, InterruptedException {
-        TestResults results = new TestResults(recorded, options);
-        results.map().put("version", ProgramVersion.number());
-        results.map().put(Conditions.NAME, conditions.all());
-        diagnose(recorded, results);
-        save(recorded, results, store);
+        Evaluation evaluation = new Evaluation(recorded, options, conditions);
+        TestResults results = CauseSearch.addCause(evaluation.results(), recorded, options, console);
+        save(recorded, evaluation, results, store);
         link(store);
         stored = true;
         if (options.output().printResults()) {
-            out.println(TestDirectory.json(results.map()) + "\n");
+            out.println(ResultsJson.text(results) + "\n");
         }
-        new Summary(results, options.output().report(), store).lines().forEach(out::println);
+        new Summary(evaluation, results, options.output().report(), store).lines().forEach(out::println);
         out.flush();
         if (options.output().report() || options.output().keptMessages() > 0) {
-            ReportWriter.write(options, recorded, results, store, console);
+            ReportWriter.write(options, recorded, evaluation, results, store, console);
         }
         return results.valid();
     }

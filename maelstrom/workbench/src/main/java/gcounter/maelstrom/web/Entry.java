@@ -8,6 +8,7 @@ import gcounter.maelstrom.report.LiveLog;
 import gcounter.maelstrom.report.NotATestException;
 import gcounter.maelstrom.report.StoredResults;
 import gcounter.maelstrom.report.TestDirectory;
+import gcounter.maelstrom.results.TestResults;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -57,17 +58,16 @@ record Entry(String path, String time, State state, String remark, String node, 
     /** @param file the results of a test that has ended */
     static Entry ended(String path, Path file) {
         try {
-            StoredResults results = StoredResults.read(file, file.getFileName().toString());
-            return of(path, State.valueOf(results.valid().name()), "", results);
+            StoredResults stored = StoredResults.read(file, file.getFileName().toString());
+            return of(path, State.valueOf(stored.results().valid().name()), "", stored);
         } catch (NotATestException e) {
-            return of(path, State.DAMAGED, e.getMessage(), new StoredResults(LiveLog.parse("")));
+            return of(path, State.DAMAGED, e.getMessage(), StoredResults.NONE);
         }
     }
 
     /** @param directory the directory of a test without results */
     static Entry unfinished(String path, Path directory) {
-        StoredResults options = new StoredResults(LiveLog.all(directory).stream().findFirst()
-                .orElse(LiveLog.parse("")));
+        StoredResults options = StoredResults.ofUnfinished(directory);
         if (!LiveLog.isOver(directory)) {
             return of(path, State.RUNNING, "", options);
         }
@@ -75,10 +75,12 @@ record Entry(String path, String time, State state, String remark, String node, 
         return of(path, State.NO_RESULTS, reason.isEmpty() ? "it was interrupted" : reason, options);
     }
 
-    private static Entry of(String path, State state, String remark, StoredResults results) {
-        return new Entry(path, TestDirectory.time(path.substring(path.lastIndexOf('/') + 1)), state, remark,
-                results.node(), results.options(), Maps.toMap(List.of(Figure.values()), figure -> figure.of(results)),
-                results.faults());
+    private static Entry of(String path, State state, String remark, StoredResults stored) {
+        TestResults results = stored.results();
+        String time = TestDirectory.time(path.substring(path.lastIndexOf('/') + 1));
+        String node = results.test() == null ? "" : results.test().program();
+        Map<Figure, Double> figures = Maps.toMap(List.of(Figure.values()), figure -> figure.of(results));
+        return new Entry(path, time, state, remark, node, stored.options(), figures, results.faultCounts());
     }
 
     double figure(Figure figure) {

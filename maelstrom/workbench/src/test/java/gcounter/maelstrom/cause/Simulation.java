@@ -4,19 +4,19 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
-import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.check.WorkloadCheck;
+import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.cluster.fault.Fault;
 import gcounter.maelstrom.cluster.fault.FaultInjector;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.fault.Nemesis;
 import gcounter.maelstrom.cluster.fault.NodeControl;
-import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.net.MalformedMessageException;
 import gcounter.maelstrom.cluster.net.Message;
+import gcounter.maelstrom.cluster.net.MessageCounts;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.MessageParser;
 import gcounter.maelstrom.cluster.net.Names;
@@ -24,6 +24,7 @@ import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import gcounter.maelstrom.cluster.service.MemoryServices;
 import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.Deltas;
@@ -84,7 +85,7 @@ final class Simulation implements NodeControl {
         faults = new NetworkFaults(seeds.split());
         long meanMillis = setup.mistake.design == Mistake.Design.GOSSIP ? 20 : 2;
         Latency latency = new Latency(Latency.Shape.exponential, meanMillis);
-        network = new SimulatedNetwork(latency, faults, new Journal(), log, seeds.split());
+        network = new SimulatedNetwork(latency, faults, new MessageCounts(), log, seeds.split());
         services = new MemoryServices(seeds.split());
         ClientRegistry registry = new ClientRegistry();
         RequestWriter requests = new RequestWriter(NODES, network, node -> running.get(node).stdin);
@@ -123,13 +124,13 @@ final class Simulation implements NodeControl {
     }
 
     private void check() {
-        CheckResult workload = new WorkloadCheck(NODES, RuleSet.ALL).check(history, unsolicited);
-        results.set("workload", JSON.valueToTree(workload.results()));
+        WorkloadResult workload = new WorkloadCheck(NODES, RuleSet.ALL).check(history, unsolicited);
+        results.set("workload", ResultsJson.tree(workload));
         results.set("test", JSON.valueToTree(Map.of("nodes", NODES, "seed", setup.seed,
                 "deltas", setup.largeDeltas ? "large" : "small")));
         results.withObject("/net/all").put("msg-count", log.entries().size());
         for (Fault fault : nemesis.faults()) {
-            ObjectNode details = JSON.valueToTree(fault.details());
+            ObjectNode details = ResultsJson.tree(fault.target());
             details.put("fault", fault.kind().toString()).put("begin", (double) fault.begin() / SECOND);
             results.withArray("/faults").add(details);
         }

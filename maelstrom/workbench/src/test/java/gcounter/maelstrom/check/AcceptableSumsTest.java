@@ -22,7 +22,7 @@ class AcceptableSumsTest {
     @Test
     void withNothingUncertainThereIsOneSum() {
         AcceptableSums sums = new AcceptableSums(17, Map.of());
-        assertThat(sums.first(9)).containsExactly(List.of(17L, 17L));
+        assertThat(sums.first(9)).containsExactly(new WorkloadResult.Sums(17L, 17L));
         assertThat(sums.contains(17)).isEqualTo(Answer.YES);
         assertThat(sums.contains(16)).isEqualTo(Answer.NO);
         assertThat(sums.contains(18)).isEqualTo(Answer.NO);
@@ -31,7 +31,8 @@ class AcceptableSumsTest {
     @Test
     void gapsStayGaps() {
         AcceptableSums sums = new AcceptableSums(10, Map.of(3L, 1, 0L, 5, 1L, 1));
-        assertThat(sums.first(9)).containsExactly(List.of(10L, 11L), List.of(13L, 14L));
+        assertThat(sums.first(9)).containsExactly(new WorkloadResult.Sums(10L, 11L),
+                new WorkloadResult.Sums(13L, 14L));
     }
 
     @Test
@@ -59,7 +60,7 @@ class AcceptableSumsTest {
     void manySmallOnesMeltIntoOneRange() {
         Map<Long, Integer> uncertain = Map.of(0L, 20_000, 1L, 20_000, 2L, 20_000, 3L, 20_000, 4L, 20_000);
         AcceptableSums sums = new AcceptableSums(5, uncertain);
-        assertThat(sums.first(9)).containsExactly(List.of(5L, 200_005L));
+        assertThat(sums.first(9)).containsExactly(new WorkloadResult.Sums(5L, 200_005L));
         assertThat(sums.isExact()).isTrue();
     }
 

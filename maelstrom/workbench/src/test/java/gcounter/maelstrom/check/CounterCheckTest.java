@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
 class CounterCheckTest {
-    private static CheckResult check(Timeline timeline) {
+    private static WorkloadResult check(Timeline timeline) {
         return new CounterCheck(List.of("n0", "n1"), true).check(timeline.history);
     }
 
@@ -24,19 +23,18 @@ class CounterCheckTest {
 
     @Test
     void aCounterThatCountsIsValid() {
-        CheckResult result = check(fiveAndThree().finalRead(8).finalRead(8));
+        WorkloadResult result = check(fiveAndThree().finalRead(8).finalRead(8));
         assertThat(result.valid()).isEqualTo(Verdict.VALID);
-        assertThat(result.results()).containsEntry("valid?", true).containsEntry("final-reads",
-                List.of(8L, 8L))
-                .containsEntry("acceptable", List.of(List.of(8L, 8L))).containsEntry("errors", List.of());
+        assertThat(result.finalReads()).containsExactly(8L, 8L);
+        assertThat(result.acceptable()).containsExactly(new WorkloadResult.Sums(8, 8));
+        assertThat(result.errors()).isEmpty();
     }
 
     @Test
     void aLostAddIsFound() {
-        CheckResult result = check(fiveAndThree().finalRead(8).finalRead(5));
+        WorkloadResult result = check(fiveAndThree().finalRead(8).finalRead(5));
         assertThat(result.valid()).isEqualTo(Verdict.INVALID);
-        assertThat(result.details().get("errors"))
-                .isEqualTo(List.of(Map.of("node", "n0", "client", "c1", "value", 5L, "operation", 4)));
+        assertThat(result.errors()).containsExactly(new WorkloadResult.WrongFinalRead("n0", "c1", 5, 4));
     }
 
     @Test
@@ -67,10 +65,9 @@ class CounterCheckTest {
 
     @Test
     void withoutAFinalReadNothingIsKnown() {
-        CheckResult result = check(fiveAndThree().finalRead(Outcome.INFO).finalRead(Outcome.FAIL));
+        WorkloadResult result = check(fiveAndThree().finalRead(Outcome.INFO).finalRead(Outcome.FAIL));
         assertThat(result.valid()).isEqualTo(Verdict.UNKNOWN);
         assertThat(result.reason()).contains("final read");
-        assertThat(result.results()).containsEntry("valid?", "unknown");
     }
 
     @Test
@@ -102,18 +99,18 @@ class CounterCheckTest {
                 timeline.add(delta, Outcome.INFO);
                 sum += i % 3 == 0 ? delta : 0;
             }
-            CheckResult result = check(timeline.finalRead(sum + change * acknowledged));
+            WorkloadResult result = check(timeline.finalRead(sum + change * acknowledged));
             assertThat(result.valid()).isEqualTo(change == 0 ? Verdict.VALID : Verdict.INVALID);
-            assertThat(result.details()).containsEntry("adds-in-doubt", 30);
-            assertThat((double) result.details().get("chance-to-hide")).isBetween(1e-6, 1e-3);
+            assertThat(result.addsInDoubt()).isEqualTo(30);
+            assertThat(result.chanceToHide()).isBetween(1e-6, 1e-3);
         }
     }
 
     @Test
     void withSmallDeltasWhatIsInDoubtHidesALot() {
-        CheckResult result = check(fiveAndThree().add(1, Outcome.INFO).add(2, Outcome.INFO).finalRead(8));
-        assertThat(result.details()).containsEntry("chance-to-hide", 1.0);
-        assertThat(check(fiveAndThree().finalRead(8)).details()).containsEntry("chance-to-hide", 0.0);
+        WorkloadResult result = check(fiveAndThree().add(1, Outcome.INFO).add(2, Outcome.INFO).finalRead(8));
+        assertThat(result.chanceToHide()).isEqualTo(1.0);
+        assertThat(check(fiveAndThree().finalRead(8)).chanceToHide()).isEqualTo(0.0);
     }
 
     @Test
@@ -138,10 +135,10 @@ class CounterCheckTest {
         for (int i = 0; i < 500; i++) {
             timeline.add(10, Outcome.INFO);
         }
-        CheckResult result = check(timeline.finalRead(1001));
+        WorkloadResult result = check(timeline.finalRead(1001));
         assertThat(result.valid()).isEqualTo(Verdict.VALID);
-        assertThat((List<?>) result.details().get("acceptable")).hasSize(100);
-        assertThat(result.details()).containsEntry("acceptable-count", 501);
+        assertThat(result.acceptable()).hasSize(100);
+        assertThat(result.acceptableCount()).isEqualTo(501);
     }
 
     @Test
@@ -153,7 +150,7 @@ class CounterCheckTest {
 
     @Test
     void finalReadsThatFailedAreCounted() {
-        assertThat(check(fiveAndThree().finalRead(Outcome.INFO).finalRead(8).finalRead(Outcome.FAIL)).reason())
+        assertThat(check(fiveAndThree().finalRead(Outcome.INFO).finalRead(8).finalRead(Outcome.FAIL)).agreement())
                 .isEqualTo("1 of 3 final reads agrees with 2 acknowledged adds. The other 2 failed or timed out.");
         assertThat(check(fiveAndThree().finalRead(Outcome.INFO).finalRead(9)).reason())
                 .endsWith("the adds come to only 8. 1 more final read failed or timed out.");

@@ -2,6 +2,7 @@ package gcounter.maelstrom.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -35,15 +36,9 @@ class OtherChecksTest {
 
     @Test
     void statsCountEveryOperationTheFinalReadsIncluded() {
-        Map<String, Object> stats = OutcomeChecks.stats(mixed().history).results();
-        assertThat(stats).containsEntry("valid?", true).containsEntry("count", 8L).containsEntry("ok-count",
-                4L)
-                .containsEntry("fail-count", 1L).containsEntry("info-count", 3L);
-        assertThat(stats.get("by-f")).isEqualTo(Map.of(
-                "add", Map.of("valid?", true, "count", 4L, "ok-count", 1L, "fail-count", 1L, "info-count",
-                2L),
-                "read", Map.of("valid?", true, "count", 4L, "ok-count", 3L, "fail-count", 0L, "info-count",
-                1L)));
+        assertThat(OutcomeChecks.stats(mixed().history)).isEqualTo(new StatsResult(Verdict.VALID, null, 8, 4, 1, 3,
+                Map.of("add", new StatsResult(Verdict.VALID, null, 4, 1, 1, 2, null),
+                        "read", new StatsResult(Verdict.VALID, null, 4, 3, 0, 1, null))));
     }
 
     @Test
@@ -56,15 +51,14 @@ class OtherChecksTest {
     @Test
     void availabilityIsTheFractionThatSucceeded() {
         History half = mixed().history;
-        assertThat(OutcomeChecks.availability(half, null).details()).containsEntry("ok-fraction", 0.5f);
+        assertThat(OutcomeChecks.availability(half, null).okFraction()).isEqualTo(0.5f);
         assertThat(OutcomeChecks.availability(half, null).valid()).isEqualTo(Verdict.VALID);
         assertThat(OutcomeChecks.availability(half, 0.5).valid()).isEqualTo(Verdict.VALID);
         assertThat(OutcomeChecks.availability(half, 0.51).valid()).isEqualTo(Verdict.INVALID);
         assertThat(OutcomeChecks.availability(half, 1.0).valid()).isEqualTo(Verdict.INVALID);
         assertThat(OutcomeChecks.availability(new Timeline().read(Outcome.OK).history, 1.0).valid())
                 .isEqualTo(Verdict.VALID);
-        assertThat(OutcomeChecks.availability(new History(), 1.0).details()).containsEntry("ok-fraction",
-                1.0f);
+        assertThat(OutcomeChecks.availability(new History(), 1.0).okFraction()).isEqualTo(1.0f);
     }
 
     private static CheckResult availability(double demanded, int succeeded, int of) {
@@ -98,10 +92,10 @@ class OtherChecksTest {
         history.complete(late, 10_000_000, 1);
         int failed = history.begin(Operation.ADD, 0, 0, 0, 0, 1);
         history.complete(failed, 900_000_000, Outcome.INFO, History.TIMED_OUT);
-        Map<?, ?> add = (Map<?, ?>) new LatencySummary(history, 0).results().get("add");
-        assertThat(add.get("count")).isEqualTo(1L);
-        assertThat((double) add.get("max")).isBetween(9.99, 10.01);
-        assertThat((double) add.get("p50")).isBetween(9.99, 10.01);
+        LatencyResult.Percentiles add = LatencyResult.of(new LatencySummary(history, 0)).add();
+        assertThat(add.count()).isEqualTo(1L);
+        assertThat(add.max()).isBetween(9.99, 10.01);
+        assertThat(add.p50()).isBetween(9.99, 10.01);
     }
 
     @Test
@@ -109,10 +103,10 @@ class OtherChecksTest {
         History history = new History();
         history.complete(history.begin(Operation.ADD, 0, 0, 999, 999, 1), 5_000_000, 1);
         history.complete(history.begin(Operation.READ, 0, 0, 1000, 1000, 0), 2_001_000, 1);
-        Map<String, Object> latencies = new LatencySummary(history, 1000).results();
-        assertThat((Map<?, ?>) latencies.get("add")).extracting("count").isEqualTo(0L);
-        assertThat((Map<?, ?>) latencies.get("read")).extracting("count").isEqualTo(1L);
-        assertThat((double) ((Map<?, ?>) latencies.get("all")).get("max")).isBetween(1.99, 2.01);
+        LatencyResult latencies = LatencyResult.of(new LatencySummary(history, 1000));
+        assertThat(latencies.add().count()).isZero();
+        assertThat(latencies.read().count()).isEqualTo(1);
+        assertThat(latencies.all().max()).isBetween(1.99, 2.01);
     }
 
     @Test

@@ -9,7 +9,6 @@ import gcounter.maelstrom.workload.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -21,30 +20,27 @@ class ReadChecksTest {
 
     private final Timeline timeline = new Timeline();
 
-    private CheckResult check(Rule rule) {
+    private ViolationsResult check(Rule rule) {
         return check(rule, timeline.history);
     }
 
-    private static CheckResult check(Rule rule, History history) {
+    private static ViolationsResult check(Rule rule, History history) {
         return new ReadCheck(rule, history, NODES).check();
     }
 
-    private static long count(CheckResult result) {
-        return (long) result.details().get("violation-count");
+    private static long count(ViolationsResult result) {
+        return result.violationCount();
     }
 
     @Test
     void aReadThatGoesDownIsFound() {
         timeline.added(0, 9).answered(0, 9).answered(1, 0).answered(0, 4);
-        CheckResult result = check(Rule.MONOTONIC);
+        ViolationsResult result = check(Rule.MONOTONIC);
         assertThat(result.valid()).isEqualTo(Verdict.INVALID);
         assertThat(result.reason()).contains("Read 3 at n0 answered 4", "answered 9");
-        Map<?, ?> violation = (Map<?, ?>) ((List<?>) result.details().get("violations")).get(0);
-        assertThat((Map<?, ?>) violation.get("against")).isEqualTo(Map.of("operation", 1, "f", "read",
-                "client", "c100", "node", "n0", "invoked", 3000L, "completed", 4000L, "type", "ok",
-                "value", 9L));
-        assertThat((List<?>) violation.get("around")).hasSize(3)
-                .allSatisfy(operation -> assertThat(((Map<?, ?>) operation).get("node")).isEqualTo("n0"));
+        Violation violation = result.violations().get(0);
+        assertThat(violation.against()).isEqualTo(new Violation.Row(1, "read", "c100", "n0", 3000, 4000L, "ok", 9L));
+        assertThat(violation.around()).extracting(Violation.Row::node).containsExactly("n0", "n0", "n0");
     }
 
     @Test
@@ -65,7 +61,7 @@ class ReadChecksTest {
     @Test
     void aReadBelowItsNodesOwnAddsIsFound() {
         timeline.added(0, 5).added(1, 7).answered(0, 5).answered(1, 6);
-        CheckResult result = check(Rule.OWN_ADDS);
+        ViolationsResult result = check(Rule.OWN_ADDS);
         assertThat(count(result)).isEqualTo(1);
         assertThat(result.reason()).contains("Read 3 at n1 answered 6", "n1 had acknowledged a sum of 7");
     }
@@ -84,7 +80,7 @@ class ReadChecksTest {
     void aStaleReadIsFound() {
         timeline.added(0, 5).answered(1, 0);
         assertThat(check(Rule.OWN_ADDS).valid()).isEqualTo(Verdict.VALID);
-        CheckResult result = check(Rule.ALL_ADDS);
+        ViolationsResult result = check(Rule.ALL_ADDS);
         assertThat(result.valid()).isEqualTo(Verdict.INVALID);
         assertThat(result.reason()).contains("Read 1 at n1 answered 0", "a sum of 5");
     }
@@ -95,7 +91,7 @@ class ReadChecksTest {
         int failed = timeline.add(2, 0, 3);
         timeline.end(failed, Outcome.FAIL).answered(1, 5).answered(1, 6);
         timeline.ok(open);
-        CheckResult result = check(Rule.ALL_ASKED);
+        ViolationsResult result = check(Rule.ALL_ASKED);
         assertThat(count(result)).isEqualTo(1);
         assertThat(result.reason()).contains("Read 3 at n1 answered 6", "come to only 5");
     }
@@ -114,9 +110,9 @@ class ReadChecksTest {
         for (int i = 0; i < 50; i++) {
             timeline.answered(0, 1);
         }
-        CheckResult result = check(Rule.MONOTONIC);
+        ViolationsResult result = check(Rule.MONOTONIC);
         assertThat(count(result)).isEqualTo(50);
-        assertThat((List<?>) result.details().get("violations")).hasSize(5);
+        assertThat(result.violations()).hasSize(5);
         assertThat(result.reason()).endsWith("(And 49 more of this kind.)");
     }
 

@@ -18,7 +18,7 @@ class ReplyCheckTest {
     private final UnsolicitedReplies unsolicited =
             new UnsolicitedReplies(timeline.history, (node, time) -> false);
 
-    private Map<String, CheckResult> results() {
+    private Map<String, ViolationsResult> results() {
         return Stream.of(Check.LATE_REPLIES, Check.SECOND_REPLIES, Check.UNKNOWN_REPLIES).collect(Collectors.toMap(
                 Check::toString, check -> check.run(timeline.history, List.of("n0", "n1"), unsolicited)));
     }
@@ -34,7 +34,7 @@ class ReplyCheckTest {
         timeline.add(7, 1, 3);
         unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.EXCUSED, 1, "c7", 1, 6 * SECOND));
         assertThat(results().get("late-replies").valid()).isEqualTo(Verdict.VALID);
-        assertThat(results().get("late-replies").details()).containsEntry("excused-count", 1L);
+        assertThat(results().get("late-replies").excusedCount()).isEqualTo(1L);
     }
 
     @Test
@@ -42,11 +42,11 @@ class ReplyCheckTest {
         int row = timeline.add(7, 1, 3);
         timeline.end(row, Outcome.INFO);
         unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.LATE, 1, "c7", 1, 6 * SECOND + 1_000_000));
-        CheckResult result = results().get("late-replies");
+        ViolationsResult result = results().get("late-replies");
         assertThat(result.valid()).isEqualTo(Verdict.INVALID);
         assertThat(result.reason())
                 .isEqualTo("n1 answered operation 0 of c7 after 6.001 s, 6.000 s after it had begun.");
-        assertThat(result.details().toString()).contains("around");
+        assertThat(result.violations().get(0).around()).extracting(Violation.Row::operation).containsExactly(row);
     }
 
     @Test
@@ -62,10 +62,10 @@ class ReplyCheckTest {
         for (int i = 0; i < 30; i++) {
             unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.UNKNOWN, 0, "c999", i, SECOND));
         }
-        CheckResult result = results().get("unknown-replies");
+        ViolationsResult result = results().get("unknown-replies");
         assertThat(result.reason())
                 .startsWith("n0 answered c999 after 1.000 s, but that client had sent no such request: in_reply_to");
-        assertThat(result.details()).containsEntry("violation-count", 30L);
-        assertThat((List<?>) result.details().get("violations")).hasSize(5);
+        assertThat(result.violationCount()).isEqualTo(30L);
+        assertThat(result.violations()).hasSize(5);
     }
 }

@@ -2,9 +2,11 @@ package gcounter.maelstrom.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.cluster.fault.FaultKind;
+import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.run.TestOptions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -12,6 +14,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,10 +40,15 @@ class TestCommandTest {
         return commandLine().execute(args);
     }
 
+    /** The options by their keys in the results. */
+    private static String stored(TestOptions options) {
+        return new ObjectMapper().convertValue(ResultsJson.tree(options.results()), Map.class).toString();
+    }
+
     @Test
     void defaultsAreMaelstroms() throws Exception {
         TestOptions options = ParsedOptions.ofTest("--seed", "1");
-        assertThat(options.results()).hasToString("{workload=g-counter, bin=" + Path.of("/bin/sh").toRealPath()
+        assertThat(stored(options)).isEqualTo("{workload=g-counter, bin=" + Path.of("/bin/sh").toRealPath()
                 + ", arguments=[], nodes=[n1, n2, n3, n4, n5], rate=5.0, concurrency=5, time-limit=60, latency=0, "
                 + "latency-dist=constant, nemesis=[], nemesis-interval=10.0, loss=0.1, duplicate=0.1, deltas=small, "
                 + "checks=all, check-fresh=false, availability=null, recovery-time=10.0, warm-up=0.0, kv=memory, "
@@ -55,7 +63,7 @@ class TestCommandTest {
                 "--nemesis", "partition", "--nemesis-interval", "0.5", "--availability", "total", "--recovery-time",
                 "1.5", "--log-stderr", "--log-net-send", "--log-net-recv", "--seed", "7", "--topology", "grid", "--",
                 "--ack", "local");
-        assertThat(options.results().toString()).contains("arguments=[--ack, local], nodes=[n0, n1, n2], rate=12.5, "
+        assertThat(stored(options)).contains("arguments=[--ack, local], nodes=[n0, n1, n2], rate=12.5, "
                 + "concurrency=12, time-limit=20, latency=50, latency-dist=exponential, nemesis=[partition], "
                 + "nemesis-interval=0.5,", "availability=1.0, recovery-time=1.5,", "seed=7");
         assertThat(options.output()).isEqualTo(new TestOptions.Output(true, false, true, true, true, 50_000));

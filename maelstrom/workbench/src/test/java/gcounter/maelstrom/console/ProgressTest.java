@@ -2,11 +2,11 @@ package gcounter.maelstrom.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class ProgressTest {
     /** Closes the progress thread after it has taken this many snapshots. */
     private void progress(int columns, int snapshots) throws Exception {
         CountDownLatch asked = new CountDownLatch(snapshots);
-        try (LiveFile file = new LiveFile(directory, Map.of("command", "x"));
+        try (LiveFile file = new LiveFile(directory, "x", JsonNodeFactory.instance.objectNode());
              Progress progress = new Progress(console(columns), file, () -> {
                  asked.countDown();
                  return SNAPSHOT;
@@ -79,7 +79,7 @@ class ProgressTest {
     void whoWatchesFromElsewhereFindsItInAFile() throws Exception {
         progress(0, 2);
         assertThat(directory.resolve(LiveFile.NAME)).content().startsWith("""
-                {"command":"x"}
+                {"command":"x","test":{}}
                 {"seconds":3.0,"total":12.0,"phase":"","ok":1400,"fail":2,"info":3,"rate":480,"p50":0.456,"p99":12.34,\
                 "lags":[0,null],"faults":"partition majority",\
                 "text":"3/12 s  480 op/s  p50 0.46  p99 12.3 ms  ok 1,400  fail 2  info 3  [partition majority]"}

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.daemon.Daemons;
@@ -14,6 +13,7 @@ import gcounter.maelstrom.daemon.Talker;
 import gcounter.maelstrom.daemon.TestAuthority;
 import gcounter.maelstrom.daemon.Wire;
 import gcounter.maelstrom.remote.Credentials;
+import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.web.WebServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,9 +72,9 @@ class LoadIT {
             try (Talker talker = new Talker(daemons.address("n0"), "n0")) {
                 talker.add("me", 1000);
             }
-            CheckResult finding = load(daemons, 2, 3, null, 2).run();
-            assertThat(finding.valid()).as(finding.results()::toString).isEqualTo(Verdict.VALID);
-            assertThat(finding.details()).containsEntry("base", 1000L);
+            LoadResults finding = load(daemons, 2, 3, null, 2).run();
+            assertThat(finding.valid()).as(finding::toString).isEqualTo(Verdict.VALID);
+            assertThat(finding.base()).isEqualTo(1000L);
             assertThat(told).contains("The counter stands at 1000.");
         }
     }
@@ -117,7 +117,7 @@ class LoadIT {
     void addsWhoseConnectionsAreLostCountOnce() throws Exception {
         try (Daemons daemons = new Daemons(1); Wire wire = new Wire(daemons.address("n0"))) {
             daemons.start("n0");
-            Future<CheckResult> finding = other.submit(
+            Future<LoadResults> finding = other.submit(
                     () -> load(Map.of("n0", wire.address()), null, 2, 3, true).run());
             for (int i = 0; i < 3; i++) {
                 wire.cutAt("\"add\"");
@@ -126,10 +126,9 @@ class LoadIT {
                 }
                 wire.heal();
             }
-            Map<String, Object> results = finding.get().results();
+            LoadResults results = finding.get();
             assertThat(finding.get().valid()).as(results::toString).isEqualTo(Verdict.VALID);
-            assertThat((Map<?, ?>) results.get("retry")).extracting("adds-repeated").as(results::toString)
-                    .isNotEqualTo(0L);
+            assertThat(results.retry().addsRepeated()).as(results::toString).isPositive();
         }
     }
 
@@ -138,8 +137,8 @@ class LoadIT {
         TestAuthority authority = new TestAuthority(directory.resolve("good"));
         try (Daemons daemons = new Daemons(1).tls(authority.issue("n0"))) {
             daemons.start("n0");
-            CheckResult finding = load(daemons, 1, 2, authority.issue("client"), 0.5).run();
-            assertThat(finding.valid()).as(finding.results()::toString).isEqualTo(Verdict.VALID);
+            LoadResults finding = load(daemons, 1, 2, authority.issue("client"), 0.5).run();
+            assertThat(finding.valid()).as(finding::toString).isEqualTo(Verdict.VALID);
 
             Credentials client = new TestAuthority(directory.resolve("other")).issue("client");
             Credentials unknown = new Credentials(authority.certificate(), client.certificate(), client.key());
@@ -154,7 +153,7 @@ class LoadIT {
     /** It would wait for a minute, but says why at once. */
     private void assertNoWay(LoadRun load, String why) throws Exception {
         told.clear();
-        Future<CheckResult> finding = other.submit(load::run);
+        Future<LoadResults> finding = other.submit(load::run);
         while (told.isEmpty() && !finding.isDone()) {
             Thread.sleep(10);
         }
@@ -175,7 +174,7 @@ class LoadIT {
     @Test
     void saysForWhomItWaits() throws Exception {
         try (Daemons daemons = new Daemons(1)) {
-            Future<CheckResult> finding = other.submit(() -> load(daemons, 1, 2, null, 0.5).run());
+            Future<LoadResults> finding = other.submit(() -> load(daemons, 1, 2, null, 0.5).run());
             while (told.isEmpty()) {
                 Thread.sleep(10);
             }
@@ -199,7 +198,7 @@ class LoadIT {
                     return talker.add("somebody else", 5);
                 }
             });
-            CheckResult finding = load(daemons, 1, 1, null, 2).run();
+            LoadResults finding = load(daemons, 1, 1, null, 2).run();
             adding.get();
             assertThat(finding.valid()).isEqualTo(Verdict.INVALID);
             assertThat(finding.reason()).contains("but the adds come to only");

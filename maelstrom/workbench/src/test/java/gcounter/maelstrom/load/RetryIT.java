@@ -2,12 +2,11 @@ package gcounter.maelstrom.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.load.FlakyNodes.Harm;
+import gcounter.maelstrom.results.LoadResults;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -20,29 +19,28 @@ class RetryIT {
 
     private final long seed = Long.getLong("retry.seed", System.nanoTime());
 
-    private CheckResult load(FlakyNodes nodes) throws IOException {
+    private LoadResults load(FlakyNodes nodes) throws IOException {
         return new LoadRun(new LoadOptions(nodes.addresses(), null, 2, 300, 12, 2, 0, true, seed), line -> { }).run();
     }
 
-    private String told(CheckResult finding) {
-        return "-Dretry.seed=" + seed + ": " + finding.results();
+    private String told(LoadResults finding) {
+        return "-Dretry.seed=" + seed + ": " + finding;
     }
 
     @Test
     void theSumIsExactWhateverHappensToAdds() throws Exception {
         try (FlakyNodes nodes = new FlakyNodes(3, BEARABLE, true, seed)) {
-            CheckResult finding = load(nodes);
+            LoadResults finding = load(nodes);
             assertThat(finding.valid()).as(told(finding)).isEqualTo(Verdict.VALID);
-            assertThat((Map<?, ?>) finding.details().get("workload")).extracting("adds-in-doubt").isEqualTo(0);
-            assertThat((Map<?, ?>) finding.details().get("retry")).extracting("adds-repeated").as(told(finding))
-                    .isNotEqualTo(0L);
+            assertThat(finding.workload().addsInDoubt()).isEqualTo(0);
+            assertThat(finding.retry().addsRepeated()).as(told(finding)).isPositive();
         }
     }
 
     @Test
     void nodesThatForgetKeysAreFound() throws Exception {
         try (FlakyNodes nodes = new FlakyNodes(3, List.of(Harm.CRASHED_AFTER), false, seed)) {
-            CheckResult finding = load(nodes);
+            LoadResults finding = load(nodes);
             assertThat(finding.valid()).as(told(finding)).isEqualTo(Verdict.INVALID);
             assertThat(finding.reason()).contains("but the adds come to only");
         }
@@ -51,10 +49,9 @@ class RetryIT {
     @Test
     void oneAttemptIsAnsweredOnce() throws Exception {
         try (FlakyNodes nodes = new FlakyNodes(1, List.of(Harm.ANSWERED_TWICE), true, seed)) {
-            CheckResult finding = load(nodes);
+            LoadResults finding = load(nodes);
             assertThat(finding.valid()).as(told(finding)).isEqualTo(Verdict.INVALID);
-            assertThat((Map<?, ?>) finding.details().get("workload")).extracting("second-replies").asString()
-                    .contains("once more");
+            assertThat(finding.workload().checks().get("second-replies").reason()).contains("once more");
         }
     }
 }

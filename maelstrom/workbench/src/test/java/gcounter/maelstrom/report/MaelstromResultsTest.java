@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,9 +38,9 @@ class MaelstromResultsTest {
     @Test
     void haveAVerdictAndFigures() throws Exception {
         Path test = test("theirs", "results.edn", LOST_ADDS);
-        StoredResults results = StoredResults.read(StoredResults.file(test), "results.edn");
-        assertThat(results.valid()).isEqualTo(Verdict.INVALID);
-        assertThat(results.figures()).containsEntry("stats ok-count", 9.0)
+        StoredResults stored = StoredResults.read(StoredResults.file(test), "results.edn");
+        assertThat(stored.results().valid()).isEqualTo(Verdict.INVALID);
+        assertThat(stored.figures()).containsEntry("stats ok-count", 9.0)
                 .containsEntry("availability ok-fraction", 0.75).containsEntry("net servers msgs-per-op", 0.5);
     }
 
@@ -63,7 +64,8 @@ class MaelstromResultsTest {
 
     @Test
     void areWrittenWithTheVerdictLast() throws Exception {
-        MaelstromResults.write(Map.of("valid?", true, "workload", Map.of("errors", List.of())), directory);
-        assertThat(directory.resolve("results.edn")).hasContent("{:workload {:errors nil}, :valid? true}");
+        MaelstromResults.write(ResultsJson.read("{\"valid?\": true, \"workload\": {}}", TestResults.class), directory);
+        assertThat(directory.resolve("results.edn")).content().startsWith("{:workload {:errors nil},")
+                .endsWith(":valid? true}\n");
     }
 }

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.plot.Page;
 import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -37,12 +39,16 @@ class TestReportTest {
 
     private String report(History history, Map<String, Object> results, List<TimedMessage> messages)
             throws IOException {
-        Map<String, Object> all = new HashMap<>(results);
+        Map<String, Object> all = new HashMap<>(Map.of("workload", Map.of(), "stats", Map.of(), "latency", Map.of(),
+                "net", Map.of("types", List.of()), "version", "1"));
+        all.putAll(results);
         all.put("test", Map.of("nodes", List.of("n0", "n1"), "time-limit", 1, "rate", 100.0));
         all.put("nodes", Map.of("crash", Map.of("seconds", 0.7)));
         all.put("faults", List.of(Map.of("fault", "kill", "nodes", List.of("n0"), "begin", 0.2, "end", 0.4),
                 Map.of("fault", "partition", "kind", "majority", "begin", 0.3)));
-        new TestReport(new Page("A <test>").paragraph("A <read> went down."), all, history, messages).write(directory);
+        JsonNode tree = new ObjectMapper().valueToTree(all);
+        Page page = new Page("A <test>").paragraph("A <read> went down.");
+        new TestReport(page, ResultsJson.read(tree, TestResults.class), history, messages).write(directory);
         return Files.readString(directory.resolve("report.html"));
     }
 

@@ -75,7 +75,7 @@ class ConductorTest {
         for (int row = 0; row < recorded.history().size(); row++) {
             assertThat(recorded.history().outcome(row)).isEqualTo(Outcome.OK);
         }
-        assertThat(recorded.unsolicited().count(UnsolicitedReply.Kind.LATE)).isZero();
+        assertThat(recorded.workload().unsolicited().count(UnsolicitedReply.Kind.LATE)).isZero();
     }
 
     @Test
@@ -89,12 +89,12 @@ class ConductorTest {
     @Test
     void aServiceDoesNotAnswerItself() throws Exception {
         String forged = "echo '{\"src\":\"seq-kv\",\"dest\":\"seq-kv\",\"body\":{}}'; ";
-        assertThat(recorded(forged + NODE, 6.0).journal().servers().sent()).isEqualTo(1);
+        assertThat(recorded(forged + NODE, 6.0).network().counts().servers().sent()).isEqualTo(1);
     }
 
     @Test
     void aStandstillExcusesWhatIsAnsweredLater() throws Exception {
         TestRecord recorded = recorded(NODE + " | { read -r init; echo \"$init\"; sleep 0.3; cat; }", 6.0, 0.9, 0.9);
-        assertThat(recorded.unsolicited().count(UnsolicitedReply.Kind.LATE)).isZero();
+        assertThat(recorded.workload().unsolicited().count(UnsolicitedReply.Kind.LATE)).isZero();
     }
 }

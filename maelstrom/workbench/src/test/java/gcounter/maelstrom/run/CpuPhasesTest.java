@@ -3,7 +3,6 @@ package gcounter.maelstrom.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.cluster.process.CpuClock;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class CpuPhasesTest {
@@ -22,15 +21,17 @@ class CpuPhasesTest {
         serve(4_000_000, 9000, 2000);
         serve(5_000_000, 9600, 2100);
         phases.stop();
-        assertThat(phases.results()).isEqualTo(Map.of("cold-us-per-op", 50.0, "warm-us-per-op", 0.5));
+        assertThat(phases.coldMicros()).isEqualTo(50.0);
+        assertThat(phases.warmMicros()).isEqualTo(0.5);
     }
 
     @Test
     void omitsAPhaseThatTheTestDidNotComplete() {
         serve(19_999, 900, 500);
-        assertThat(phases.results()).isEmpty();
+        assertThat(phases.coldMicros()).isNull();
         serve(4_000_001, 9000, 2000);
         phases.stop();
-        assertThat(phases.results()).containsOnlyKeys("cold-us-per-op");
+        assertThat(phases.coldMicros()).isNotNull();
+        assertThat(phases.warmMicros()).isNull();
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.maelstrom.cli.ParsedOptions;
 import gcounter.maelstrom.cluster.process.CpuUse;
 import gcounter.maelstrom.program.CpuQuota;
+import gcounter.maelstrom.results.RateResult;
+import gcounter.maelstrom.results.RateResult.Limit;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,22 +43,22 @@ class RateReportTest {
     void withinOnePercentNothingIsSaid() {
         RateReport report = report(0.1, saturation(1, 1), RESTING);
         assertThat(report.remark()).isEmpty();
-        assertThat(report.results()).containsEntry("limit", null).containsEntry("missing", 0.01)
-                .containsEntry("achieved", 500.0);
+        assertThat(report.results()).extracting(RateResult::limit, RateResult::missing, RateResult::achieved)
+                .containsExactly(Limit.NONE, 0.01, 500.0);
     }
 
     @Test
     void aTestThatWasCutShortSaysNothing() {
         RateReport report = new RateReport(options(), -1, 10, 5, saturation(1, 1), RESTING, CORES, QUICK);
         assertThat(report.remark()).isEmpty();
-        assertThat(report.results()).containsOnlyKeys("asked");
+        assertThat(report.results()).isEqualTo(RateResult.of(1000, null));
     }
 
     @Test
     void clientsThatAllWaitAreTheLimitWhenNobodyElseIs() {
         RateReport report = report(5, saturation(0.75, 0.4), RESTING);
-        assertThat(report.results()).containsEntry("limit", "concurrency").containsEntry("missing", 0.5)
-                .containsEntry("clients-all-waiting", 0.75);
+        assertThat(report.results()).extracting(RateResult::limit, RateResult::missing, RateResult::clientsAllWaiting)
+                .containsExactly(Limit.CONCURRENCY, 0.5, 0.75);
         assertThat(report.remark()).isEqualTo("The rate fell short by 50.0 %: 500 operations a second of 1,000. "
                 + "The limit was concurrency: all 20 clients were waiting for answers 75 % of the time, each for "
                 + "40 ms on average. Raise --concurrency.");
@@ -71,7 +73,7 @@ class RateReportTest {
     @Test
     void aNodeThatDoesNotReadIsTheLimit() {
         RateReport report = report(5, saturation(1, 0.6), RESTING);
-        assertThat(report.results()).containsEntry("limit", "node");
+        assertThat(report.results().limit()).isEqualTo(Limit.NODE);
         assertThat(report.remark()).contains("node n1, which kept 0.3 cores busy and left messages unread 60 %");
     }
 
@@ -84,13 +86,13 @@ class RateReportTest {
     @Test
     void aThreadOfTheWorkbenchThatKeepsACoreBusyIsTheLimit() {
         RateReport report = report(5, saturation(1, 0.9), new CpuUse(1.5, 0.98, List.of(0.95, 0.1), 0));
-        assertThat(report.results()).containsEntry("limit", "workbench");
+        assertThat(report.results().limit()).isEqualTo(Limit.WORKBENCH);
     }
 
     @Test
     void aMachineWithoutACoreToSpareIsTheLimit() {
         RateReport report = report(5, saturation(1, 0.1), new CpuUse(0.5, 0.2, List.of(0.3, 0.3), 2.9));
-        assertThat(report.results()).containsEntry("limit", "machine");
+        assertThat(report.results().limit()).isEqualTo(Limit.MACHINE);
         assertThat(report.remark()).endsWith("The limit was the machine. The machine's 4 cores were busy: the "
                 + "workbench used 0.5, the nodes 0.6, other programs 2.9.");
     }
@@ -101,7 +103,7 @@ class RateReportTest {
                 new CpuUse(0.2, 0.1, List.of(0.05, 0.05), 0, new CpuQuota(0.3, Path.of("group"))));
         assertThat(report.remark()).endsWith("The limit was the CPU quota. The CPU quota of 0.3 processors was used "
                 + "up: the workbench used 0.20, the nodes 0.10, other programs 0.00.");
-        assertThat(report.results().get("cores")).hasFieldOrPropertyWithValue("quota", 0.3);
+        assertThat(report.results().cores().quota()).isEqualTo(0.3);
     }
 
     @Test
@@ -121,7 +123,7 @@ class RateReportTest {
     private String remarkOnSlowNode(double others) {
         RateReport report = new RateReport(options(), 500, 10, 9, saturation(0.99, 0),
                 new CpuUse(0.1, 0.1, List.of(0.0, 0.0), others), CORES, List.of(3.0, 250.0));
-        assertThat(report.results()).containsEntry("limit", "node");
+        assertThat(report.results().limit()).isEqualTo(Limit.NODE);
         return report.remark();
     }
 
@@ -129,7 +131,7 @@ class RateReportTest {
     void theNetworksLatencyIsNoFaultOfTheNodes() {
         RateReport report = new RateReport(options("--latency", "50"), 500, 10, 9, saturation(0.99, 0), RESTING, CORES,
                 List.of(200.0, 250.0));
-        assertThat(report.results()).containsEntry("limit", "concurrency");
+        assertThat(report.results().limit()).isEqualTo(Limit.CONCURRENCY);
     }
 
     @Test

@@ -3,9 +3,9 @@ package gcounter.maelstrom.workload;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.maelstrom.cluster.net.Journal;
 import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.cluster.net.Latency;
+import gcounter.maelstrom.cluster.net.MessageCounts;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
@@ -20,7 +20,7 @@ final class FakeNodes {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     final List<String> names;
-    final Journal journal = new Journal();
+    final MessageCounts counts = new MessageCounts();
     final RequestWriter requests;
     private final List<JsonBuffer> stdin = new ArrayList<>();
 
@@ -32,7 +32,7 @@ final class FakeNodes {
         names = IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
         names.forEach(name -> stdin.add(new JsonBuffer(16)));
         SimulatedNetwork network = new SimulatedNetwork(new Latency(Latency.Shape.constant, 0),
-                new NetworkFaults(new Random(1)), journal, log, new Random(1));
+                new NetworkFaults(new Random(1)), counts, log, new Random(1));
         requests = new RequestWriter(names, network, stdin::get);
     }
 

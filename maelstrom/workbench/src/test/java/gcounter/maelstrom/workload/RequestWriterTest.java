@@ -3,7 +3,7 @@ package gcounter.maelstrom.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.maelstrom.cluster.net.Journal;
+import gcounter.maelstrom.cluster.net.MessageCounts;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ class RequestWriterTest {
                 JSON.readTree("{\"id\":2,\"src\":\"c18\",\"dest\":\"n2\","
                         + "\"body\":{\"type\":\"read\",\"msg_id\":6}}"));
         assertThat(nodes.take(0)).isEmpty();
-        assertThat(nodes.journal.clients()).isEqualTo(new Journal.Count(3, 3));
+        assertThat(nodes.counts.clients()).isEqualTo(new MessageCounts.Count(3, 3));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cluster.fault;
 
-import com.google.common.collect.ImmutableMap;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,15 +30,16 @@ public record FaultInjector(List<String> nodes, List<String> services, NetworkFa
             case PAUSE -> startOnNodes(kind, random, control::pause, control::resume);
             case LOSS -> {
                 networkFaults.loss(loss);
-                yield new Active(kind.toString(), Map.of("part", loss), () -> networkFaults.loss(0));
+                yield new Active(kind.toString(), Fault.Target.ofMessages(loss), () -> networkFaults.loss(0));
             }
             case DUPLICATE -> {
                 networkFaults.duplication(duplicate);
-                yield new Active(kind.toString(), Map.of("part", duplicate), () -> networkFaults.duplication(0));
+                yield new Active(kind.toString(), Fault.Target.ofMessages(duplicate),
+                        () -> networkFaults.duplication(0));
             }
             case KV_OUTAGE -> {
                 services.forEach(networkFaults::disconnect);
-                yield new Active(kind.toString(), Map.of("services", services),
+                yield new Active(kind.toString(), Fault.Target.ofServices(services),
                         () -> services.forEach(networkFaults::reconnect));
             }
         };
@@ -49,7 +49,7 @@ public record FaultInjector(List<String> nodes, List<String> services, NetworkFa
         PartitionKind kind = PartitionKind.values()[random.nextInt(PartitionKind.values().length)];
         Map<String, Set<String>> drops = kind.draw(nodes, random);
         networkFaults.partition(drops);
-        return new Active("partition " + kind.label(), ImmutableMap.of("kind", kind.label(), "drops", drops),
+        return new Active("partition " + kind.label(), Fault.Target.ofPartition(kind.label(), drops),
                 networkFaults::heal);
     }
 
@@ -62,7 +62,7 @@ public record FaultInjector(List<String> nodes, List<String> services, NetworkFa
         targets.forEach(start::accept);
         List<String> names = targets.stream().map(nodes::get).toList();
         String whom = names.size() <= MOST_NAMED ? String.join(" ", names) : names.size() + " nodes";
-        return new Active(kind + " " + whom, ImmutableMap.of("kind", share.label(), "nodes", names),
+        return new Active(kind + " " + whom, Fault.Target.ofNodes(share.label(), names),
                 () -> targets.forEach(heal::accept));
     }
 
@@ -70,8 +70,7 @@ public record FaultInjector(List<String> nodes, List<String> services, NetworkFa
      * A fault that has started.
      *
      * @param summary a few words for the progress bar
-     * @param details its pattern and the affected nodes, as stored in the results
      */
-    record Active(String summary, Map<String, Object> details, Runnable heal) {
+    record Active(String summary, Fault.Target target, Runnable heal) {
     }
 }

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cluster.fault;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,6 +42,7 @@ public enum FaultKind {
     }
 
     /** The name on the command line and in the results. */
+    @JsonValue
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -99,7 +99,7 @@ public final class Nemesis {
         void toggle(long now) {
             if (active == null) {
                 active = injector.start(kind, random);
-                faults.add(new Fault(kind, active.summary(), active.details(), now, Fault.NOT_YET));
+                faults.add(new Fault(kind, active.summary(), active.target(), now, Fault.NOT_YET));
             } else {
                 active.heal().run();
                 active = null;

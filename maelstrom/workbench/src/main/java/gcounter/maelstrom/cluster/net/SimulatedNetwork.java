@@ -13,18 +13,18 @@ import java.util.random.RandomGenerator;
 public final class SimulatedNetwork {
     private final Latency latency;
     private final NetworkFaults networkFaults;
-    private final Journal journal;
+    private final MessageCounts counts;
     private final MessageLog log;
     private final RandomGenerator random;
     private final PriorityQueue<Envelope> underway = new PriorityQueue<>(
             Comparator.comparingLong(Envelope::due).thenComparingLong(Envelope::id));
     private long nextId;
 
-    public SimulatedNetwork(Latency latency, NetworkFaults networkFaults, Journal journal, MessageLog log,
+    public SimulatedNetwork(Latency latency, NetworkFaults networkFaults, MessageCounts counts, MessageLog log,
                             RandomGenerator random) {
         this.latency = latency;
         this.networkFaults = networkFaults;
-        this.journal = journal;
+        this.counts = counts;
         this.log = log;
         this.random = random;
     }
@@ -32,14 +32,14 @@ public final class SimulatedNetwork {
     /** Sends a message between nodes and services. */
     public void send(Message message, long now) {
         long id = nextId++;
-        journal.sent(Link.between(message.src(), message.dest()), message.type());
+        counts.sent(Link.between(message.src(), message.dest()), message.type());
         log.sent(id, now, message);
         if (networkFaults.loses()) {
-            journal.lost();
+            counts.lost();
         } else {
             carry(id, message, now);
             if (networkFaults.doubles()) {
-                journal.doubled();
+                counts.doubled();
                 carry(id, message, now);
             }
         }
@@ -60,7 +60,7 @@ public final class SimulatedNetwork {
             if (networkFaults.drops(message.src(), message.dest())) {
                 log.dropped(first.id, now);
             } else {
-                journal.received(Link.between(message.src(), message.dest()));
+                counts.received(Link.between(message.src(), message.dest()));
                 log.received(first.id, now, message);
                 receiver.receive(first.id, message);
             }
@@ -83,8 +83,8 @@ public final class SimulatedNetwork {
     }
 
     private long count(Link link, String type) {
-        journal.sent(link, type);
-        journal.received(link);
+        counts.sent(link, type);
+        counts.received(link);
         return nextId++;
     }
 

@@ -1,14 +1,17 @@
 package gcounter.maelstrom.report.lamport;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import gcounter.maelstrom.check.Violation;
 import gcounter.maelstrom.cluster.net.Names;
+import gcounter.maelstrom.results.CauseResult;
+import gcounter.maelstrom.results.TestResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -56,63 +59,65 @@ public record Excerpt(String title, List<TimedMessage> messages, long left, List
         return of(title, all, message -> touches(message, from, to), most, List.of());
     }
 
-    /**
-     * The evidence that the summary lists.
-     *
-     * @param results the content of {@code results.json}
-     */
-    public static Excerpt ofCause(List<TimedMessage> all, JsonNode results) {
-        return of("The evidence", all, message -> false, 0, notes(results.path("cause")));
+    /** The evidence that the summary lists. */
+    public static Excerpt ofCause(List<TimedMessage> all, CauseResult cause) {
+        return of("The evidence", all, message -> false, 0, notes(cause));
     }
 
     /**
      * The messages of an operation, and all that its node exchanged with nodes and services meanwhile. For a wrong
      * operation, it includes the one that it contradicts, and the evidence.
      *
-     * @param results the content of {@code results.json}; may be missing
+     * @param results the test's results; may be {@link TestResults#NONE}
      * @param line    the operation, as in {@code history.jsonl}
      */
-    public static Excerpt ofOperation(List<TimedMessage> all, JsonNode results, long number, JsonNode line, int most) {
-        String title = "Operation " + number + ": " + line.path("f").asText() + " by " + line.path("client").asText()
-                + " at " + line.path("node").asText() + ", " + line.path("type").asText();
+    public static Excerpt ofOperation(List<TimedMessage> all, TestResults results, long number, Violation.Row line,
+                                      int most) {
+        String title = "Operation " + number + ": " + line.f() + " by " + line.client() + " at " + line.node() + ", "
+                + line.type();
         Predicate<TimedMessage> wanted = during(all, List.of(line));
-        for (JsonNode violation : results.path("workload").findParents("against")) {
-            if (violation.path("operation").asLong(-1) == number) {
-                Predicate<TimedMessage> both = wanted.or(during(all, List.of(line, violation.path("against"))));
-                if (all.stream().filter(both).count() <= Math.min(most, MAX_FOR_BOTH)) {
-                    wanted = both;
-                }
+        for (Violation.Row against : contradictedBy(number, results)) {
+            Predicate<TimedMessage> both = wanted.or(during(all, List.of(line, against)));
+            if (all.stream().filter(both).count() <= Math.min(most, MAX_FOR_BOTH)) {
+                wanted = both;
             }
         }
-        JsonNode cause = results.path("cause");
-        boolean isExplained = cause.path("operation").asLong(-1) == number;
+        CauseResult cause = results.cause();
+        boolean isExplained = cause != null && cause.operation() != null && cause.operation() == number;
         return of(title, all, wanted, most, isExplained ? notes(cause) : List.of());
     }
 
-    private static List<Note> notes(JsonNode cause) {
-        List<Note> notes = new ArrayList<>();
-        for (JsonNode step : cause.path("steps")) {
-            String text = step.path("note").asText();
-            if (!step.has("message")) {
-                text = String.join(" ", step.path("who").asText(), step.path("what").asText(), text).strip();
-            }
-            notes.add(new Note(step.path("time").asLong(), step.path("message").asLong(Note.EVENT), text));
+    private static List<Violation.Row> contradictedBy(long number, TestResults results) {
+        if (results.workload() == null) {
+            return List.of();
         }
-        return notes;
+        return results.workload().violations().filter(violation -> violation.isAbout(number))
+                .map(Violation::against).filter(Objects::nonNull).toList();
     }
 
-    private static Predicate<TimedMessage> during(List<TimedMessage> all, List<JsonNode> operations) {
+    private static List<Note> notes(CauseResult cause) {
+        return cause.steps().stream().map(Excerpt::note).toList();
+    }
+
+    private static Note note(CauseResult.Step step) {
+        if (step.message() != null) {
+            return new Note(step.time(), step.message(), step.note());
+        }
+        return new Note(step.time(), Note.EVENT, String.join(" ", step.who(), step.what(), step.note()).strip());
+    }
+
+    private static Predicate<TimedMessage> during(List<TimedMessage> all, List<Violation.Row> operations) {
         Set<Long> requests = new HashSet<>();
         Set<String> clients = new HashSet<>();
         Set<String> nodes = new HashSet<>();
         long from = Long.MAX_VALUE;
         long to = 0;
-        for (JsonNode operation : operations) {
+        for (Violation.Row operation : operations) {
             request(all, operation).ifPresent(message -> requests.add(message.id()));
-            clients.add(operation.path("client").asText());
-            nodes.add(operation.path("node").asText());
-            from = Math.min(from, operation.path("invoked").asLong());
-            to = Math.max(to, operation.path("completed").asLong(Long.MAX_VALUE));
+            clients.add(operation.client());
+            nodes.add(operation.node());
+            from = Math.min(from, operation.invoked());
+            to = Math.max(to, Objects.requireNonNullElse(operation.completed(), Long.MAX_VALUE));
         }
         long began = from;
         long ended = to;
@@ -122,9 +127,9 @@ public record Excerpt(String title, List<TimedMessage> messages, long left, List
     }
 
     /** Finds an operation's request. Earlier releases stored that of a final read with too early a time. */
-    private static Optional<TimedMessage> request(List<TimedMessage> all, JsonNode operation) {
-        String client = operation.path("client").asText();
-        long invoked = operation.path("invoked").asLong();
+    private static Optional<TimedMessage> request(List<TimedMessage> all, Violation.Row operation) {
+        String client = operation.client();
+        long invoked = operation.invoked();
         if (all.isEmpty() || Iterables.getLast(all).sent() < invoked) {
             return Optional.empty(); // the journal ended before it
         }

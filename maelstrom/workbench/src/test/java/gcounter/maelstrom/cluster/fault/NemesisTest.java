@@ -96,7 +96,7 @@ class NemesisTest {
             assertThat(fault.kind()).isEqualTo(kind);
             assertThat(fault.end()).isGreaterThanOrEqualTo(fault.begin());
             assertThat(fault.summary()).startsWith(kind.toString());
-            assertThat(fault.details()).isNotEmpty();
+            assertThat(fault.target()).isNotEqualTo(new Fault.Target(null, null, null, null, null));
         });
     }
 
@@ -108,7 +108,7 @@ class NemesisTest {
             nemesis.doWork(nemesis.nextDue());
             assertThat(anyCut()).isEqualTo(i % 2 == 0);
         }
-        assertThat(nemesis.faults().stream().map(fault -> fault.details().get("kind"))
+        assertThat(nemesis.faults().stream().map(fault -> fault.target().kind())
                 .collect(Collectors.toSet()))
                 .containsExactlyInAnyOrder("one", "majority", "minority-third", "majorities-ring");
     }
@@ -124,10 +124,10 @@ class NemesisTest {
                 nemesis.doWork(nemesis.nextDue());
                 assertThat(targets.isEmpty()).isEqualTo(i % 2 == 1);
                 if (i % 2 == 0) {
-                    Map<String, Object> details = nemesis.faults().get(i / 2).details();
-                    assertThat(details.get("nodes"))
+                    Fault.Target target = nemesis.faults().get(i / 2).target();
+                    assertThat(target.nodes())
                             .isEqualTo(targets.stream().map(NODES::get).toList());
-                    kinds.merge(details.get("kind"), 1, Integer::sum);
+                    kinds.merge(target.kind(), 1, Integer::sum);
                 }
             }
             assertThat(kinds).containsOnlyKeys("one", "minority", "majority", "all");
@@ -225,10 +225,10 @@ class NemesisTest {
             nemesis.doWork(now);
         }
         List<Object> late = nemesis.faults().stream().filter(fault -> fault.begin() < 11_000)
-                .map(Fault::details).collect(Collectors.toCollection(ArrayList::new));
+                .map(Fault::target).collect(Collectors.toCollection(ArrayList::new));
         nemesis.end(12_000);
         List<Object> punctual = toggled(EnumSet.allOf(FaultKind.class), 5).stream()
-                .map(Fault::details).collect(Collectors.toCollection(ArrayList::new));
+                .map(Fault::target).collect(Collectors.toCollection(ArrayList::new));
         assertThat(punctual).containsAll(late);
     }
 

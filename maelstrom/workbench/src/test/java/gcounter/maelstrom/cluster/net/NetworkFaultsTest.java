@@ -16,14 +16,14 @@ class NetworkFaultsTest {
     private static final int MESSAGES = 20_000;
 
     private final NetworkFaults networkFaults = new NetworkFaults(new Random(1));
-    private final Journal journal = new Journal();
+    private final MessageCounts counts = new MessageCounts();
     private final List<Long> arrivals = new ArrayList<>();
     private final List<Long> ids = new ArrayList<>();
     private SimulatedNetwork network;
 
     @BeforeEach
     void prepare() {
-        network = new SimulatedNetwork(new Latency(Latency.Shape.exponential, 10), networkFaults, journal,
+        network = new SimulatedNetwork(new Latency(Latency.Shape.exponential, 10), networkFaults, counts,
                 MessageLog.off(), new Random(2));
     }
 
@@ -53,8 +53,8 @@ class NetworkFaultsTest {
         send("n1", "n2", MESSAGES);
         networkFaults.loss(0);
         assertThat(deliver() / (double) MESSAGES).isCloseTo(0.75, within(0.02));
-        assertThat(journal.losses()).isEqualTo(MESSAGES - arrivals.size());
-        assertThat(journal.servers().sent()).isEqualTo(MESSAGES);
+        assertThat(counts.losses()).isEqualTo(MESSAGES - arrivals.size());
+        assertThat(counts.servers().sent()).isEqualTo(MESSAGES);
         send("n1", "seq-kv", 100);
         assertThat(deliver()).isEqualTo(100);
     }
@@ -65,7 +65,7 @@ class NetworkFaultsTest {
         send("seq-kv", "n2", MESSAGES);
         networkFaults.duplication(0);
         assertThat(deliver() / (double) MESSAGES).isCloseTo(1.25, within(0.02));
-        assertThat(journal.duplicates()).isEqualTo(arrivals.size() - MESSAGES);
+        assertThat(counts.duplicates()).isEqualTo(arrivals.size() - MESSAGES);
         assertThat(ids.stream().distinct()).hasSize(MESSAGES);
         long apart = 0;
         for (int i = 0; i < ids.size(); i++) {

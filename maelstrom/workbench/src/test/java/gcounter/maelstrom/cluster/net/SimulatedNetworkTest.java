@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 
 class SimulatedNetworkTest {
     private final NetworkFaults networkFaults = new NetworkFaults(new Random(2));
-    private final Journal journal = new Journal();
+    private final MessageCounts counts = new MessageCounts();
     private final List<String> arrived = new ArrayList<>();
 
     private SimulatedNetwork network(Latency.Shape shape, long mean) {
-        return new SimulatedNetwork(new Latency(shape, mean), networkFaults, journal, MessageLog.off(), new Random(1));
+        return new SimulatedNetwork(new Latency(shape, mean), networkFaults, counts, MessageLog.off(), new Random(1));
     }
 
     private static Message message(String src, String dest, int number) {
@@ -91,14 +91,14 @@ class SimulatedNetworkTest {
         network.send(message("n1", "n3", 3), millis(100));
         network.countRequest("add");
         deliver(network, millis(50));
-        assertThat(journal.servers()).isEqualTo(new Journal.Count(3, 1));
-        assertThat(journal.clients()).isEqualTo(new Journal.Count(1, 1));
-        assertThat(journal.all()).isEqualTo(new Journal.Count(4, 2));
-        assertThat(journal.types()).containsExactly(
-                new Journal.TypeCount(Link.CLIENT_TO_NODE, "add", 1),
-                new Journal.TypeCount(Link.NODE_TO_NODE, "t1", 1),
-                new Journal.TypeCount(Link.NODE_TO_NODE, "t3", 1),
-                new Journal.TypeCount(Link.NODE_TO_SERVICE, "t2", 1));
+        assertThat(counts.servers()).isEqualTo(new MessageCounts.Count(3, 1));
+        assertThat(counts.clients()).isEqualTo(new MessageCounts.Count(1, 1));
+        assertThat(counts.all()).isEqualTo(new MessageCounts.Count(4, 2));
+        assertThat(counts.types()).containsExactly(
+                new MessageCounts.TypeCount(Link.CLIENT_TO_NODE, "add", 1),
+                new MessageCounts.TypeCount(Link.NODE_TO_NODE, "t1", 1),
+                new MessageCounts.TypeCount(Link.NODE_TO_NODE, "t3", 1),
+                new MessageCounts.TypeCount(Link.NODE_TO_SERVICE, "t2", 1));
     }
 
     @Test
@@ -107,14 +107,14 @@ class SimulatedNetworkTest {
         for (int i = 0; i < 1000; i++) {
             network.send(message("n1", "n2", i), 0);
         }
-        assertThat(journal.types()).hasSize(65)
-                .first().isEqualTo(new Journal.TypeCount(Link.NODE_TO_NODE, "(other types)", 936));
+        assertThat(counts.types()).hasSize(65)
+                .first().isEqualTo(new MessageCounts.TypeCount(Link.NODE_TO_NODE, "(other types)", 936));
     }
 
     @Test
     void theFirstMessagesAreKeptWithTheirTimes() {
         MessageLog log = new MessageLog(3, null, null);
-        SimulatedNetwork network = new SimulatedNetwork(new Latency(Latency.Shape.constant, 10), networkFaults, journal,
+        SimulatedNetwork network = new SimulatedNetwork(new Latency(Latency.Shape.constant, 10), networkFaults, counts,
                 log, new Random(1));
         networkFaults.partition(Map.of("n2", Set.of("n1")));
         network.send(message("n1", "n2", 1), 5);

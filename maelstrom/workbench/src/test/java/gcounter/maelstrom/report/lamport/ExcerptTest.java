@@ -2,11 +2,10 @@ package gcounter.maelstrom.report.lamport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import gcounter.maelstrom.check.Violation;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ExcerptTest {
@@ -30,9 +29,8 @@ class ExcerptTest {
 
     @Test
     void anOperationIsItsClientsMessagesAndWhatItsNodeSaidToServersMeanwhile() {
-        JsonNode operation = new ObjectMapper().valueToTree(
-                Map.of("client", "c1", "node", "n0", "invoked", 100, "completed", 200));
-        Excerpt excerpt = Excerpt.ofOperation(MESSAGES, MissingNode.getInstance(), 0, operation, 10);
+        Violation.Row operation = new Violation.Row(0, "read", "c1", "n0", 100, 200L, "ok", 0L);
+        Excerpt excerpt = Excerpt.ofOperation(MESSAGES, TestResults.NONE, 0, operation, 10);
         assertThat(ids(excerpt)).containsExactly(0L, 1L, 3L, 5L, 6L);
         assertThat(excerpt.participants()).containsExactly("c1", "n0", "n1", "seq-kv");
         assertThat(excerpt.left()).isZero();
@@ -40,16 +38,16 @@ class ExcerptTest {
 
     @Test
     void aWrongOperationComesWithItsRequestTheContradictedOneAndTheEvidence() throws Exception {
-        JsonNode results = new ObjectMapper().readTree("""
+        TestResults results = ResultsJson.read("""
                 {"cause": {"operation": 9, "steps": [{"time": 130, "message": 4, "note": "late"}]},
                  "workload": {"check": {"violations": [{"operation": 9,
-                     "against": {"client": "c1", "node": "n0", "invoked": 195, "completed": 200}}]}}}""");
-        JsonNode operation = new ObjectMapper().valueToTree(
-                Map.of("client", "c2", "node", "n0", "invoked", 250, "completed", 300));
+                     "against": {"client": "c1", "node": "n0", "invoked": 195, "completed": 200}}]}}}""",
+                TestResults.class);
+        Violation.Row operation = new Violation.Row(9, "read", "c2", "n0", 250, 300L, "ok", 0L);
         assertThat(ids(Excerpt.ofOperation(MESSAGES, results, 8, operation, 10))).containsExactly(2L, 7L);
         assertThat(ids(Excerpt.ofOperation(MESSAGES, results, 9, operation, 10))).containsExactly(0L, 2L, 4L, 6L, 7L);
         assertThat(ids(Excerpt.ofOperation(MESSAGES, results, 9, operation, 1))).containsExactly(4L);
-        assertThat(ids(Excerpt.ofCause(MESSAGES, results))).containsExactly(4L);
+        assertThat(ids(Excerpt.ofCause(MESSAGES, results.cause()))).containsExactly(4L);
     }
 
     @Test

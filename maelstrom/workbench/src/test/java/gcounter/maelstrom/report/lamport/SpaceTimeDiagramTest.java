@@ -2,8 +2,8 @@ package gcounter.maelstrom.report.lamport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.results.CauseResult;
+import gcounter.maelstrom.results.ResultsJson;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -20,12 +20,12 @@ class SpaceTimeDiagramTest {
 
     @Test
     void writesNotesAndEventsBesideTheMessagesAsText() throws Exception {
-        JsonNode results = new ObjectMapper().readTree("""
-                {"cause": {"steps": [{"time": 2, "message": 0, "note": "<late>"},
-                                     {"time": 3, "who": "n1", "what": "is killed"}]}}""");
+        CauseResult cause = ResultsJson.read("""
+                {"steps": [{"time": 2, "message": 0, "note": "<late>"},
+                           {"time": 3, "who": "n1", "what": "is killed", "note": ""}]}""", CauseResult.class);
         String body = "{\"type\":\"a\\u001b\",\"sum\":7}";
         List<TimedMessage> messages = List.of(new TimedMessage(0, "n0", "n1", body, 1, List.of(2L), List.of()));
-        assertThat(SpaceTimeDiagram.of(Excerpt.ofCause(messages, results)).text())
+        assertThat(SpaceTimeDiagram.of(Excerpt.ofCause(messages, cause)).text())
                 .containsSubsequence(">&lt;late&gt;<", ">a? 7<", ">n1 is killed<");
     }
 

@@ -1,8 +1,8 @@
 package gcounter.maelstrom.run;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.plot.Numbers;
+import gcounter.maelstrom.results.ErrorCount;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.ErrorCodes;
 import gcounter.maelstrom.workload.ErrorReplies;
@@ -15,36 +15,30 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * An error that clients received, with its count, as stored in the results.
- *
- * @param name  Maelstrom's name for the code, {@code malformed-reply} or {@code no-answer}
- * @param code  the error code, or null if the node sent no error reply
- * @param text  the text of the first such error
- * @param nodes the nodes whose clients received it
- */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-record FrequentError(String name, Long code, String text, long count, List<String> nodes) {
-    private static final String NO_ANSWER = "no-answer";
+/** Finds the errors that clients received most often, and describes them. Stateless. */
+final class FrequentErrors {
     private static final int MOST = 10;
     private static final int MOST_NAMED = 3;
+
+    private FrequentErrors() {
+    }
 
     /**
      * The most frequent errors of a test, the most frequent first.
      *
      * @param unfinished each node's output since its last line feed, or null if it has printed nothing
      */
-    static List<FrequentError> of(List<String> nodes, ErrorReplies replies, History history, List<String> unfinished) {
-        List<FrequentError> errors = new ArrayList<>();
+    static List<ErrorCount> of(List<String> nodes, ErrorReplies replies, History history, List<String> unfinished) {
+        List<ErrorCount> errors = new ArrayList<>();
         for (ErrorReplies.Kind kind : replies.mostFrequent(MOST)) {
             boolean malformed = kind.code() == Reply.NONE;
-            errors.add(new FrequentError(malformed ? "malformed-reply" : ErrorCodes.name(kind.code()),
+            errors.add(new ErrorCount(malformed ? ErrorCount.MALFORMED_REPLY : ErrorCodes.name(kind.code()),
                     malformed ? null : kind.code(), kind.text(), kind.count(),
                     kind.nodes().mapToObj(nodes::get).toList()));
         }
-        timeouts(history, unfinished).forEach((text, silent) -> errors.add(new FrequentError(NO_ANSWER, null, text,
-                silent.size(), silent.stream().distinct().sorted().map(nodes::get).toList())));
-        errors.sort(Comparator.comparingLong(FrequentError::count).reversed());
+        timeouts(history, unfinished).forEach((text, silent) -> errors.add(new ErrorCount(ErrorCount.NO_ANSWER, null,
+                text, silent.size(), silent.stream().distinct().sorted().map(nodes::get).toList())));
+        errors.sort(Comparator.comparingLong(ErrorCount::count).reversed());
         return errors.subList(0, Math.min(MOST, errors.size()));
     }
 
@@ -63,10 +57,16 @@ record FrequentError(String name, Long code, String text, long count, List<Strin
         return timeouts;
     }
 
-    String sentence() {
-        String who = nodes.size() <= MOST_NAMED ? " from " + String.join(", ", nodes) : "";
-        String what = code != null ? "error " + code + " (" + name + ")"
-                : name.equals(NO_ANSWER) ? "timeout" : "malformed reply";
-        return Numbers.format(count) + " × " + what + who + ": " + (text.isEmpty() ? "without a text" : text);
+    static String sentence(ErrorCount error) {
+        String who = error.nodes().size() <= MOST_NAMED ? " from " + String.join(", ", error.nodes()) : "";
+        String text = error.text().isEmpty() ? "without a text" : error.text();
+        return Numbers.format(error.count()) + " × " + kind(error) + who + ": " + text;
+    }
+
+    private static String kind(ErrorCount error) {
+        if (error.code() != null) {
+            return "error " + error.code() + " (" + error.name() + ")";
+        }
+        return error.name().equals(ErrorCount.NO_ANSWER) ? "timeout" : "malformed reply";
     }
 }

@@ -3,8 +3,8 @@ package gcounter.maelstrom.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -12,7 +12,7 @@ import gcounter.maelstrom.workload.UnsolicitedReplies;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class LoadResultsTest {
+class LoadEvaluationTest {
     private final History history = new History();
 
     private int begin(Operation operation, long delta) {
@@ -20,7 +20,7 @@ class LoadResultsTest {
         return history.begin(operation, 0, 0, row, row, delta);
     }
 
-    private CheckResult judge(int inDoubt) {
+    private LoadResults judge(int inDoubt) {
         history.complete(begin(Operation.ADD, 1), 1, Outcome.OK, History.NO_CODE);
         for (int i = 0; i < inDoubt; i++) {
             int row = begin(Operation.ADD, 1000 + i);
@@ -30,18 +30,19 @@ class LoadResultsTest {
         history.complete(begin(Operation.FINAL_READ, 0), history.size(), 1);
         LoadOptions options = new LoadOptions(Map.of("n0", HostAndPort.fromParts("127.0.0.1", 1)), null, 1, 1, 1, 1, 0,
                 false, 1);
-        return LoadResults.judge(options, 0, history, new UnsolicitedReplies(history, (node, time) -> false), 1, null);
+        UnsolicitedReplies unsolicited = new UnsolicitedReplies(history, (node, time) -> false);
+        return LoadEvaluation.judge(options, 0, history, unsolicited, 1, null);
     }
 
     @Test
     void whereManyAddsAreInDoubtItIsSaidHowLittleThatTells() {
-        CheckResult finding = judge(50);
+        LoadResults finding = judge(50);
         assertThat(finding.valid()).isEqualTo(Verdict.VALID);
-        assertThat(finding.details().get("warning")).asString().startsWith("With 50 adds in doubt");
+        assertThat(finding.warning()).startsWith("With 50 adds in doubt");
     }
 
     @Test
     void whereNoneIsThereIsNothingToSay() {
-        assertThat(judge(0).details()).doesNotContainKey("warning");
+        assertThat(judge(0).warning()).isNull();
     }
 }

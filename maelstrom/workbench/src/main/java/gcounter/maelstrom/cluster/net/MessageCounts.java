@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Counts sent and received messages, by link and by type. Conductor's thread only. */
-public final class Journal {
+public final class MessageCounts {
     private static final int MOST_TYPES = 64;
     private static final String OTHERS = "(other types)";
 

@@ -1,0 +1,38 @@
+package gcounter.maelstrom.results;
+
+import java.util.List;
+
+/**
+ * The cause of a verdict, with its evidence.
+ *
+ * @param kind      the name of the evidence, such as {@code stale-answer}
+ * @param finding   the fact that the steps show, as a sentence without a full stop
+ * @param advice    what to change or to try
+ * @param ambiguous whether the steps fit the symptom, but other messages might fit as well
+ * @param operation the operation that went wrong, or null
+ * @param next      a test that would show more, or null
+ * @param lines     all of this as the summary prints it
+ */
+public record CauseResult(String kind, String finding, List<Step> steps, String advice, boolean ambiguous,
+                          Integer operation, NextTest next, List<String> lines) {
+
+    /**
+     * One line of evidence: a message, or an event such as a kill.
+     *
+     * @param time    in microseconds since the test began
+     * @param message the id in {@code messages.jsonl}, or null if that file does not have it
+     * @param who     sender and receiver
+     * @param note    why it matters; may be empty
+     */
+    public record Step(long time, Long message, String who, String what, String note) {
+    }
+
+    /** A command, and the line that introduces it. */
+    public record NextTest(String reason, String command) {
+    }
+
+    /** Whether {@code lamport --cause} has something to draw. */
+    public boolean hasMessages() {
+        return steps.stream().anyMatch(step -> step.message() != null);
+    }
+}

@@ -1,0 +1,54 @@
+package gcounter.maelstrom.results;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import gcounter.maelstrom.check.LatencySummary;
+import java.util.Objects;
+import org.HdrHistogram.Histogram;
+
+/**
+ * The latencies of successful operations, from the scheduled start to the reply. The final reads and the warm-up are
+ * left out.
+ *
+ * @param unit always {@code ms}
+ */
+public record LatencyResult(String unit, Percentiles add, Percentiles read, Percentiles all) {
+    private static final double NANOS_PER_MICRO = 1000;
+    private static final double MICROS_PER_MILLI = 1000;
+
+    public LatencyResult {
+        add = Objects.requireNonNullElse(add, Percentiles.UNMEASURED);
+        read = Objects.requireNonNullElse(read, Percentiles.UNMEASURED);
+        all = Objects.requireNonNullElse(all, Percentiles.UNMEASURED);
+    }
+
+    public static LatencyResult of(LatencySummary summary) {
+        return new LatencyResult("ms", percentiles(summary.adds()), percentiles(summary.reads()),
+                percentiles(summary.all()));
+    }
+
+    /** A number of operations, and their latencies in milliseconds. Without operations, the file has zeros. */
+    public record Percentiles(long count, double p50, double p95, double p99, @JsonProperty("p99.9") double p999,
+                              double max) {
+        /** No operations, and NaN for every latency. */
+        public static final Percentiles UNMEASURED =
+                new Percentiles(0, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+
+        /** Replaces the zeros that stand for no operations with NaN. */
+        public Percentiles orNaN() {
+            return count == 0 ? UNMEASURED : this;
+        }
+    }
+
+    private static Percentiles percentiles(Histogram nanos) {
+        return new Percentiles(nanos.getTotalCount(),
+                millis(nanos.getValueAtPercentile(50)),
+                millis(nanos.getValueAtPercentile(95)),
+                millis(nanos.getValueAtPercentile(99)),
+                millis(nanos.getValueAtPercentile(99.9)),
+                millis(nanos.getMaxValue()));
+    }
+
+    private static double millis(long nanos) {
+        return Math.round(nanos / NANOS_PER_MICRO) / MICROS_PER_MILLI;
+    }
+}

@@ -1,0 +1,63 @@
+package gcounter.maelstrom.results;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The achieved rate, and what limited it. After a crash, all but {@code asked} are null. A load has only the two rates.
+ *
+ * @param asked             operations per second
+ * @param achieved          operations that began per second
+ * @param missing           the fraction of the scheduled operations that never began
+ * @param clientsAllWaiting the fraction of the time in which an operation was due and no client was free
+ * @param unread            for each node, the fraction of the time in which it left messages unread
+ */
+public record RateResult(double asked, Double achieved, Double missing, Limit limit, Double clientsAllWaiting,
+                         List<Double> unread, Cores cores) {
+
+    public RateResult {
+        if (limit == null && missing != null) {
+            limit = Limit.NONE; // which the file has as null
+        }
+    }
+
+    /** @param achieved null if it was not measured */
+    public static RateResult of(double asked, Double achieved) {
+        return new RateResult(asked, achieved, null, null, null, null, null);
+    }
+
+    /** The bottleneck of a test. */
+    public enum Limit {
+        /** The test kept up with its rate. */
+        NONE,
+        WORKBENCH,
+        NODE,
+        MACHINE,
+        CONCURRENCY;
+
+        /** The name in the results; null for {@link #NONE}. */
+        @JsonValue
+        public String label() {
+            return this == NONE ? null : name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * The cores that were available, and those that were busy on average while clients sent operations.
+     *
+     * @param machine         the available cores; under a quota, the quota rounded up
+     * @param quota           the CPU quota in cores, or null
+     * @param workbenchThread the workbench's busiest thread
+     * @param nodes           each node with its child processes
+     * @param others          other programs
+     */
+    public record Cores(int machine, Double quota, double workbench, double workbenchThread, List<Double> nodes,
+                        double others) {
+
+        /** The cores that the test was allowed to use. */
+        public double available() {
+            return quota == null ? machine : quota;
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package gcounter.maelstrom.run;
+
+import gcounter.maelstrom.check.AvailabilityResult;
+import gcounter.maelstrom.check.CheckResult;
+import gcounter.maelstrom.check.LatencySummary;
+import gcounter.maelstrom.check.OutcomeChecks;
+import gcounter.maelstrom.check.StatsResult;
+import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.check.WorkloadCheck;
+import gcounter.maelstrom.check.WorkloadResult;
+import gcounter.maelstrom.cluster.fault.Fault;
+import gcounter.maelstrom.cluster.fault.FaultKind;
+import gcounter.maelstrom.cluster.net.MessageCounts;
+import gcounter.maelstrom.program.Conditions;
+import gcounter.maelstrom.results.CpuResult;
+import gcounter.maelstrom.results.FaultResult;
+import gcounter.maelstrom.results.LatencyResult;
+import gcounter.maelstrom.results.NetResult;
+import gcounter.maelstrom.results.NodesResult;
+import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.workload.History;
+import gcounter.maelstrom.workload.Operation;
+import gcounter.maelstrom.workload.Outcome;
+import gcounter.node.ProgramVersion;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Runs all checks on a finished test, and builds its {@link TestResults}. The worst check decides the
+ * verdict. A test is invalid if a node crashed, the {@link WorkloadCheck} failed, no add or no read succeeded, or fewer
+ * operations succeeded than {@code --availability} demands.
+ */
+final class Evaluation {
+    private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final double MILLIS = 1000;
+
+    private final TestRecord recorded;
+    private final TestOptions options;
+    private final RateReport rate;
+    private final LatencySummary latencies;
+    private final CheckResult worst;
+    private final TestResults results;
+
+    Evaluation(TestRecord recorded, TestOptions options, Conditions conditions) {
+        this.recorded = recorded;
+        this.options = options;
+        History history = recorded.history();
+        boolean interrupted = recorded.timing().interrupted();
+        rate = rateReport();
+        latencies = new LatencySummary(history, (long) (options.load().warmUp() * NANOS));
+
+        NodesResult nodes = NodesCheck.check(recorded);
+        WorkloadResult workload = new WorkloadCheck(options.nodes().names(), options.demands().rules())
+                .check(history, recorded.workload().unsolicited());
+        StatsResult stats = OutcomeChecks.stats(history);
+        AvailabilityResult availability = OutcomeChecks.availability(history, options.demands().availability());
+        if (interrupted) { // these two need the whole history
+            stats = stats.withoutVerdict();
+            availability = availability.withoutVerdict();
+        }
+        CheckResult otherwise = interrupted ? interruption() : CheckResult.of(Verdict.VALID, workload.agreement());
+        worst = otherwise.orWorse(nodes).orWorse(workload).orWorse(stats).orWorse(availability);
+
+        results = new TestResults(worst.valid(), interrupted, nodes, workload, stats, recorded.workload().errors(),
+                availability, net(), LatencyResult.of(latencies), rate.results(), nodeCpu(), faults(),
+                options.results(), ProgramVersion.number(), conditions.all(), null);
+    }
+
+    private RateReport rateReport() {
+        TestRecord.Timing timing = recorded.timing();
+        TestRecord.Resources resources = recorded.resources();
+        long began = recorded.nodes().crash() == null ? asked() : -1;
+        return new RateReport(options, began, timing.asked(), timing.behind(), resources.saturation(), resources.cpu(),
+                Runtime.getRuntime().availableProcessors(), waits());
+    }
+
+    private CpuResult nodeCpu() {
+        TestRecord.Resources resources = recorded.resources();
+        return NodeCpu.results(options.nodes().names(), resources.nodeSeconds(), resources.cpuPhases(),
+                recorded.history());
+    }
+
+    /** The number of operations, without the final reads. */
+    private long asked() {
+        History history = recorded.history();
+        return IntStream.range(0, history.size()).filter(row -> history.operation(row) != Operation.FINAL_READ).count();
+    }
+
+    private CheckResult interruption() {
+        return CheckResult.of(Verdict.UNKNOWN, String.format(Locale.ROOT, "This is a partial report, because the test "
+                + "was interrupted after %.1f of %d s.", recorded.timing().asked(), options.load().timeLimit()));
+    }
+
+    /** Each node's mean response time in milliseconds, timeouts included. */
+    private List<Double> waits() {
+        History history = recorded.history();
+        double[] sums = new double[options.nodes().names().size()];
+        int[] counts = new int[sums.length];
+        for (int row = 0; row < history.size(); row++) {
+            if (history.outcome(row) != Outcome.OPEN && history.operation(row) != Operation.FINAL_READ) {
+                sums[history.node(row)] += history.completed(row) - history.invoked(row);
+                counts[history.node(row)]++;
+            }
+        }
+        return IntStream.range(0, sums.length)
+                .mapToObj(node -> sums[node] / Math.max(1, counts[node]) / NANOS * MILLIS).toList();
+    }
+
+    private NetResult net() {
+        MessageCounts counts = recorded.network().counts();
+        int operations = recorded.history().size();
+        Set<FaultKind> nemesis = options.network().nemesis();
+        Long lost = nemesis.contains(FaultKind.LOSS) ? counts.losses() : null;
+        Long duplicated = nemesis.contains(FaultKind.DUPLICATE) ? counts.duplicates() : null;
+        List<NetResult.TypeCount> types = counts.types().stream()
+                .map(count -> new NetResult.TypeCount(count.link().label(), count.type(), count.messages())).toList();
+        return new NetResult(Verdict.VALID, count(counts.all(), operations), count(counts.clients(), 0),
+                count(counts.servers(), operations), lost, duplicated, types);
+    }
+
+    /** @param operations the number of operations, or 0 to leave out the messages per operation */
+    private static NetResult.Count count(MessageCounts.Count count, int operations) {
+        Double perOperation = operations == 0 ? null : (double) count.sent() / operations;
+        return new NetResult.Count(count.sent(), count.received(), count.sent(), perOperation);
+    }
+
+    private List<FaultResult> faults() {
+        return recorded.network().faults().stream().map(this::fault).toList();
+    }
+
+    private FaultResult fault(Fault fault) {
+        TestRecord.Timing timing = recorded.timing();
+        Double end = fault.end() == Fault.NOT_YET ? null : timing.seconds(fault.end());
+        return new FaultResult(fault.kind(), timing.seconds(fault.begin()), end, fault.target());
+    }
+
+    /** The results without a cause, which {@link CauseSearch} adds. */
+    TestResults results() {
+        return results;
+    }
+
+    boolean hasMessages() {
+        return options.output().keptMessages() > 0;
+    }
+
+    LatencySummary latencies() {
+        return latencies;
+    }
+
+    /** The reason for the verdict. */
+    String reason() {
+        String ignored = results.nodes().noLongerHeard();
+        if (results.valid() == Verdict.VALID || ignored == null) {
+            return worst.reason();
+        }
+        return worst.reason() + " " + ignored;
+    }
+
+    /** Warnings and hints to show beside the verdict. */
+    List<String> remarks() {
+        String partial = results.partial() && results.valid() == Verdict.INVALID ? interruption().reason() : "";
+        String shortfall = Objects.requireNonNullElse(results.nodes().flood(), rate.remark());
+        String doubt = WorkloadCheck.warning(results.workload(), options.load().largeDeltas());
+        return Stream.of(partial, shortfall, doubt).filter(remark -> !remark.isEmpty()).toList();
+    }
+}
