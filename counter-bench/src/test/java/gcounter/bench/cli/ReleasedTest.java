@@ -6,13 +6,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The flags, results and exit statuses of the releases b89b819, ca01803 and 20e1b48 still work. */
+/** The flags, results and exit statuses of the releases still work. */
 class ReleasedTest {
     @TempDir
     private Path directory;
@@ -36,14 +35,14 @@ class ReleasedTest {
         "compare --all old.json new.json", "readme --table speed --table add-path",
         "readme --from a.json --from b.json", "full --budget 30m", "resume dir",
         "calibrate --same 20 --slower 10 --percent 5 --budget 90s --out dir", "calibrate --explained 1",
-        "compare --out dir old.json new.json"})
+        "calibrate --bursts 2", "compare --out dir old.json new.json"})
     void takesEachFlag(String line) {
         assertThat(bench(line.replaceFirst(" |$", " --unknown ").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("Unknown option: '--unknown'");
     }
 
     @ParameterizedTest
-    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2"})
+    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2", "e353ec9,2"})
     void comparesResults(String release, int slower) {
         assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
                 directory.toString())).isEqualTo(1);
@@ -52,19 +51,21 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48"})
+    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9"})
     void reportsOnResults(String release) {
         assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(text.toString())
                 .isZero();
         assertThat(directory.resolve("report.txt")).content().contains(release);
     }
 
-    @Test
-    void reportsOnAnExperiment() {
-        int status = bench("report", "--out", directory.toString(), results("20e1b48", "experiment"));
+    @ParameterizedTest
+    @CsvSource({"20e1b48,57", "e353ec9,69"})
+    void reportsOnAnExperiment(String release, int percent) {
+        int status = bench("report", "--out", directory.toString(), results(release, "experiment"));
 
         assertThat(status).as(text.toString()).isZero();
         assertThat(directory.resolve("report.txt")).content()
-                .contains("while cold", "Once warm, c1 takes 57 % more", "20e1b48");
+                .containsIgnoringCase("while cold")
+                .contains("Once warm, c1 takes " + percent + " % more", release);
     }
 }

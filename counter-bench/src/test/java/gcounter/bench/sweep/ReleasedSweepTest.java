@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,11 +52,18 @@ class ReleasedSweepTest {
         }
     }
 
+    /** The workbench's placeholder for {@code sweep} would accept any flag, and so prove nothing above. */
+    @Test
+    void rejectsAFlagThatNoReleaseHad() {
+        assertThatCode(() -> Main.commandLine(directory).parseArgs("sweep", "--bin", "node", "--rate", "1", "--never"))
+                .hasMessageContaining("--never");
+    }
+
     /** The program is there, but it is no node: a test that ran again would fail. */
     @ParameterizedTest
     @CsvSource({"b89b819,true,0,51.5,38.6", "b89b819,false,1,51.5,38.6", "b89b819,\"unknown\",2,51.5,38.6",
         "ca01803,true,0,54.5,3.21", "ca01803,false,1,54.5,3.21", "ca01803,\"unknown\",2,54.5,3.21",
-        "20e1b48,true,0,56.5,8.81"})
+        "20e1b48,true,0,56.5,8.81", "e353ec9,true,0,53.5,6.54"})
     void sweepKeepsThePointsThatWereRun(String release, String valid, int status, String rate, String latency)
             throws IOException, InterruptedException {
         copyStore(RELEASES.resolve(release));

@@ -20,7 +20,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** Each flag of the released commands is still taken, with a value of its kind. */
+/**
+ * Each flag of the released commands is still taken, with a value of its kind. {@code ReleasedSweepTest} in
+ * counter-bench parses the lines of {@code sweep}, because this module has only a placeholder for that command.
+ */
 class FlagsTest {
     /** A line of a help text that begins with flags: these, and then a description after two spaces. */
     private static final Pattern FLAGS = Pattern.compile("(?m)^ {0,8}(-.*?)(?: {2}|$)");
@@ -29,13 +32,14 @@ class FlagsTest {
 
     /** Without these a command refuses whatever else is given. */
     private static final Map<String, List<String>> REQUIRED = Map.of("test", List.of("--bin", "node"),
-            "sweep", List.of("--bin", "node", "--rate", "1"), "load", List.of("--connect", "n0=127.0.0.1:7000"));
+            "load", List.of("--connect", "n0=127.0.0.1:7000"));
 
     private static Set<String> lines() throws IOException {
         Set<String> lines = new TreeSet<>();
         for (Release release : Release.values()) {
             lines.addAll(release.lines("flags.txt"));
         }
+        lines.removeIf(line -> line.startsWith("sweep "));
         return lines;
     }
 

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 enum Release {
     B89B819("b89b819", "g-counter/20261217T224213.567Z"),
     CA01803("ca01803", "g-counter/20261224T231057.810Z"),
-    R20E1B48("20e1b48", "g-counter/20261225T112342.170Z");
+    R20E1B48("20e1b48", "g-counter/20261225T112342.170Z"),
+    E353EC9("e353ec9", "g-counter/20261225T234504.896Z");
 
     /** The directory of its stored test, below the store. */
     final String test;
@@ -23,7 +24,7 @@ enum Release {
         this.test = test;
     }
 
-    private Path path(String file) {
+    Path path(String file) {
         return Path.of("../src/test/released", commit, file).toAbsolutePath();
     }
 
@@ -42,7 +43,7 @@ enum Release {
             for (Path file : files.toList()) {
                 Path copy = Files.copy(file, to.resolve(from.relativize(file)));
                 Path parent = copy.getParent();
-                if (parent.endsWith("g-counter")) {
+                if (parent.endsWith("g-counter") && !Files.exists(parent.resolve("latest"))) {
                     Files.createSymbolicLink(parent.resolve("latest"), copy.getFileName());
                     Files.createSymbolicLink(parent.resolveSibling("latest"), parent.getParent().relativize(copy));
                 }

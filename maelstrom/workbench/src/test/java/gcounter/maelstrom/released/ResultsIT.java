@@ -9,6 +9,7 @@ import gcounter.maelstrom.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,13 +33,21 @@ class ResultsIT {
                 fields(at + "/" + field.getKey(), field.getValue())));
     }
 
+    private static void assertEachFileIsInTheManual(Path test) throws IOException {
+        String page = Files.readString(Path.of("../doc/files.md"));
+        try (Stream<Path> files = Files.list(test)) {
+            assertThat(files).allSatisfy(file -> assertThat(page).contains("| `" + file.getFileName()));
+        }
+    }
+
     @Test
     void haveEachField() throws IOException {
         StringWriter out = new StringWriter();
         int status = Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(
                 "test", "--bin", node().toString(), "--node-count", "2", "--rate", "50", "--time-limit", "2",
-                "--recovery-time", "0", "--nemesis", "loss", "--no-report");
+                "--recovery-time", "0", "--nemesis", "loss");
         assertThat(status).as(out.toString()).isBetween(0, 2);
+        assertEachFileIsInTheManual(directory.resolve("store/latest"));
         JsonNode today = new ObjectMapper().readTree(directory.resolve("store/latest/results.json").toFile());
         for (Release release : Release.values()) {
             JsonNode released = release.json("store/" + release.test + "/results.json");

@@ -2,7 +2,12 @@ package gcounter.maelstrom.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
+import gcounter.maelstrom.report.StoredResults;
+import gcounter.maelstrom.results.LoadResults;
+import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.web.WebServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +16,12 @@ import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tests and sweeps that the released version stored still open. */
 @ParameterizedClass
-@CsvSource({"B89B819,116,22.3", "CA01803,174,18.7", "R20E1B48,220,20"})
+@CsvSource({"B89B819,116,22.3", "CA01803,174,18.7", "R20E1B48,220,20", "E353EC9,12.4,21.3"})
 class StoredTestsTest {
     @Parameter(0)
     private Release release;
@@ -54,6 +64,36 @@ class StoredTestsTest {
         assertThat(out.toString()).contains("p99", testLatency).doesNotContain("Exception");
     }
 
+    /** A key that no record has would be lost on the way. Lists are compared by position. */
+    @Test
+    void theRecordsHoldAllTheirKeysAndValues() throws Exception {
+        List<Path> files;
+        try (Stream<Path> all = Files.walk(directory.resolve("store"))) {
+            files = all.filter(file -> file.endsWith("results.json") && !file.startsWith(stored("bench"))).toList();
+        }
+        assertThat(files).isNotEmpty();
+        for (Path file : files) {
+            Record results = file.startsWith(stored("load"))
+                    ? ResultsJson.read(Files.readString(file), LoadResults.class)
+                    : StoredResults.readWhole(file, file.toString());
+            assertThat(values(ResultsJson.text(results))).as(file.toString())
+                    .containsAllEntriesOf(values(Files.readString(file)));
+        }
+    }
+
+    /** The text of each value, by its JSON pointer. */
+    private static Map<String, String> values(String json) throws IOException {
+        Map<String, String> values = new TreeMap<>();
+        try (JsonParser parser = new ObjectMapper().createParser(json)) {
+            while (parser.nextToken() != null) {
+                if (parser.currentToken().isScalarValue()) {
+                    values.put(parser.getParsingContext().pathAsPointer().toString(), parser.getText());
+                }
+            }
+        }
+        return values;
+    }
+
     @Test
     void lamportDrawsTheirMessages() {
         Path drawing = directory.resolve("drawing.svg");
@@ -76,7 +116,7 @@ class StoredTestsTest {
         }
     }
 
-    private static String page(WebServer server, String path) throws IOException {
+    static String page(WebServer server, String path) throws IOException {
         try (InputStream in = URI.create(server.url() + path).toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
