@@ -10,7 +10,6 @@ import gcounter.node.intake.HandOver;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Lane;
 import gcounter.node.intake.Submitter;
-import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -32,7 +31,8 @@ import picocli.CommandLine;
 public final class CounterNode {
     private static final int EXIT_FAILED = 1;
     private static final int EXIT_BAD_ARGUMENTS = 2;
-    private static final long END_JOIN_MILLIS = 3_000;
+    /** How long the end waits for stdout. After that time, no client waits for a reply any more. */
+    private static final long END_JOIN_MILLIS = 5_000;
 
     private CounterNode() {}
 
@@ -70,18 +70,19 @@ public final class CounterNode {
     private static void run(NodeOptions options, HandOver intake, HandOver.Writer lane) {
         LongSupplier clock = new SystemClock();
         Warnings warnings = new Warnings(System.err, clock);
-        Outbox outbox = new StreamOutbox(new FileOutputStream(FileDescriptor.out));
+        StreamOutbox outbox = new StreamOutbox(new FileOutputStream(FileDescriptor.out));
         Flusher flusher = new Flusher(intake, outbox, clock, new Random(seed()), options.flusherSettings(), null);
-        Failure failure = new Failure();
+        Submitter submitter = new Submitter(intake, lane, clock, options.maxWaiting);
+        Failure failure = new Failure(submitter, outbox);
         Thread.setDefaultUncaughtExceptionHandler(failure);
         DutyCycle dutyCycle = new DutyCycle(flusher, intake, options.flusher == NodeOptions.Turns.combining,
                 options.idle, new StatsLine(System.err, options.statsSeconds, clock), failure);
         Thread flusherThread = new Thread(dutyCycle, "flusher");
         flusherThread.start();
-        Runtime.getRuntime().addShutdownHook(new Termination(dutyCycle, flusherThread));
+        Runtime.getRuntime().addShutdownHook(new Termination(dutyCycle, flusherThread, failure));
 
         Thread.currentThread().setName("handler");
-        RequestHandler handler = new RequestHandler(new Submitter(intake, lane, clock, options.maxWaiting), warnings);
+        RequestHandler handler = new RequestHandler(submitter, warnings);
         try {
             new StdinHandler(handler, dutyCycle, options.idle, clock, warnings)
                     .run(new FileInputStream(FileDescriptor.in));
@@ -89,16 +90,45 @@ public final class CounterNode {
             warnings.warn("stdin can't be read: " + e.getMessage());
         }
         end(dutyCycle, DutyCycle.End.NO_INPUT, flusherThread);
-        if (flusherThread.isAlive()) {
-            fail(EXIT_FAILED, "stdin has ended and nobody reads stdout: some answers are lost");
+        if (failure.reportUnanswered(flusherThread)) {
+            Runtime.getRuntime().halt(EXIT_FAILED);
         }
     }
 
-    /** Ends the process when the node can't go on. */
+    /** Reports requests that got no reply, and ends the process when the node can't go on. Any thread. */
     private static final class Failure implements Consumer<String>, Thread.UncaughtExceptionHandler {
+        private final Submitter submitter;
+        private final StreamOutbox outbox;
+
+        Failure(Submitter submitter, StreamOutbox outbox) {
+            this.submitter = submitter;
+            this.outbox = outbox;
+        }
+
         @Override
         public void accept(String reason) {
-            fail(EXIT_FAILED, reason);
+            fail(EXIT_FAILED, unanswered() == 0 ? reason : reason + "; up to " + lost());
+        }
+
+        /** Says on stderr what an orderly end has left undone, and returns whether there is any such thing. */
+        boolean reportUnanswered(Thread flusherThread) {
+            if (flusherThread.isAlive()) { // the blocked write may have delivered a part of its replies
+                say("stdout was not read to its end within 5 s; up to " + lost());
+                return true;
+            }
+            if (unanswered() > 0) {
+                say(lost() + ", because stdout was read too slowly, or the node was paused or ended first");
+                return true;
+            }
+            return false;
+        }
+
+        private long unanswered() {
+            return Math.max(0, submitter.requests() - outbox.repliesWritten());
+        }
+
+        private String lost() {
+            return unanswered() + " of " + submitter.requests() + " requests got no reply";
         }
 
         @Override
@@ -112,15 +142,18 @@ public final class CounterNode {
     private static final class Termination extends Thread {
         private final DutyCycle dutyCycle;
         private final Thread flusherThread;
+        private final Failure failure;
 
-        Termination(DutyCycle dutyCycle, Thread flusherThread) {
+        Termination(DutyCycle dutyCycle, Thread flusherThread, Failure failure) {
             this.dutyCycle = dutyCycle;
             this.flusherThread = flusherThread;
+            this.failure = failure;
         }
 
         @Override
         public void run() {
             end(dutyCycle, DutyCycle.End.FINISH, flusherThread);
+            failure.reportUnanswered(flusherThread);
         }
     }
 
@@ -144,8 +177,12 @@ public final class CounterNode {
 
     /** Halts the JVM without its shutdown hooks, which would wait for the orderly end that has just failed. */
     private static void fail(int status, String reason) {
-        System.err.println("counter: " + reason);
-        System.err.flush();
+        say(reason);
         Runtime.getRuntime().halt(status);
+    }
+
+    private static void say(String text) {
+        System.err.println("counter: " + text);
+        System.err.flush();
     }
 }

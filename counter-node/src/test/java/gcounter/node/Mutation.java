@@ -43,7 +43,10 @@ public enum Mutation {
     OTHER_SLOTS_TAKEN_FROM_A_SUCCESSOR,
     SLOTS_ANNOUNCED_IN_THE_OLD_FORM,
     MAIN_SLOT_KEEPS_ITS_ANNOUNCEMENT,
-    SLOTS_USED_BESIDE_EARLIER_VERSIONS;
+    SLOTS_USED_BESIDE_EARLIER_VERSIONS,
+    LAST_TURN_LEAVES_REQUESTS,
+    CLOCK_STANDS_STILL_IN_A_TURN,
+    READS_COUNT_AS_WAITING_ADDS;
 
     /** The node without the safeguard. */
     public MutatedNode in(Path directory) {
@@ -55,7 +58,7 @@ public enum Mutation {
             case IDS_START_AT_ONE -> node.replace("no answer to a predecessor matches", "1");
             case SUM_BEFORE_DRAIN -> node.replace("the sum is read after the drain", "return base + before;")
                     .declare("the sum is read after the drain", "long before;")
-                    .prepend("Flusher.doWork", "if (replica != null) replica.groupCommit.before = intake.sum();");
+                    .prepend("Flusher.turn", "if (replica != null) replica.groupCommit.before = intake.sum();");
             case ACKNOWLEDGED_WHEN_DRAINED -> node.replace("an add waits for its commit", "false");
             case ACKNOWLEDGED_BEFORE_THE_COMMIT ->
                     node.prepend("a commit acknowledges its own adds", "ticket = adds.ticket();");
@@ -119,6 +122,9 @@ public enum Mutation {
             case CLAIM_FORGETS_THE_OTHER_SLOTS -> node.replace("a claim keeps the announcement", "leastSlots");
             case SLOTS_ANNOUNCED_IN_THE_OLD_FORM -> node.replace("readers of one slot reject several", "TOTAL");
             case SLOTS_USED_BESIDE_EARLIER_VERSIONS -> node.prepend("one slot beside earlier versions", "all = true;");
+            case LAST_TURN_LEAVES_REQUESTS -> node.replace("the last turn drains everything", "doWork();");
+            case CLOCK_STANDS_STILL_IN_A_TURN -> node.replace("the clock is read again after a stall", "");
+            case READS_COUNT_AS_WAITING_ADDS -> node.replace("only adds count as waiting adds", "return onTheWay();");
         };
     }
 }

@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** The flags that commits b89b819, ca01803 and 20e1b48 released, which later versions take as well. */
+/** The flags of the releases, which later versions take as well. */
 class ReleasedFlagsTest {
     @ParameterizedTest
     @ValueSource(strings = {"--ack=durable", "--ack=local", "--read=view", "--read=fresh", "--idle=park",

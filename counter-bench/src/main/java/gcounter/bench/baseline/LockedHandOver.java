@@ -24,15 +24,18 @@ final class LockedHandOver extends HandOver implements HandOver.Writer {
     // Under the lock.
     private List<Event> events = new ArrayList<>();
     private long put;
+    private long putAdds;
     private long putSum;
     private volatile boolean empty = true;
     // The handler's.
     private boolean inBatch;
     // The flusher's.
     private long drained;
+    private long drainedAdds;
     private long drainedSum;
     private long admittedSum;
     private volatile long released;
+    private volatile long releasedAdds;
 
     @Override
     public void startBatch() {
@@ -42,6 +45,7 @@ final class LockedHandOver extends HandOver implements HandOver.Writer {
     @Override
     public void add(Client client, long messageId, long readAt, long delta) {
         put(client, messageId, readAt, delta);
+        putAdds++;
         putSum += delta;
     }
 
@@ -91,6 +95,11 @@ final class LockedHandOver extends HandOver implements HandOver.Writer {
         return put - released;
     }
 
+    @Override
+    public long addsOnTheWay() {
+        return putAdds - releasedAdds;
+    }
+
     /** Takes all there is: the buffers bound it. */
     @Override
     public int drain(MessagePassingQueue.Consumer<Event> onEvent, Lane.Sink onRequest, int atMost) {
@@ -102,6 +111,7 @@ final class LockedHandOver extends HandOver implements HandOver.Writer {
         try {
             requests.exchange();
             drained = put;
+            drainedAdds = putAdds;
             drainedSum = putSum;
             if (!events.isEmpty()) {
                 taken = events;
@@ -133,6 +143,7 @@ final class LockedHandOver extends HandOver implements HandOver.Writer {
     @Override
     public void release() {
         released = drained;
+        releasedAdds = drainedAdds;
     }
 
     @Override

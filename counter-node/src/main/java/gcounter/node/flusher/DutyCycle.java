@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * follows one that has thrown, because its state may be half changed; the flusher's thread then ends with that cause.
  */
 public final class DutyCycle implements Runnable {
-    /** How long an orderly end may take. */
+    /** How long an orderly end waits for the store. */
     private static final long END_WITHIN = TimeUnit.SECONDS.toNanos(1);
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -55,7 +55,7 @@ public final class DutyCycle implements Runnable {
     private volatile End end;
     /** What a handler's turn has thrown. */
     private volatile Throwable thrown;
-    private boolean done;
+    private boolean settled;
 
     /**
      * @param combining whether handlers run turns
@@ -115,6 +115,7 @@ public final class DutyCycle implements Runnable {
             while (going) {
                 going = turn() && end == null;
             }
+            awaitCommits();
             finish();
         } catch (IOException e) {
             onFailure.accept("stdout can't be written: " + e.getMessage());
@@ -131,7 +132,7 @@ public final class DutyCycle implements Runnable {
         int work = flusher.doWork();
         statsLine.tick(flusher);
         boolean sound = flusher.failure() == null;
-        done = end == End.NO_INPUT ? intake.isEmpty() : end != null && flusher.isSettled();
+        settled = end != null && flusher.isSettled();
         taken.set(0);
         if (sound && work == 0) {
             idle();
@@ -147,7 +148,7 @@ public final class DutyCycle implements Runnable {
         }
         long wait;
         do {
-            long now = System.nanoTime();
+            long now = flusher.now();
             wait = Math.min(flusher.nextTurn() - now, statsLine.untilNext());
             sleepsUntil = now + wait;
             if (wait > 0) {
@@ -165,22 +166,32 @@ public final class DutyCycle implements Runnable {
         return !intake.isEmpty() && taken.get() == 0;
     }
 
+    /** Takes turns for a limited time, while the store can still confirm what waits. */
+    private void awaitCommits() throws IOException {
+        long deadline = flusher.now() + END_WITHIN;
+        while (end == End.FINISH && turn() && !settled && flusher.now() - deadline < 0) {
+            pause();
+        }
+    }
+
+    /** Takes the flusher for good, and answers every request that is published. */
     private void finish() throws IOException {
-        long deadline = System.nanoTime() + END_WITHIN;
-        boolean going = true;
-        while (going) {
-            going = turn() && System.nanoTime() < deadline && !done;
-            if (going) {
-                doorbell.sleep(MILLI, this::hasRequests);
-            }
-        }
         while (!take()) {
-            Thread.onSpinWait(); // for good: no handler runs another turn
+            pause(); // the handler's turn may be blocked in a write
         }
+        flusher.lastTurn();
         String failure = flusher.failure();
         flusher.abandon(failure == null ? "this node has ended before seq-kv confirmed the add" : failure);
         if (failure != null) {
             onFailure.accept(failure);
+        }
+    }
+
+    private void pause() {
+        if (strategy == IdleStrategy.park) {
+            doorbell.sleep(MILLI, this::hasRequests);
+        } else {
+            strategy.pause();
         }
     }
 

@@ -4,6 +4,7 @@ import gcounter.node.intake.Event;
 import gcounter.node.intake.HandOver;
 import gcounter.node.intake.Lane;
 import gcounter.node.reply.Replies;
+import gcounter.node.safeguard.Safeguard;
 import gcounter.node.store.SeqKv;
 import gcounter.node.store.TurnClock;
 import gcounter.node.wire.Client;
@@ -45,13 +46,30 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         this.kv = new SeqKv(outbox, turnClock, random);
         this.plan = new TurnPlan(kv, settings.lookupNanos());
         this.parts = new Replica.Parts(intake, outbox, replies, kv, turnClock, random, extension);
+        outbox.afterEarlyWrite(new Runnable() {
+            @Override
+            @Safeguard("the clock is read again after a stall")
+            public void run() {
+                turnClock.set(now());
+            }
+        });
     }
 
     /** Takes one turn, and returns how much work there was: 0 when the flusher may wait. */
     public int doWork() throws IOException {
-        long now = clock.getAsLong();
-        turnClock.set(now);
-        int work = intake.drain(this, this, settings.drainLimit());
+        return turn(settings.drainLimit());
+    }
+
+    /** Takes a turn that drains everything that is published, so that {@link #abandon} knows every request. */
+    @Safeguard("the last turn drains everything")
+    void lastTurn() throws IOException {
+        turn(Integer.MAX_VALUE);
+    }
+
+    private int turn(int drainLimit) throws IOException {
+        turnClock.set(now());
+        int work = intake.drain(this, this, drainLimit);
+        long now = turnClock.getAsLong();
         if (replica == null) {
             plan.checked(now, Long.MAX_VALUE);
             plan.planTurn(now, false, Long.MAX_VALUE);
@@ -59,9 +77,14 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
             work = followUp(work, now);
         }
         viewReads = 0;
+        intake.release(); // first, or a drained add would count twice as waiting for as long as the write blocks
         outbox.flush();
-        intake.release();
         return work;
+    }
+
+    /** Reads the node's clock. Any thread. */
+    long now() {
+        return clock.getAsLong();
     }
 
     /** Does what is due after the drain, and plans the next turn. */
@@ -125,7 +148,7 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         return replica == null ? Long.MAX_VALUE : replica.untilNextTimer(turnClock.getAsLong());
     }
 
-    /** Answers all waiting requests with an error, as the last act of the node. */
+    /** Answers all drained requests that still wait with an error, as the last act of the node. */
     public void abandon(String reason) throws IOException {
         replies.abandon(reason);
         outbox.flush();

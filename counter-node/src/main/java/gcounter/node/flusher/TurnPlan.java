@@ -60,7 +60,7 @@ public final class TurnPlan {
         long wait;
         if (busy) {
             checkWithin(now, latest);
-            wait = Math.min(nextCheck - now + GRACE, kv.isReliable() ? Long.MAX_VALUE : kv.untilNextIsLate());
+            wait = Math.min(nextCheck - now + GRACE, untilCallIsDue());
         } else {
             wait = nextCheck - now;
         }
@@ -68,6 +68,11 @@ public final class TurnPlan {
         if (next != nextTurn) {
             nextTurn = next;
         }
+    }
+
+    private long untilCallIsDue() {
+        boolean mayWait = kv.isReliable() && !kv.isPausing();
+        return mayWait ? Long.MAX_VALUE : kv.untilNextIsLate();
     }
 
     /** When the next turn is needed if nothing arrives, or somewhat earlier. Any thread. */

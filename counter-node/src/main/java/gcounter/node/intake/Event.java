@@ -66,9 +66,15 @@ public sealed interface Event permits Lane, Event.Init, Event.Answer, Event.Requ
     /**
      * An add that is safe to repeat. The flusher passes it on to its extension.
      *
-     * @param key identifies the add: all attempts at it have this key, and no other add has it
+     * @param key   identifies the add: all attempts at it have this key, and no other add has it
+     * @param alias a second key that identifies the same add; null for none
      */
-    record KeyedAdd(Client client, long messageId, long readAt, long delta, String key) implements Request {}
+    record KeyedAdd(Client client, long messageId, long readAt, long delta, String key, String alias)
+            implements Request {
+        public KeyedAdd(Client client, long messageId, long readAt, long delta, String key) {
+            this(client, messageId, readAt, delta, key, null);
+        }
+    }
 
     /**
      * A request that was rejected before it changed anything.

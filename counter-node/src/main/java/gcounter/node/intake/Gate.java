@@ -49,7 +49,7 @@ public final class Gate {
 
     /**
      * Sets how many drained adds wait for their reply. Flusher, before it releases their places. So a handler that
-     * counts first its requests on the way and then these may count an add twice, but misses none.
+     * counts first its adds on the way and then these may count an add twice, but misses none.
      */
     public void waiting(int adds) {
         waiting = adds;

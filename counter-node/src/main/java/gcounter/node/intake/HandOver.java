@@ -32,6 +32,11 @@ public abstract class HandOver {
 
         /** How many of this handler's requests the flusher has not released yet. */
         long onTheWay();
+
+        /** How many of those are adds. A writer that does not know may count other requests too. */
+        default long addsOnTheWay() {
+            return onTheWay();
+        }
     }
 
     public final Doorbell doorbell() {
@@ -56,7 +61,7 @@ public abstract class HandOver {
     /** The local delta: the sum of all adds that this process has accepted. Flusher. */
     public abstract long sum();
 
-    /** Frees the places of the drained requests, at the end of a turn. Flusher. */
+    /** Frees the places of the drained requests, before the turn writes its output. Flusher. */
     public abstract void release();
 
     /** Whether the flusher has no work. Any thread. The answer may be wrong during a turn, so ask again after it. */

@@ -86,7 +86,8 @@ public final class Intake extends HandOver {
         int events = 0;
         int lanesHeld = holds;
         Event event;
-        while (events < atMost && (event = queue.relaxedPoll()) != null) {
+        int limit = Math.min(atMost, EVENTS); // all that the queue held, even if handlers keep filling it
+        while (events < limit && (event = queue.relaxedPoll()) != null) {
             if (event instanceof Lane lane) {
                 held[lanesHeld++] = lane;
             } else {

@@ -30,6 +30,7 @@ public final class Submitter implements RequestSink {
     private long now;
     /** How many small adds this handler may accept before it looks at the gate again. */
     private int credit;
+    private long requests;
 
     /**
      * @param lane           the handler's lane
@@ -73,6 +74,7 @@ public final class Submitter implements RequestSink {
     public void add(Client client, long messageId, long delta) {
         if (credit > 0 && delta < Gate.LARGE) {
             credit--;
+            requests++;
             lane.add(client, messageId, now, delta);
         } else {
             addWithoutCredit(client, messageId, delta);
@@ -87,7 +89,7 @@ public final class Submitter implements RequestSink {
         } else if (!turnAway(client, messageId)) {
             credit = 0;
             gate.onDeferred();
-            intake.offer(new Event.DeferredAdd(client, messageId, now, delta));
+            offer(new Event.DeferredAdd(client, messageId, now, delta));
         }
     }
 
@@ -99,21 +101,32 @@ public final class Submitter implements RequestSink {
      * @param key   1 to {@link #MAX_KEY} characters of visible ASCII; adds with other keys are rejected
      */
     public void addOnce(Client client, long messageId, long delta, String key) {
+        addOnce(client, messageId, delta, key, null);
+    }
+
+    /**
+     * Submits an add with two keys. It is a repeat if the store knows either, and the store records both.
+     *
+     * @param alias a valid key other than {@code key}; null for none
+     */
+    public void addOnce(Client client, long messageId, long delta, String key, String alias) {
         if (key.length() > MAX_KEY) { // here, so that the queue holds no large objects
             refuse(client, messageId, ErrorCode.MALFORMED_REQUEST, "the key has " + key.length() + " characters, and "
                     + MAX_KEY + " are the most; nothing was added");
         } else if (!turnAway(client, messageId)) {
-            intake.offer(new Event.KeyedAdd(client, messageId, now, delta, key));
+            offer(new Event.KeyedAdd(client, messageId, now, delta, key, alias));
         }
     }
 
     @Override
     public void read(Client client, long messageId) {
+        requests++;
         lane.put(client, messageId, now, Lane.READ);
     }
 
     /** Submits a read that includes every add acknowledged anywhere before it, even with {@code --read view}. */
     public void freshRead(Client client, long messageId) {
+        requests++;
         lane.put(client, messageId, now, Lane.FRESH_READ);
     }
 
@@ -135,12 +148,25 @@ public final class Submitter implements RequestSink {
 
     /** @param asked the receiver's name in the request, used while the node has no name yet */
     public void refuse(String asked, Client client, long messageId, int code, String text) {
-        intake.offer(new Event.Refusal(nodeId == null ? asked : nodeId, client, messageId, now, code, text));
+        offer(new Event.Refusal(nodeId == null ? asked : nodeId, client, messageId, now, code, text));
     }
 
     /** Submits init, or a message of a peer or a service. */
     public void deliver(Event message) {
+        if (message instanceof Event.Init) {
+            requests++;
+        }
         intake.offer(message);
+    }
+
+    private void offer(Event.Request request) {
+        requests++;
+        intake.offer(request);
+    }
+
+    /** How many messages that need a reply were submitted. Another thread may miss those of the current batch. */
+    public long requests() {
+        return requests;
     }
 
     private void renewCredit() {
@@ -149,7 +175,7 @@ public final class Submitter implements RequestSink {
 
     /** How many more adds may wait. */
     private int room() {
-        return maxWaitingAdds - (int) lane.onTheWay() - gate.waiting(); // in this order: see Gate.waiting
+        return maxWaitingAdds - (int) lane.addsOnTheWay() - gate.waiting(); // in this order: see Gate.waiting
     }
 
     /** Rejects an add if the node is closing or too many wait, and returns whether it did. */

@@ -104,11 +104,24 @@ public final class Owner {
      * @param onOurs gets the value, unless it shows that this process is fenced
      */
     public void read(ClaimedSlot slot, Runnable onLost, Consumer<JsonNode> onOurs) {
-        long committed = slot.committedTotal();
-        kv.read(Outbox.quote(slot.name()), answer -> {
+        read(Outbox.quote(slot.name()), slot.name(), slot.committedTotal(), onLost, onOurs);
+    }
+
+    /**
+     * Does the same for a slot whose committed total is unknown, so it can't notice a restore.
+     *
+     * @param key the slot's name as a JSON string
+     */
+    public void read(String key, Runnable onLost, Consumer<JsonNode> onOurs) {
+        String name = key.substring(1, key.length() - 1);
+        read(key, name, 0, onLost, onOurs);
+    }
+
+    private void read(String key, String name, long committed, Runnable onLost, Consumer<JsonNode> onOurs) {
+        kv.read(key, answer -> {
             if (answer.error() == ErrorCode.KEY_DOES_NOT_EXIST) {
                 onLost.run();
-            } else if (stillOwns(slot.name(), committed, answer.value())) {
+            } else if (stillOwns(name, committed, answer.value())) {
                 onOurs.accept(answer.value());
             }
         });

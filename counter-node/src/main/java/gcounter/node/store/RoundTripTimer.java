@@ -47,11 +47,17 @@ final class RoundTripTimer {
         for (int i = number; i <= transmissions; i++) {
             remember(roundTrip);
         }
-        long ninthDecile = sorted[count - 1 - (count + 7) / 10]; // of three and more, not the slowest
+        long ninthDecile = ninthDecile();
         long spread = ninthDecile - median();
         again = Math.max(MIN_AGAIN, ninthDecile * 5 / 4);
         lossy = Math.max(MIN_LOSSY, again + spread);
         calm = Math.max(MIN, again + 4 * spread);
+    }
+
+    /** Leaves out the slowest tenth, and from three round trips on at least the slowest one. */
+    private long ninthDecile() {
+        int leftOut = (count + 7) / 10;
+        return sorted[count - 1 - leftOut];
     }
 
     /** Replaces the oldest round trip and keeps the order, which is a tenth of the work of sorting. */
@@ -73,12 +79,26 @@ final class RoundTripTimer {
         if (count == 0) {
             return transmissions > 3 ? MAX_AT_START : MAX << transmissions - 1;
         }
-        boolean isLossy = loss > LOSSY;
-        double wait = !isLossy ? calm : transmissions == 1 ? lossy : again;
-        for (int i = isLossy ? QUICK : 1; i < transmissions && wait < MAX; i++) {
+        double wait = baseWait(transmissions);
+        int atBaseWait = isLossy() ? QUICK : 1;
+        for (int i = atBaseWait; i < transmissions && wait < MAX; i++) {
             wait *= 1.5;
         }
         return Math.min(MAX, (long) wait);
+    }
+
+    private long baseWait(int transmissions) {
+        if (!isLossy()) {
+            return calm;
+        }
+        if (transmissions == 1) {
+            return lossy;
+        }
+        return again;
+    }
+
+    private boolean isLossy() {
+        return loss > LOSSY;
     }
 
     /** Whether the latest hundred calls have lost no message. */

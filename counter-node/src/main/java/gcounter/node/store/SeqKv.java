@@ -176,6 +176,16 @@ public final class SeqKv {
         return timer.isReliable();
     }
 
+    /** Whether a call is not sent yet, because it waits for the end of its {@link Backoff}. */
+    public boolean isPausing() {
+        for (int i = 0; i < inFlight; i++) {
+            if (calls[i].transmissions == 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The median of the latest round trips; -1 before the first measurement. */
     public long roundTrip() {
         return timer.median();

@@ -2,7 +2,7 @@ package gcounter.node.store;
 
 import java.util.function.LongSupplier;
 
-/** The time of the flusher's turn, in nanoseconds: one reading of the clock for everything in it. */
+/** The time of the flusher's turn, in nanoseconds: one reading of the clock, unless a write interrupts the turn. */
 public final class TurnClock implements LongSupplier {
     private long now;
 

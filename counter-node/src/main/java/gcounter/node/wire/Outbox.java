@@ -30,6 +30,11 @@ public interface Outbox {
      */
     void flush() throws IOException;
 
+    /** Sets a task that runs after each write before {@link #flush}. Such a write may have blocked for a long time. */
+    default void afterEarlyWrite(Runnable task) {
+        // An out-box that never blocks has no such writes.
+    }
+
     /** The text as a JSON string, quotes included. */
     static String quote(String text) {
         return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';

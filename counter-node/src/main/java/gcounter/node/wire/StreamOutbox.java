@@ -34,6 +34,10 @@ public final class StreamOutbox implements Outbox {
     private byte[] header;
     /** Null until there is a flood, so that a cold node does not load or compile it. */
     private ReplyEncoder encoder;
+    /** Null if there is no such task. */
+    private Runnable afterEarlyWrite;
+    private long replies;
+    private volatile long repliesWritten;
 
     public StreamOutbox(OutputStream out) {
         this.out = out;
@@ -49,6 +53,7 @@ public final class StreamOutbox implements Outbox {
     @Override
     public void initOk(Client client, long inReplyTo) {
         reply(client, inReplyTo).append(INIT_OK);
+        endReply();
     }
 
     @Override
@@ -56,9 +61,9 @@ public final class StreamOutbox implements Outbox {
         if (encoder == null || inReplyTo < 0) {
             reply(client, inReplyTo).append(ADD_OK);
         } else {
-            writeIfFull();
             encoder.addOk(client, inReplyTo);
         }
+        endReply();
     }
 
     @Override
@@ -66,24 +71,37 @@ public final class StreamOutbox implements Outbox {
         if (encoder == null || inReplyTo < 0 || value < 0) {
             reply(client, inReplyTo).append(READ_OK).append(value).append(END);
         } else {
-            writeIfFull();
             encoder.readOk(client, inReplyTo, value);
         }
+        endReply();
     }
 
     @Override
     public void error(Client client, long inReplyTo, int code, String text) {
         reply(client, inReplyTo).append(ERROR).append(code).append(TEXT).append(utf8(Outbox.quote(text))).append(END);
+        endReply();
     }
 
     @Override
     public void call(byte[] bodyStart, long messageId) {
         message().append(CALL).append(bodyStart).append(CALL_ID).append(messageId).append(END);
+        writeIfFull();
     }
 
     @Override
     public void send(String dest, String body) {
         message().append(utf8(Outbox.quote(dest) + ",\"body\":" + body + "}\n"));
+        writeIfFull();
+    }
+
+    @Override
+    public void afterEarlyWrite(Runnable task) {
+        afterEarlyWrite = task;
+    }
+
+    /** How many replies the stream has taken. Those of a write that still blocks do not count. Any thread. */
+    public long repliesWritten() {
+        return repliesWritten;
     }
 
     /** {@inheritDoc} Blocks while nobody reads the output. */
@@ -102,13 +120,25 @@ public final class StreamOutbox implements Outbox {
     }
 
     private ByteBuilder message() {
-        writeIfFull();
         return buffer.append(header);
     }
 
+    private void endReply() {
+        replies++;
+        writeIfFull();
+    }
+
+    /** Follows a message, so that no reply is encoded after a stall and by a decision from before it. */
     private void writeIfFull() {
         if (buffer.length() > FULL_BUFFER) {
-            write();
+            writeEarly();
+        }
+    }
+
+    private void writeEarly() {
+        write();
+        if (afterEarlyWrite != null) {
+            afterEarlyWrite.run();
         }
     }
 
@@ -119,6 +149,9 @@ public final class StreamOutbox implements Outbox {
         try {
             buffer.writeTo(out);
             out.flush();
+            if (failure == null) {
+                repliesWritten = replies;
+            }
         } catch (IOException e) {
             failure = e;
         }

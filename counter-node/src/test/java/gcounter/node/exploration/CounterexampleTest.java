@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Removes each safeguard from the source, and finds the shortest schedule that then breaks a promise. Adds with keys
- * and stores that list their keys are left to the simulation, because the exploration has neither.
+ * and stores that list their keys are left to the simulations, and so is a slow stdout: the exploration has none.
  */
 @Order(1)
 class CounterexampleTest {
@@ -31,7 +31,8 @@ class CounterexampleTest {
             names = {"SURVEY_SKIPS_ITS_KEYED_SLOT", "KEYS_ARE_NOT_COMPARED", "KEYS_IN_A_SECOND_OPERATION", "NO_FENCE",
             "REPEATS_ACKNOWLEDGED_BEFORE_THE_FENCE", "REPEATS_ACKNOWLEDGED_UNSEEN", "SAME_KEY_TWICE_IN_A_GROUP",
             "DOUBT_WITH_KEYS", "VALUES_RECUR", "NEW_NAME_SKIPS_THE_SLOTS", "DEPARTED_NODES_DO_NOT_COUNT",
-            "COMMITS_BESIDE_KEYS", "SLOTS_USED_BESIDE_EARLIER_VERSIONS"})
+            "COMMITS_BESIDE_KEYS", "SLOTS_USED_BESIDE_EARLIER_VERSIONS", "LAST_TURN_LEAVES_REQUESTS",
+            "CLOCK_STANDS_STILL_IN_A_TURN", "READS_COUNT_AS_WAITING_ADDS"})
     void findsAScheduleThatNeeds(Mutation safeguard) throws Exception {
         MutatedNode node = safeguard.in(directory);
         try (URLClassLoader loader = (bounds(safeguard).slots() > 1 ? node.eager() : node).load()) {

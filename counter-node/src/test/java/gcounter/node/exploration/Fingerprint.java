@@ -44,7 +44,7 @@ final class Fingerprint {
             RequestScanner.class, ClientTable.class, Lane.class, ByteBuilder.class);
     private static final Set<String> STATISTICS =
             Set.of("Reads.count", "GroupCommit.commits", "SeqKv.sent", "SeqKv.resent", "SeqKv.rollback",
-                    "Backoff.since");
+                    "Backoff.since", "Submitter.requests");
     private static final String CREDIT = "Submitter.credit";
     private static final Map<Class<?>, Field[]> FIELDS = new ConcurrentHashMap<>();
 

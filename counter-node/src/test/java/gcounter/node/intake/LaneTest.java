@@ -90,12 +90,13 @@ class LaneTest {
         assertThat(intake.sum()).isEqualTo(SMALL + 1);
     }
 
-    /** So a batch of up to half a lane never waits between two requests. */
+    /** So a batch of up to an eighth of a lane never waits between two requests. */
     @Test
-    void startsABatchWhenHalfOfTheLaneIsFree() throws InterruptedException {
+    void startsABatchUnlessTheLaneIsNearlyFullAndThenWaitsForHalfOfIt() throws InterruptedException {
         Intake intake = new Intake(1, SMALL);
         Lane lane = intake.lane(0);
-        for (int i = 0; i < SMALL / 2 + 1; i++) {
+        for (int i = 0; i < SMALL - 1; i++) {
+            lane.startBatch();
             lane.add(client, i, 0, 1);
         }
         lane.publish();
@@ -103,7 +104,7 @@ class LaneTest {
         handler.start();
         handler.join(50);
         assertThat(handler.isAlive()).as("the handler waits").isTrue();
-        intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 1);
+        intake.drain(event -> { }, (from, id, readAt, delta) -> { }, SMALL / 2 - 1);
         intake.release();
         handler.join();
         lane.startBatch();
@@ -132,8 +133,10 @@ class LaneTest {
         lane.publish();
         intake.drain(event -> { }, (from, id, readAt, delta) -> { }, SMALL);
         assertThat(lane.onTheWay()).isEqualTo(2);
+        assertThat(lane.addsOnTheWay()).isOne();
         intake.release();
         assertThat(lane.onTheWay()).isZero();
+        assertThat(lane.addsOnTheWay()).isZero();
     }
 
     @Test

@@ -42,8 +42,12 @@ class SafeguardsTest {
 
     /** Runs with the classes of the changed node. */
     static Object firstViolation(String mutation) {
-        return SimulatedCluster.firstViolation(SimulationTest.FIRST_SEED, MOST_SCHEDULES,
-                scenario(Mutation.valueOf(mutation)));
+        Mutation safeguard = Mutation.valueOf(mutation);
+        return switch (safeguard) {
+            case LAST_TURN_LEAVES_REQUESTS, CLOCK_STANDS_STILL_IN_A_TURN, READS_COUNT_AS_WAITING_ADDS ->
+                    PipedNode.firstViolation(SimulationTest.FIRST_SEED, MOST_SCHEDULES);
+            default -> SimulatedCluster.firstViolation(SimulationTest.FIRST_SEED, MOST_SCHEDULES, scenario(safeguard));
+        };
     }
 
     /** The scenario that needs the safeguard most often. */

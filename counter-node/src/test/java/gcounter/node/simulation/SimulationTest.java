@@ -1,5 +1,6 @@
 package gcounter.node.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
@@ -7,15 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Runs hundreds of random schedules of whole clusters. A failure names its seed, and the file with all events.
- * {@code -Dsimulation.seed=N -Dsimulation.count=1 -Dtest=SimulationTest} runs one schedule and always writes its files.
- */
+/** Runs hundreds of random schedules. A failure names its seed; {@code doc/testing.md} says how to repeat it. */
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 class SimulationTest {
@@ -32,6 +31,11 @@ class SimulationTest {
         } else if (SCHEDULES == 1) {
             trace(FIRST_SEED, scenario);
         }
+    }
+
+    @Test
+    void accountsForEveryRequestHoweverStdoutIsReadAndTheNodeEnds() {
+        assertThat(PipedNode.firstViolation(FIRST_SEED, Math.max(1, SCHEDULES / PipedNode.RARITY))).isNull();
     }
 
     private static Path trace(long seed, Scenario scenario) throws IOException {

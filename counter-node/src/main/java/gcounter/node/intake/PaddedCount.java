@@ -1,0 +1,48 @@
+package gcounter.node.intake;
+
+import java.util.concurrent.atomic.AtomicLongFieldUpdater;
+
+/**
+ * An atomic word on a cache line of its own, so that a thread that reads it does not slow down writes to its
+ * neighbours. HotSpot lays out fields of the same size in the order of their declaration, those of a superclass first.
+ */
+@SuppressWarnings("unused") // the padding is never read
+class PaddedCount {
+    /** A {@code VarHandle} would give a cold node more to link and to compile. */
+    private static final AtomicLongFieldUpdater<PaddedCount> COUNT =
+            AtomicLongFieldUpdater.newUpdater(PaddedCount.class, "count");
+
+    private long a1;
+    private long a2;
+    private long a3;
+    private long a4;
+    private long a5;
+    private long a6;
+    private long a7;
+    private long a8;
+    private volatile long count;
+    private long b1;
+    private long b2;
+    private long b3;
+    private long b4;
+    private long b5;
+    private long b6;
+    private long b7;
+    private long b8;
+
+    final long get() {
+        return count;
+    }
+
+    final void lazySet(long value) {
+        COUNT.lazySet(this, value);
+    }
+
+    final long getAndAdd(long delta) {
+        return COUNT.getAndAdd(this, delta);
+    }
+
+    final boolean compareAndSet(long expected, long value) {
+        return COUNT.compareAndSet(this, expected, value);
+    }
+}
