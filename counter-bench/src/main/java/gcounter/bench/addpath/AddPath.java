@@ -1,6 +1,6 @@
 package gcounter.bench.addpath;
 
-import gcounter.node.flusher.FlusherSettings;
+import gcounter.bench.NodeConstants;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 import java.util.concurrent.locks.LockSupport;
@@ -8,10 +8,10 @@ import java.util.concurrent.locks.LockSupport;
 /** The way of adds from the handler threads to the one flusher, which commits them in groups. */
 public interface AddPath {
     /** How many adds a path holds for each handler, by default: as many as a lane of the node. */
-    int CAPACITY = Lane.CAPACITY;
+    int CAPACITY = NodeConstants.laneCapacity();
 
     /** How many adds a drain takes from a queue or a lane at most. */
-    int GROUP = FlusherSettings.DRAIN_LIMIT;
+    int GROUP = NodeConstants.drainLimit();
 
     /**
      * Hands over a burst of adds, and waits while there is no room. Each handler has a thread of its own.
@@ -33,6 +33,11 @@ public interface AddPath {
     /** Lets the flusher rest. A path should end the rest as soon as a handler waits for room. */
     default void rest(long nanos) {
         LockSupport.parkNanos(nanos);
+    }
+
+    /** Ends the flusher's rest. A handler calls it after each large read, as that of the node does. */
+    default void wake() {
+        // The default rest ends by itself.
     }
 
     /** The path with this name, and the default capacity. */

@@ -32,6 +32,8 @@ import org.openjdk.jmh.infra.ThreadParams;
 public class AddPathBenchmark extends AbstractBenchmark {
     /** How long the flusher rests when a drain yields little. It stands for the remainder of a real turn. */
     private static final long REST = TimeUnit.MICROSECONDS.toNanos(20);
+    /** About as many adds as one read of a full pipe returns. The node's handler wakes the flusher after each. */
+    private static final int LARGE_READ = 1024;
 
     /** Which path: see {@link AddPath#named}. */
     @Param({"node", "adder+queue", "lock", "synchronized"})
@@ -41,18 +43,26 @@ public class AddPathBenchmark extends AbstractBenchmark {
     @Param({"1", "64"})
     public int burst;
 
-    /** How many adds the path holds for each handler: a power of two. */
-    @Param("" + AddPath.CAPACITY)
-    public int capacity;
+    /** How many adds the path holds for each handler: a power of two. Empty means as many as a lane of the node. */
+    @Param("")
+    public String capacity;
 
     private AddPath addPath;
     private Flusher flusher;
 
     @Setup
     public void startFlusher(BenchmarkParams params) {
-        addPath = AddPath.named(path, params.getThreads(), capacity);
+        addPath = AddPath.named(path, params.getThreads(), capacityPerHandler());
         flusher = new Flusher(addPath);
         flusher.start();
+    }
+
+    private int capacityPerHandler() {
+        try {
+            return capacity.isEmpty() ? AddPath.CAPACITY : Integer.parseInt(capacity);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("-p capacity takes a power of two, not \"" + capacity + "\"", e);
+        }
     }
 
     /** Ends the flusher after it has drained every add. */
@@ -109,6 +119,7 @@ public class AddPathBenchmark extends AbstractBenchmark {
         private final Client client = new Client("c1");
         private int index;
         private long messageId;
+        private long wakeAt = LARGE_READ;
 
         @Setup
         public void takeNumber(ThreadParams threads) {
@@ -145,5 +156,9 @@ public class AddPathBenchmark extends AbstractBenchmark {
     private void add(Handler handler) {
         addPath.put(handler.index, handler.client, handler.messageId, 1, burst);
         handler.messageId += burst;
+        if (handler.messageId >= handler.wakeAt) {
+            handler.wakeAt = handler.messageId + LARGE_READ;
+            addPath.wake();
+        }
     }
 }

@@ -53,4 +53,9 @@ final class LockedAddPath implements AddPath {
     public void rest(long nanos) {
         doorbell.sleep(nanos, () -> false);
     }
+
+    @Override
+    public void wake() {
+        doorbell.ring();
+    }
 }

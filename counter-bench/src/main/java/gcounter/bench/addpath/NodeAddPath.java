@@ -34,4 +34,9 @@ final class NodeAddPath implements AddPath {
     public void rest(long nanos) {
         intake.doorbell().sleep(nanos, () -> false);
     }
+
+    @Override
+    public void wake() {
+        intake.doorbell().ring();
+    }
 }

@@ -44,4 +44,9 @@ final class QueueAddPath implements AddPath {
     public void rest(long nanos) {
         doorbell.sleep(nanos, () -> false);
     }
+
+    @Override
+    public void wake() {
+        doorbell.ring();
+    }
 }

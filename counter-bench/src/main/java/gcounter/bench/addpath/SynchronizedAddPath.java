@@ -48,4 +48,9 @@ final class SynchronizedAddPath implements AddPath {
     public void rest(long nanos) {
         doorbell.sleep(nanos, () -> false);
     }
+
+    @Override
+    public void wake() {
+        doorbell.ring();
+    }
 }
