@@ -1,12 +1,13 @@
 package gcounter.bench.readme;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.bench.catalog.AuxCounter;
 import gcounter.bench.catalog.Description;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Score;
 import gcounter.bench.runner.EnvironmentProbe;
+import gcounter.maelstrom.results.LatencyResult;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -39,7 +40,6 @@ public final class WorkbenchRuns {
 
     private static final String TESTS = "workbench";
     private static final String DAEMON = "daemon";
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final double NANOS_PER_MICRO = 1000;
     private static final long END_SECONDS = 10;
 
@@ -81,8 +81,9 @@ public final class WorkbenchRuns {
         for (String flags : FLAGS) {
             workbench(List.of("test", "-w", "g-counter", "--bin", home.resolve("maelstrom/counter").toString()), flags,
                     TESTS);
-            JsonNode results = JSON.readTree(directory.resolve("store/latest/results.json").toFile());
-            scores.add(score(TEST, flags, results, "messages", results.at("/net/servers/msgs-per-op").asDouble()));
+            String json = Files.readString(directory.resolve("store/latest/results.json"));
+            TestResults results = ResultsJson.read(json, TestResults.class);
+            scores.add(score(TEST, flags, results, "messages", results.net().servers().msgsPerOp()));
         }
         return write(scores, TESTS, command);
     }
@@ -96,9 +97,10 @@ public final class WorkbenchRuns {
         Score score;
         try {
             String output = workbench(List.of("load", "--connect", "n0=" + address), LOAD_FLAGS, DAEMON + "-load");
-            JsonNode results = JSON.readTree(output.substring(output.indexOf("\n{"), output.lastIndexOf("\n}") + 2));
+            String json = output.substring(output.indexOf("\n{"), output.lastIndexOf("\n}") + 2);
+            TestResults results = ResultsJson.read(json, TestResults.class);
             double cpu = daemon.toHandle().info().totalCpuDuration().orElseThrow().toNanos() / NANOS_PER_MICRO;
-            score = score(LOAD, LOAD_FLAGS, results, AuxCounter.CPU, cpu / results.at("/stats/ok-count").asDouble());
+            score = score(LOAD, LOAD_FLAGS, results, AuxCounter.CPU, cpu / results.stats().okCount());
         } finally {
             daemon.destroy();
             if (!daemon.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
@@ -114,11 +116,10 @@ public final class WorkbenchRuns {
         }
     }
 
-    private static Score score(String benchmark, String flags, JsonNode results, String last, double value) {
-        JsonNode add = results.at("/latency/add");
-        return Score.single(benchmark, Map.of("flags", flags), "operations/s",
-                results.at("/rate/achieved").asDouble(),
-                Map.of("p50", add.path("p50").asDouble(), "p99", add.path("p99").asDouble(), last, value));
+    private static Score score(String benchmark, String flags, TestResults results, String last, double value) {
+        LatencyResult.Percentiles add = results.latency().add();
+        return Score.single(benchmark, Map.of("flags", flags), "operations/s", results.rate().achieved(),
+                Map.of("p50", add.p50(), "p99", add.p99(), last, value));
     }
 
     private Results write(List<Score> scores, String name, String command) throws IOException {
