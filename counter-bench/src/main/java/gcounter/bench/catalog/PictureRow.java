@@ -4,41 +4,63 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A row of the README's picture. The list is fixed, so a result can't decide whether it is shown. Immutable.
+ * A row of the README's picture. The picture is a ladder: on each step, the two sides differ in one idea. The list is
+ * fixed, so a result can't decide whether it is shown. Immutable.
  *
  * @param params the case of the question
- * @param rivals the baselines; the row shows the best of them
  */
-public record PictureRow(String label, Question question, Map<String, String> params, List<String> rivals) {
+public record PictureRow(Step step, String label, Question question, Map<String, String> params) {
     /** {@code bench full} gives each row this many rounds. From seven on, a disturbed round is trimmed. */
     public static final int ROUNDS = 7;
-    private static final List<String> MUTEX = List.of("mutex");
-    private static final Map<String, String> FOUR_HANDLERS = Map.of("threads", "4");
+
+    private static final Step GROUP_COMMIT =
+            new Step("Group commit: mutex-node against one CAS for each add", "mutex", List.of("cas_per_add"));
+    private static final Step FURTHER_SLOTS =
+            new Step("Further slots: our node against itself with one slot", "counter", List.of("one_slot"));
+    private static final Step FLUSHER_THREAD =
+            new Step("The flusher's thread: locked-node against mutex-node", "locked", List.of("mutex"));
+    private static final Step NO_LOCK =
+            new Step("No lock: our node against locked-node", "counter", List.of("locked"));
+    private static final Step NO_LOCK_ALONE =
+            new Step("No lock: the add path alone against the best mutex", "node", Baselines.PATHS.names());
+    private static final Step ALL_TOGETHER =
+            new Step("All together: our node against mutex-node", "counter", List.of("mutex"));
 
     public static final List<PictureRow> ALL = List.of(
-            flood("Flood of adds and reads, all cores", "mixed", "all"),
-            flood("Flood of adds, all cores", "adds", "all"),
-            flood("Flood of adds and reads, one core", "mixed", "one"),
-            new PictureRow("Latency, store 20 ms away", Questions.ARRIVAL, Map.of("storeMicros", "20000"), MUTEX),
-            new PictureRow("CPU time of the first requests", Questions.COLD, Map.of(), MUTEX),
-            new PictureRow("4 threads, one add at a time", Questions.ADD_PATH, FOUR_HANDLERS, Baselines.PATHS.names()),
-            new PictureRow("4 threads, bursts of 64", Questions.BURSTS, FOUR_HANDLERS, Baselines.PATHS.names()),
-            new PictureRow("Adds per second, store 1 ms away", Questions.STORE, Map.of("storeMicros", "1000"),
-                    List.of("cas_per_add")));
+            new PictureRow(GROUP_COMMIT, "Adds per second, store 1 ms away", Questions.STORE,
+                    Map.of("storeMicros", "1000")),
+            new PictureRow(FURTHER_SLOTS, "Latency, store 20 ms away", Questions.ARRIVAL,
+                    Map.of("storeMicros", "20000")),
+            flood(FLUSHER_THREAD, "Flood, all cores", "all"),
+            flood(NO_LOCK, "Flood, all cores", "all"),
+            addPath("1 handler, bursts of 64", Questions.BURSTS, 1),
+            addPath("1 handler, one add at a time", Questions.ADD_PATH, 1),
+            addPath("4 handlers, bursts of 64", Questions.BURSTS, 4),
+            addPath("4 handlers, one add at a time", Questions.ADD_PATH, 4),
+            flood(ALL_TOGETHER, "Flood, all cores", "all"),
+            flood(ALL_TOGETHER, "Flood, one core", "one"),
+            new PictureRow(ALL_TOGETHER, "CPU time of the first requests", Questions.COLD, Map.of()));
 
-    private static PictureRow flood(String label, String mix, String cores) {
-        return new PictureRow(label, Questions.FLOOD, Map.of("mix", mix, "cores", cores), MUTEX);
+    /**
+     * A step of the ladder.
+     *
+     * @param subject the variant that has the idea
+     * @param rivals  the variants that lack it; a row shows the best of them
+     */
+    public record Step(String heading, String subject, List<String> rivals) {}
+
+    private static PictureRow flood(Step step, String label, String cores) {
+        return new PictureRow(step, label, Questions.FLOOD, Map.of("mix", "mixed", "cores", cores));
+    }
+
+    private static PictureRow addPath(String label, Question question, int handlers) {
+        return new PictureRow(NO_LOCK_ALONE, label, question, Map.of("threads", String.valueOf(handlers)));
     }
 
     /** Returns whether a result is one of this row's sides. */
     public boolean needs(ResultKey key) {
-        boolean isRival = rivals.contains(key.param(question.baselines().param()));
-        return question.asks(key) && key.has(params) && (key.isProduct() || isRival);
-    }
-
-    public String heading() {
-        Baselines baselines = question.baselines();
-        String rival = rivals.size() > 1 ? baselines.best() : baselines.nameOf(rivals.get(0));
-        return Baselines.heading(baselines.subject(), rival);
+        String variant = key.param(question.baselines().param());
+        boolean isSide = variant.equals(step.subject) || step.rivals.contains(variant);
+        return isSide && question.asks(key) && key.has(params);
     }
 }

@@ -19,9 +19,11 @@ public final class Questions {
             Catalog.ADD_PATH, SCORE, "ops/us", HANDLERS.where("burst", "1").headline(Map.of()));
     static final Question BURSTS = new Question("add-path-bursts", "The add path, with 64 adds in each operation",
             "%s, bursts of 64", Catalog.ADD_PATH, SCORE, "ops/us", HANDLERS.where("burst", "64")
+                    .headline(Map.of("threads", "1"))
                     .headline(Map.of("threads", "2"))
                     .headline(Map.of("threads", "16")));
-    static final Question FLOOD = new Question("flood", "A flood through a whole node", "Rate in a flood: %s",
+    /** The rate of a whole node in a flood. */
+    public static final Question FLOOD = new Question("flood", "A flood through a whole node", "Rate in a flood: %s",
             Catalog.FLOOD, SCORE, "ops/s", FLOODS.headline(Map.of("mix", "mixed", "cores", "all")).headline(Map.of()));
     static final Question NODE = new Question("node", "Requests through a whole node", "Rate: %s",
             Catalog.NODE, SCORE, "ops/s", WINDOWS.headline(Map.of("mix", "adds", "window", "4096"))

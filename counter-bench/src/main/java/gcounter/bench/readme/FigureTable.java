@@ -2,6 +2,7 @@ package gcounter.bench.readme;
 
 import gcounter.bench.catalog.PictureRow;
 import gcounter.bench.catalog.Questions;
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.experiment.Comparison;
 import gcounter.bench.report.ChartData;
 import gcounter.bench.report.Overview;
@@ -56,21 +57,26 @@ public enum FigureTable {
     /** Returns whether these runs are meant for this table. Of the picture's benchmarks, the flood stands for all. */
     public boolean isIn(List<Results> results) {
         if (this == SPEED) {
-            return scores(results).stream().map(Score::key).anyMatch(PictureRow.ALL.get(0)::needs);
+            return scores(results).stream().map(Score::key).anyMatch(FigureTable::isPicturedFlood);
         }
         return results.stream().anyMatch(this::isIn);
+    }
+
+    private static boolean isPicturedFlood(ResultKey key) {
+        return Questions.FLOOD.asks(key) && PictureRow.ALL.stream().anyMatch(row -> row.needs(key));
     }
 
     /** The JMH runs that measure it. More combinations would leave too little time for each comparison. */
     public List<String> selections() {
         return switch (this) {
             case ADD_PATH -> List.of("AddPathBenchmark -p burst=1");
-            case SPEED -> List.of("FloodBenchmark -p cores=all -p node=counter,mutex",
-                    "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex", "ArrivalBenchmark",
-                    "ColdBenchmark -p requests=3000 -p node=counter,mutex",
-                    "AddPathBenchmark.handlers4 -p path=node,lock,synchronized",
-                    "StoreBenchmark -p storeMicros=1000 -p node=counter,cas_per_add");
+            case SPEED -> List.of("StoreBenchmark -p storeMicros=1000 -p node=mutex,cas_per_add",
+                    "ArrivalBenchmark -p node=counter,one_slot", "FloodBenchmark -p cores=all -p mix=mixed",
+                    "AddPathBenchmark.handlers(1|4)$ -p path=node,lock,synchronized",
+                    "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex",
+                    "ColdBenchmark -p requests=3000 -p node=counter,mutex");
             case QUESTIONS -> List.of("AddPathBenchmark -p burst=1",
+                    "AddPathBenchmark.handlers1$ -p burst=64",
                     "AddPathBenchmark.handlers(2|4|16)$ -p burst=64 -p path=node,lock,synchronized",
                     "FloodBenchmark -p cores=all", "FloodBenchmark -p cores=one -p mix=mixed", "ArrivalBenchmark",
                     "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex,locked",

@@ -11,7 +11,6 @@ import gcounter.maelstrom.plot.Drawing;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Draws the README's picture: one ratio for each {@link PictureRow}, whether it is a win or a loss. Stateless. */
 final class SpeedPicture {
@@ -21,7 +20,7 @@ final class SpeedPicture {
     static Drawing of(List<Score> scores) throws IOException {
         DotPlot plot = Overview.emptyPlot();
         for (PictureRow row : PictureRow.ALL) {
-            plot.add(row.heading(), ratio(row, scores).row(row.label()));
+            plot.add(row.step().heading(), ratio(row, scores).row(row.label()));
         }
         return plot;
     }
@@ -30,18 +29,23 @@ final class SpeedPicture {
     static String alternativeText(List<Score> scores) throws IOException {
         List<String> sentences = new ArrayList<>();
         for (PictureRow row : PictureRow.ALL) {
-            sentences.add(row.heading() + ".");
+            String heading = row.step().heading() + ".";
+            if (!sentences.contains(heading)) {
+                sentences.add(heading);
+            }
             sentences.add(row.label() + ": " + ratio(row, scores) + ".");
         }
-        return sentences.stream().distinct().collect(Collectors.joining(" "));
+        return String.join(" ", sentences);
     }
 
     private static RatioLabel ratio(PictureRow row, List<Score> scores) throws IOException {
         List<Score> sides = scores.stream().filter(score -> row.needs(score.key())).toList();
         ChartData chart = new ChartData(row.question(), ScoreGroup.of(sides));
-        if (chart.variants().size() <= row.rivals().size()) {
-            throw FigureTable.SPEED.missing(row.label() + ", against " + String.join(" and ", row.rivals()));
+        PictureRow.Step step = row.step();
+        if (chart.variants().size() <= step.rivals().size()) {
+            throw FigureTable.SPEED.missing(row.label() + ", " + step.subject() + " against "
+                    + String.join(" and ", step.rivals()));
         }
-        return RatioLabel.of(chart.againstBest(chart.headline()).orElseThrow());
+        return RatioLabel.of(chart.againstBest(step.subject(), step.rivals(), chart.headline()).orElseThrow());
     }
 }

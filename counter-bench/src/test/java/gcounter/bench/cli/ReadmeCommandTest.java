@@ -31,6 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** From canned results to the tables of the READMEs in a repository of its own. */
 class ReadmeCommandTest {
+    /** The figure of each variant in the picture; the others have 2. */
+    private static final Map<String, Double> FIGURES =
+            Map.of("counter", 1.0, "node", 1.0, "one_slot", 3.0, "locked", 8.0, "cas_per_add", 0.4);
+
     @TempDir
     private Path home;
 
@@ -63,7 +67,7 @@ class ReadmeCommandTest {
         return file.toString();
     }
 
-    /** Adds the figures of the picture, for these nodes and all add paths. The product has half of each figure. */
+    /** Adds the figures of the picture, for these nodes and all add paths. */
     private void speed(String... nodes) {
         for (PictureRow row : PictureRow.ALL) {
             Question question = row.question();
@@ -72,10 +76,13 @@ class ReadmeCommandTest {
                 Map<String, String> params = new HashMap<>(row.params());
                 params.putAll(question.cases().only());
                 params.put(param, variant);
+                int threads = Integer.parseInt(params.getOrDefault("threads", "1"));
+                params.remove("threads");
                 String benchmark = question.benchmark().packageName() + "." + question.benchmark().name() + ".run";
-                ResultKey key = new ResultKey(benchmark, "thrpt", 4, params);
-                double value = key.isProduct() ? 1 : 2;
+                ResultKey key = new ResultKey(benchmark, "thrpt", threads, params);
+                double value = FIGURES.getOrDefault(variant, 2.0);
                 Figure figure = new Figure("ops/s", new ForkValues(value, value, value));
+                scores.removeIf(score -> score.key().equals(key)); // rows share sides
                 scores.add(new Score(key, RunConditions.UNKNOWN, Map.of(question.figures().get(0), figure)));
             }
         }
@@ -91,7 +98,7 @@ class ReadmeCommandTest {
         Path first = write("README.md", "Before `<!-- figures: none -->`\n\n" + place("speed") + "\nAfter\n");
         Path second = write("a module/README.md", place("speed"));
         Path other = write("another/README.md", "No figures.\n");
-        speed("floor", "counter", "mutex", "cas_per_add");
+        speed("floor", "counter", "one_slot", "locked", "mutex", "cas_per_add");
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(first).content()
                 .startsWith("Before `<!-- figures: none -->`\n\n<!-- figures: speed -->\n<picture>")
@@ -102,8 +109,9 @@ class ReadmeCommandTest {
                 .endsWith("\n<!-- end -->\n\nAfter\n").doesNotContain("STALE");
         assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
-                .containsSubsequence("mutex-node", "Flood of adds, all cores", "2.00× worse", "store 20 ms away",
-                        "2.00× better", "the best mutex", "bursts of 64", "cas-per-add-node")
+                .containsSubsequence("Group commit", "5.00× better", "Further slots", "3.00× better",
+                        "locked-node against mutex-node", "4.00× better", "our node against locked-node", "8.00× worse",
+                        "the best mutex", "1 handler, bursts of 64", "2.00× worse", "All together", "2.00× worse")
                 .doesNotContain("floor-node");
         assertThat(other).content().isEqualTo("No figures.\n");
     }
@@ -160,7 +168,7 @@ class ReadmeCommandTest {
         speed("floor", "counter", "mutex");
         assertThat(readme("--from", results())).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("bench: the table speed lacks a figure:"
-                + " Adds per second, store 1 ms away, against cas_per_add;"
+                + " Adds per second, store 1 ms away, mutex against cas_per_add;"
                 + " measure it with 'bench readme --table speed'\n");
         assertThat(file).content().isEqualTo(place("speed"));
     }
@@ -168,7 +176,7 @@ class ReadmeCommandTest {
     @Test
     void leavesFilesAloneOutsideOfARepository() throws Exception {
         Path file = write("another clone/README.md", place("speed"));
-        speed("floor", "counter", "mutex", "cas_per_add");
+        speed("floor", "counter", "one_slot", "locked", "mutex", "cas_per_add");
         fails("no README has a line", "--from", results());
         assertThat(file).content().isEqualTo(place("speed"));
     }
