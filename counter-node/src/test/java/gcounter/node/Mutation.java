@@ -28,7 +28,6 @@ public enum Mutation {
     NO_FENCE,
     REPEATS_ACKNOWLEDGED_BEFORE_THE_FENCE,
     REPEATS_ACKNOWLEDGED_UNSEEN,
-    SAME_KEY_TWICE_IN_A_GROUP,
     DOUBT_WITH_KEYS,
     VALUES_RECUR,
     OTHER_SLOTS_ARE_NOT_CLAIMED,
@@ -91,8 +90,7 @@ public enum Mutation {
             case REPEATS_ACKNOWLEDGED_BEFORE_THE_FENCE ->
                     node.prepend("a refused commit is fenced off", "listener.onRefused(known);");
             case REPEATS_ACKNOWLEDGED_UNSEEN ->
-                    node.replace("reads include an acknowledged repeat", "repeats.acknowledge(ticket);");
-            case SAME_KEY_TWICE_IN_A_GROUP -> node.replace("a group has each key once", "return false;");
+                    node.replace("reads include an acknowledged repeat", "done.run();");
             case DOUBT_WITH_KEYS -> node.replace("a read follows a failed CAS with keys",
                     "held = target; target = null;");
             case VALUES_RECUR -> node.replace("no value recurs", "new Value(held.total, 1 - target.fence)");

@@ -19,6 +19,12 @@ public final class KeyedAdds implements Extension {
     /** Follows a node's name in the name of its entry for adds with keys. */
     public static final String SUFFIX = "+keys";
 
+    /** A client's origin that distinguishes the reply to a repeat from the reply to a first add. */
+    public interface RepeatListener {
+        /** Called just before the outbox gets the {@code add_ok} of a repeat. Flusher thread. */
+        void onRepeat();
+    }
+
     private Replies replies;
     /** Null before init. */
     private KeyedGroups groups;

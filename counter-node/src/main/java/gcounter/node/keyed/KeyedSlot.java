@@ -13,6 +13,8 @@ import gcounter.node.store.SlotKeys;
 import gcounter.node.store.SlotValue;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -35,6 +37,9 @@ import java.util.function.LongConsumer;
  * follows from the last one that this process has written. So the total comes back, and the erased keys do not.
  */
 final class KeyedSlot implements ClaimedSlot {
+    /** The most keys in a call, because stores limit a transaction: etcd to 128 operations. */
+    static final int MAX_KEYS = 100;
+
     /** Learns the outcome of each commit. */
     interface Listener {
         void onCommitted(long total);
@@ -104,9 +109,7 @@ final class KeyedSlot implements ClaimedSlot {
 
     /** Starts to commit adds with these keys and deltas; only while the slot is idle. */
     void commit(Map<String, Long> deltas, long sum) {
-        StringJoiner members = new StringJoiner(",", ",\"keys\":{", "}");
-        deltas.forEach((addKey, delta) -> members.add(Outbox.quote(addKey) + ':' + delta));
-        keys = members.toString();
+        keys = member(deltas);
         target = new Value(held.total + sum, sum == 0 ? held.fence + 1 : held.fence);
         cancelled = false;
         stored = held;
@@ -114,16 +117,24 @@ final class KeyedSlot implements ClaimedSlot {
     }
 
     /**
-     * Asks whether the store has recorded a key. It refuses a read with a known key as it refuses a CAS.
+     * Asks which of these keys the store has recorded. It refuses a read with a known key as it refuses a CAS.
      *
-     * @param onUsed receives the delta that the key was used with; null for a new key
+     * @param onKnown receives those keys, each with the delta that it was used with
      */
-    void lookUp(String addKey, Consumer<JsonNode> onUsed) {
-        String read = "{\"type\":\"read\",\"key\":" + key + ",\"keys\":{" + Outbox.quote(addKey) + ":0}";
-        owner.kv().call(read, answer -> {
-            boolean isKnown = answer.error() == ErrorCode.KEYS_KNOWN;
-            onUsed.accept(isKnown ? answer.value().get(addKey) : null);
+    void lookUp(List<PendingKey> asked, Consumer<JsonNode> onKnown) {
+        Map<String, Long> deltas = new LinkedHashMap<>();
+        asked.forEach(pending -> pending.storedKeys().forEach(stored -> deltas.put(stored, 0L)));
+        owner.kv().call("{\"type\":\"read\",\"key\":" + key + member(deltas), answer -> {
+            boolean knowsSome = answer.error() == ErrorCode.KEYS_KNOWN;
+            onKnown.accept(knowsSome ? answer.value() : MissingNode.getInstance());
         });
+    }
+
+    /** The member {@code keys} of a call. */
+    private static String member(Map<String, Long> deltas) {
+        StringJoiner member = new StringJoiner(",", ",\"keys\":{", "}");
+        deltas.forEach((addKey, delta) -> member.add(Outbox.quote(addKey) + ':' + delta));
+        return member.toString();
     }
 
     /** Fences the commit off, unless it has happened. Its keys are not sent again: the store may expire them. */

@@ -226,17 +226,35 @@ class KeyedAddsTest extends ProtocolTest {
     }
 
     @Test
-    void putsASecondAddWithTheSameKeyIntoTheNextGroup() {
+    void answersARepeatWithTheFirstAddOfItsKey() {
         claim();
         JsonNode busy = call(addOnce(1, 1, "first"));
         addOnce(2, 3, "a");
         addOnce(3, 3, "a");
         addOnce(4, 4, "b");
         JsonNode group = call(reply(busy, ok()));
-        assertThat(group.get("keys").toString()).isEqualTo("{\"a\":3}");
+        assertThat(group.get("keys").toString()).isEqualTo("{\"a\":3,\"b\":4}");
+        addOnce(5, 4, "b");
+        addOnce(6, 9, "b");
         List<JsonNode> output = reply(group, ok());
-        assertThat(acknowledged(output)).containsExactly(2L);
-        assertThat(call(KEYED, output).get("keys").toString()).isEqualTo("{\"a\":3,\"b\":4}");
+        assertThat(acknowledged(output)).containsExactly(2L, 3L, 4L, 5L);
+        assertThat(allTo("c1", output)).filteredOn(body -> body.has("code")).singleElement()
+                .satisfies(conflict -> assertThat(code(conflict)).isEqualTo(22));
+        assertThat(allTo("seq-kv", output)).isEmpty();
+        assertThat(value()).isEqualTo(8);
+        assertThat(keyedAdds.repeated()).isEqualTo(2);
+    }
+
+    @Test
+    void dropsAnAddThatIsAboutToExpire() {
+        claim();
+        JsonNode busy = call(addOnce(1, 1, "first"));
+        addOnce(2, 3, "a");
+        clock.advanceMillis(3_950);
+        addOnce(3, 4, "b");
+        List<JsonNode> output = reply(busy, ok());
+        assertThat(allTo("c1", output)).extracting(body -> body.path("code").asInt(-1)).containsExactly(-1, 0);
+        assertThat(cas(output).get("keys").toString()).isEqualTo("{\"b\":4}");
     }
 
     @Test

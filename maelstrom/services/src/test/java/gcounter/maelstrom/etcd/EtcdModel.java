@@ -31,6 +31,7 @@ final class EtcdModel {
     private final Timeline time;
     private final TreeMap<String, KeyValue> values = new TreeMap<>();
     private final Map<Long, Lease> leases = new HashMap<>();
+    private final Map<Long, Long> keysOnLeases = new HashMap<>();
     private Map<String, KeyValue> savedValues = Map.of();
     private Map<Long, Lease> savedLeases = Map.of();
     private long grants;
@@ -113,11 +114,11 @@ final class EtcdModel {
             values.put(put.getKey().toStringUtf8(), KeyValue.newBuilder().setKey(put.getKey())
                     .setValue(put.getValue()).setLease(put.getLease()).build());
         }
-        puts.stream().mapToLong(PutRequest::getLease).filter(lease -> lease != 0).distinct().forEach(this::measure);
+        puts.stream().mapToLong(PutRequest::getLease).filter(lease -> lease != 0).forEach(this::countKey);
     }
 
-    private void measure(long lease) {
-        long keys = values.values().stream().filter(value -> value.getLease() == lease).count();
+    private void countKey(long lease) {
+        long keys = keysOnLeases.merge(lease, 1L, Long::sum);
         mostKeysOnALease = Math.max(mostKeysOnALease, keys);
         shortestKeyLife = Math.min(shortestKeyLife, leases.get(lease).expiresAt - time.now());
     }

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.etcd;
 
+import static gcounter.maelstrom.etcd.SimulatedDaemon.Caller.onSuccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.keyed.KeyedAdds;
@@ -57,7 +58,7 @@ final class EtcdSimulation {
 
     EtcdSimulation(long seed) {
         random = new Random(seed);
-        etcd = new FaultyEtcd(model, time, random);
+        etcd = new FaultyEtcd(model, time, random, 0);
         retention = any(RETENTIONS);
         hasRestores = random.nextBoolean();
         hasKills = random.nextInt(3) == 0;
@@ -102,7 +103,7 @@ final class EtcdSimulation {
     private void send(Add add) {
         String node = any(NODES);
         add.askedNodes.add(node);
-        daemons.get(node).addOnce(add.key, add.delta, () -> add.acknowledged = true);
+        daemons.get(node).addOnce(add.key, add.delta, onSuccess(() -> add.acknowledged = true));
     }
 
     /** Enough adds for a node to use several slots. */
@@ -110,14 +111,14 @@ final class EtcdSimulation {
         String node = any(NODES);
         for (int i = random.nextInt(100); i >= 0; i--) {
             plainSent++;
-            time.after(random.nextInt(200), () -> daemons.get(node).add(1, () -> plainAcknowledged++));
+            time.after(random.nextInt(200), () -> daemons.get(node).add(1, onSuccess(() -> plainAcknowledged++)));
         }
     }
 
     private void fillLeases() {
         SimulatedDaemon daemon = daemons.get(any(NODES));
         for (int i = random.nextInt(any(List.of(5, 20, 300))); i >= 0; i--) {
-            daemon.addOnce("zero-" + random.nextLong(), 0, () -> { });
+            daemon.addOnce("zero-" + random.nextLong(), 0, succeeded -> { });
         }
     }
 
@@ -175,8 +176,8 @@ final class EtcdSimulation {
         long plainTotal = storedTotal("");
         List<String> acknowledged = new ArrayList<>();
         daemons.forEach((node, daemon) -> {
-            daemon.addOnce("last-" + node, 0, () -> acknowledged.add(node + " keyed"));
-            daemon.add(1, () -> acknowledged.add(node + " plain"));
+            daemon.addOnce("last-" + node, 0, onSuccess(() -> acknowledged.add(node + " keyed")));
+            daemon.add(1, onSuccess(() -> acknowledged.add(node + " plain")));
         });
         plainSent += NODES.size();
         plainAcknowledged += NODES.size();
@@ -210,7 +211,7 @@ final class EtcdSimulation {
     private long storedTotal(String suffix) throws IOException {
         long sum = 0;
         for (String node : NODES) {
-            sum += model.total(SimulatedDaemon.PREFIX + "seq-kv/\"g-counter/" + node + suffix + '"');
+            sum += model.total(SimulatedDaemon.slot(node + suffix));
         }
         return sum;
     }

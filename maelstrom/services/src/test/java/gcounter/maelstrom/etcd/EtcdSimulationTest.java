@@ -3,19 +3,38 @@ package gcounter.maelstrom.etcd;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@code -Detcd.schedules} random schedules, from {@code -Detcd.seed} on. */
+/** Runs {@code -Detcd.schedules} random schedules of each simulation, from {@code -Detcd.seed} on. */
 class EtcdSimulationTest {
     private static final long FIRST_SEED = Long.getLong("etcd.seed", 1);
-    private static final int SCHEDULES = Integer.getInteger("etcd.schedules", 200);
 
     @Test
     void countsEachKeyOnceAndRecoversFromEveryFault() throws IOException {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SCHEDULES; seed++) {
+        for (long seed = FIRST_SEED; seed < end(200); seed++) {
             try {
                 new EtcdSimulation(seed).run();
             } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("-Detcd.seed=" + seed + " -Detcd.schedules=1: " + e.getMessage(), e);
+                throw failure(seed, e.getMessage(), e);
             }
         }
+    }
+
+    @Test
+    void recoversWhileItsClientsGoOn() throws IOException {
+        for (long seed = FIRST_SEED; seed < end(25); seed++) {
+            RecoverySimulation simulation = new RecoverySimulation(seed);
+            try {
+                simulation.run();
+            } catch (AssertionError | RuntimeException e) {
+                throw failure(seed, simulation + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private static long end(int schedulesInABuild) {
+        return FIRST_SEED + Integer.getInteger("etcd.schedules", schedulesInABuild);
+    }
+
+    private static AssertionError failure(long seed, String what, Throwable cause) {
+        return new AssertionError("-Detcd.seed=" + seed + " -Detcd.schedules=1: " + what, cause);
     }
 }

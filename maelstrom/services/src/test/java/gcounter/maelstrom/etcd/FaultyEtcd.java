@@ -18,6 +18,7 @@ final class FaultyEtcd implements Etcd {
     private final EtcdModel model;
     private final Timeline time;
     private final Random random;
+    private final int distance;
     private Fault fault = Fault.NONE;
     private long faultEndsAt;
     /** Changes when etcd stops. Messages do not outlive their connection. */
@@ -26,7 +27,9 @@ final class FaultyEtcd implements Etcd {
 
     /** The state of etcd and of the network. */
     enum Fault {
-        NONE(3, 0), SLOW(500, 0), STALLED(3000, 0), LOSSY(50, 0.3), DOWN(3, 1);
+        NONE(3, 0), SLOW(500, 0), STALLED(3000, 0), LOSSY(50, 0.3), DOWN(3, 1),
+        /** Messages wait for the end of the fault, as when etcd is paused. */
+        PAUSED(3, 0);
 
         private final int maxDelay;
         private final double loss;
@@ -35,9 +38,15 @@ final class FaultyEtcd implements Etcd {
             this.maxDelay = maxDelay;
             this.loss = loss;
         }
+
+        int meanRoundTrip() {
+            return maxDelay;
+        }
     }
 
-    FaultyEtcd(EtcdModel model, Timeline time, Random random) {
+    /** @param distance how long a message takes besides the delay of the fault */
+    FaultyEtcd(EtcdModel model, Timeline time, Random random, int distance) {
+        this.distance = distance;
         this.model = model;
         this.time = time;
         this.random = random;
@@ -81,7 +90,8 @@ final class FaultyEtcd implements Etcd {
             return;
         }
         int used = connection;
-        time.after(random.nextInt(1, present.maxDelay), () -> {
+        long pause = present == Fault.PAUSED ? faultEndsAt - time.now() : 0;
+        time.after(pause + distance + random.nextInt(1, present.maxDelay), () -> {
             if (used == connection) {
                 arrival.run();
             }

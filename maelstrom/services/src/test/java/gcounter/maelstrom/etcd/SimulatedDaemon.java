@@ -36,6 +36,19 @@ final class SimulatedDaemon implements Outbox {
     private long turns;
     private boolean killed;
 
+    /** Receives the reply to an add, unless the process is killed. */
+    interface Caller {
+        void onReply(boolean succeeded);
+
+        static Caller onSuccess(Runnable task) {
+            return succeeded -> {
+                if (succeeded) {
+                    task.run();
+                }
+            };
+        }
+    }
+
     SimulatedDaemon(String name, List<String> nodes, Duration retention, Etcd etcd, Timeline time, Random random) {
         this.name = name;
         this.time = time;
@@ -52,12 +65,17 @@ final class SimulatedDaemon implements Outbox {
         submit(() -> submitter.deliver(new Event.Init(name, nodes, new Client(name), 0)));
     }
 
-    void add(long delta, Runnable onAcknowledged) {
-        submit(() -> submitter.add(new Client("c", onAcknowledged), 0, delta));
+    /** The key in etcd of an entry's main slot. */
+    static String slot(String entry) {
+        return PREFIX + "seq-kv/\"g-counter/" + entry + '"';
     }
 
-    void addOnce(String key, long delta, Runnable onAcknowledged) {
-        submit(() -> submitter.addOnce(new Client("c", onAcknowledged), 0, delta, key));
+    void add(long delta, Caller caller) {
+        submit(() -> submitter.add(new Client("c", caller), 0, delta));
+    }
+
+    void addOnce(String key, long delta, Caller caller) {
+        submit(() -> submitter.addOnce(new Client("c", caller), 0, delta, key));
     }
 
     void kill() {
@@ -115,12 +133,13 @@ final class SimulatedDaemon implements Outbox {
 
     @Override
     public void addOk(Client client, long inReplyTo) {
-        ((Runnable) client.origin()).run();
+        ((Caller) client.origin()).onReply(true);
     }
 
     @Override
     public void error(Client client, long inReplyTo, int code, String text) {
         assertThat(code).as(text).isIn(ErrorCode.TIMED_OUT, ErrorCode.TEMPORARILY_UNAVAILABLE);
+        ((Caller) client.origin()).onReply(false);
     }
 
     /** Drops gossip: the nodes see each other's totals in the store. */

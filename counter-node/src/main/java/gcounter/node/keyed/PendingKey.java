@@ -1,0 +1,63 @@
+package gcounter.node.keyed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.node.intake.Event;
+import gcounter.node.reply.WaitingSet.Entry;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/** A key whose outcome this node does not know yet, with the adds that wait for that outcome. */
+final class PendingKey {
+    /** What this node has learned about the key. */
+    enum Stage {
+        NEW,
+        /** A read for it is in flight. */
+        ASKED,
+        /** A read or a refused commit has not found it in the store. */
+        CHECKED
+    }
+
+    final String key;
+    /** The first add and its repeats, the oldest first. Empty only while the key is in a commit. */
+    final Deque<Entry<Event.KeyedAdd>> attempts = new ArrayDeque<>(1);
+    Stage stage = Stage.NEW;
+    /** The add that the commit in flight counts; null while the key is in no commit. */
+    Event.KeyedAdd sent;
+    /** Null if no attempt has had one. */
+    private String alias;
+
+    PendingKey(String key) {
+        this.key = key;
+    }
+
+    void add(Entry<Event.KeyedAdd> attempt) {
+        attempts.addLast(attempt);
+        if (alias == null) {
+            alias = attempt.request().alias();
+        }
+    }
+
+    Event.KeyedAdd oldest() {
+        return attempts.getFirst().request();
+    }
+
+    Event.KeyedAdd newest() {
+        return attempts.getLast().request();
+    }
+
+    /** The keys under which the store records the add. */
+    List<String> storedKeys() {
+        return alias == null ? List.of(key) : List.of(key, alias);
+    }
+
+    /** Its delta among the keys that the store knows; null if it is not among them. */
+    JsonNode recordedDelta(JsonNode known) {
+        return alias != null && known.has(alias) ? known.get(alias) : known.get(key);
+    }
+
+    /** Whether a client still waits for the add that was sent. */
+    boolean isAwaited() {
+        return attempts.stream().anyMatch(attempt -> attempt.request().delta() == sent.delta());
+    }
+}
