@@ -42,6 +42,8 @@ final class EtcdClient implements Etcd, Closeable {
     /** Silenced, because the result of a call reports the same failures without stack traces. */
     private static final Logger GRPC = Logger.getLogger("io.grpc");
     private static final int CONNECT_MILLIS = 1000;
+    /** A slow etcd gets up to twice the time for a call. A node whose calls take longer still is not ready anyway. */
+    private static final int MOST_TIMEOUTS = 2;
 
     static {
         GRPC.setLevel(Level.OFF);
@@ -53,6 +55,7 @@ final class EtcdClient implements Etcd, Closeable {
     private final BlockingQueue<Runnable> arrived = new LinkedBlockingQueue<>();
     private final List<ManagedChannel> members;
     private final Login login;
+    private final Patience patience;
     /** Which member is asked next. */
     private int current;
 
@@ -68,6 +71,7 @@ final class EtcdClient implements Etcd, Closeable {
         SslContext tls = options.members().stream().anyMatch(EtcdOptions::isTls) ? options.tls(log) : null;
         members = options.members().stream().map(member -> channel(member, tls)).toList();
         login = new Login(this, options);
+        patience = new Patience(options.timeout(), MOST_TIMEOUTS);
     }
 
     private static ManagedChannel channel(URI member, SslContext tls) {
@@ -115,7 +119,7 @@ final class EtcdClient implements Etcd, Closeable {
             return;
         }
         Metadata headers = login.headers();
-        send(method, request, headers, result -> {
+        send(method, request, headers, patience, result -> {
             if (renew && login.mayHelp(result, headers)) {
                 login.refused(headers);
                 sendAsUser(method, request, false, onLoginFailure, to);
@@ -126,13 +130,14 @@ final class EtcdClient implements Etcd, Closeable {
     }
 
     /** Asks the current member once. */
-    <Q, A> void send(MethodDescriptor<Q, A> method, Q request, Metadata headers, Consumer<EtcdResult<A>> to) {
+    <Q, A> void send(MethodDescriptor<Q, A> method, Q request, Metadata headers, Patience limit,
+            Consumer<EtcdResult<A>> to) {
         URI asked = options.members().get(current);
         ManagedChannel member = members.get(current);
-        long patience = options.timeout().toMillis()
-                + (member.getState(false) == ConnectivityState.READY ? 0 : CONNECT_MILLIS);
+        long sentAt = System.nanoTime();
+        long millis = limit.millis() + (member.getState(false) == ConnectivityState.READY ? 0 : CONNECT_MILLIS);
         ClientCall<Q, A> call = MetadataUtils.newAttachHeadersInterceptor(headers).interceptCall(method,
-                CallOptions.DEFAULT.withDeadlineAfter(patience, TimeUnit.MILLISECONDS), member);
+                CallOptions.DEFAULT.withDeadlineAfter(millis, TimeUnit.MILLISECONDS), member);
         ListenableFuture<A> future = ClientCalls.futureUnaryCall(call, request);
         future.addListener(() -> {
             A answer = null;
@@ -144,7 +149,13 @@ final class EtcdClient implements Etcd, Closeable {
             }
             EtcdResult<A> result = new EtcdResult<>(asked, answer, status,
                     call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) != null);
-            arrived.add(() -> to.accept(result));
+            long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentAt);
+            arrived.add(() -> {
+                if (result.showsSpeed()) {
+                    limit.sample(tookMillis);
+                }
+                to.accept(result);
+            });
             waker.run();
         }, Runnable::run);
     }

@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 /**
  * The options for a connection to etcd. Immutable.
  *
- * @param members     where its members listen for clients
+ * @param members     where its members listen for clients, in the order in which they are asked; each counts once
  * @param prefix      the prefix of all keys
- * @param timeout     how long a member may take for an answer
+ * @param timeout     how long a member may take for an answer, unless etcd has been slow just before
  * @param erase       whether closing the store deletes its keys
  * @param retention   how long the keys of adds are remembered at least; whole seconds, from 1 on
  * @param credentials the client's certificate, and the authorities of etcd's certificates
@@ -35,6 +35,7 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
      * @throws IllegalArgumentException when the parts don't go together, with a clause that says why
      */
     public EtcdOptions {
+        members = members.stream().distinct().toList();
         if (retention.toSeconds() < 1) {
             throw new IllegalArgumentException("keys have to be remembered for a second or more, not for " + retention);
         }

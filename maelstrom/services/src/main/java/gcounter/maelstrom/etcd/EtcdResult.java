@@ -46,6 +46,11 @@ record EtcdResult<A>(URI member, A answer, Status status, boolean isSent) {
         return text == null ? status.getCode().toString() : text.lines().findFirst().orElse("");
     }
 
+    /** Whether its time shows how fast etcd is. Other failures come at once, also from a slow etcd. */
+    boolean showsSpeed() {
+        return answer != null || isSent && status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+    }
+
     /** Whether the client's deadline has passed. A member's own timeout has another text. */
     private boolean isTooLate() {
         return status.getCode() == Status.Code.DEADLINE_EXCEEDED

@@ -17,9 +17,12 @@ import java.util.function.Consumer;
 final class Login {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final String NOT_ENABLED = "authentication is not enabled";
+    /** A login may take far longer than a call, because etcd hashes the password, at a cost that operators choose. */
+    private static final int MOST_TIMEOUTS = 30;
 
     private final EtcdClient client;
     private final EtcdOptions options;
+    private final Patience patience;
     private final List<Consumer<EtcdResult<?>>> waiting = new ArrayList<>();
     private Metadata headers = new Metadata();
     private boolean due;
@@ -27,6 +30,7 @@ final class Login {
     Login(EtcdClient client, EtcdOptions options) {
         this.client = client;
         this.options = options;
+        patience = new Patience(options.timeout(), MOST_TIMEOUTS);
         due = options.user() != null;
     }
 
@@ -64,7 +68,7 @@ final class Login {
     private void send(int attempts) {
         AuthenticateRequest request = AuthenticateRequest.newBuilder().setName(options.user())
                 .setPassword(options.password().get()).build();
-        client.send(AuthGrpc.getAuthenticateMethod(), request, new Metadata(), result -> {
+        client.send(AuthGrpc.getAuthenticateMethod(), request, new Metadata(), patience, result -> {
             if (result.answer() != null || String.valueOf(result.status().getDescription()).endsWith(NOT_ENABLED)) {
                 end(result.answer());
                 return;

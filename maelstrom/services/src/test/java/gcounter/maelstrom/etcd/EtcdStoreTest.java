@@ -165,6 +165,15 @@ class EtcdStoreTest {
     }
 
     @Test
+    void leavesAMemberThatIsNamedTwice() throws Exception {
+        member();
+        members.add(members.get(0));
+        member(DONE);
+        servers.get(0).close();
+        assertThat(ask("seq-kv", CAS).path("type").asText()).isEqualTo("cas_ok");
+    }
+
+    @Test
     void aClusterThatIsNotThereIsSilent() throws Exception {
         member();
         servers.get(0).close();
