@@ -53,7 +53,8 @@ public final class Counterd implements Callable<Integer> {
     private final TlsFlags tls = new TlsFlags();
 
     @Option(names = "--node-id", paramLabel = "NAME", defaultValue = "n0",
-            description = "The node's name. Default: ${DEFAULT-VALUE}")
+            description = "The node's name: letters, digits, '_', '.' and '-', but not a client's name such as c1. "
+                + "Default: ${DEFAULT-VALUE}")
     private String node;
 
     @Option(names = "--listen", paramLabel = "HOST:PORT",
@@ -125,6 +126,7 @@ public final class Counterd implements Callable<Integer> {
             daemon.stop();
             Runtime.getRuntime().halt(0);
         }, "stop"));
+        store.describe(log, spec.commandLine().getParseResult());
         new CountDownLatch(1).await();
         return 0;
     }
@@ -156,12 +158,13 @@ public final class Counterd implements Callable<Integer> {
         HostAndPort forHttp = address("--http", http, credentials);
         Map<String, HostAndPort> others = NetworkFlags.addresses("--peer", peers);
         others.remove(node);
-        OptionRules.nodes(null, List.copyOf(others.keySet()), List.of(node));
         OptionRules.require(others.isEmpty() || store.isShared(),
                 "--peer needs --store etcd=...: a store in memory is this process's own");
-        return new DaemonOptions(node, others, forLines, forHttp,
+        DaemonOptions options = new DaemonOptions(node, store.cluster(), others, forLines, forHttp,
                 health == null ? null : NetworkFlags.address("--health", health), credentials, store.name(),
                 maxClients, maxLine, idleTimeout, drain, slots);
+        OptionRules.requireNodeNames(options.nodes());
+        return options;
     }
 
     /** Parses the address of a listener; null if the flag is absent. */

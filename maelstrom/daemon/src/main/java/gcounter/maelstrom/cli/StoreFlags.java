@@ -2,6 +2,7 @@ package gcounter.maelstrom.cli;
 
 import gcounter.maelstrom.cli.OptionSections.Section;
 import gcounter.maelstrom.cluster.service.Backend;
+import gcounter.maelstrom.daemon.Log;
 import gcounter.maelstrom.daemon.MemoryStore;
 import gcounter.maelstrom.etcd.EtcdOptions;
 import gcounter.maelstrom.etcd.EtcdStore;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 /** The flags for the daemon's store. Main thread. */
 final class StoreFlags {
@@ -21,6 +23,8 @@ final class StoreFlags {
             "--etcd-ca", "--etcd-cert", "--etcd-key", "--etcd-user", "--etcd-password-file");
 
     private static final String MEMORY = "memory";
+    private static final List<String> FOR_ETCD = List.of("--cluster", "--etcd-ca", "--etcd-cert", "--etcd-key",
+            "--etcd-user", "--etcd-password-file");
 
     @Option(names = "--store", paramLabel = "STORE", defaultValue = MEMORY, hideParamSyntax = true,
             description = "Where totals are stored. memory: in this process, for a trial; they are lost when it ends. "
@@ -29,8 +33,8 @@ final class StoreFlags {
     private String store;
 
     @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "gcounter",
-            description = "Prefix of this cluster's keys in etcd. Clusters with different names can share an etcd. "
-                + "Default: ${DEFAULT-VALUE}")
+            description = "The cluster's name, and the prefix of all that it stores in etcd. A cluster has one "
+                + "counter, and refuses peers of other clusters. Clusters can share an etcd. Default: ${DEFAULT-VALUE}")
     private String cluster;
 
     @Option(names = "--key-retention", paramLabel = "SECONDS", defaultValue = "600",
@@ -61,6 +65,23 @@ final class StoreFlags {
     /** The store's name. */
     String name() {
         return store.replaceFirst("=.*", "");
+    }
+
+    String cluster() {
+        return cluster;
+    }
+
+    /** Logs where the totals are, and the flags that were given without effect. */
+    void describe(Log log, ParseResult given) {
+        if (isShared()) {
+            log.line("The store is etcd.", "store", store, "cluster", cluster);
+            return;
+        }
+        log.line("The store is in memory: the counter is lost when this process ends.", "store", store);
+        List<String> unused = FOR_ETCD.stream().filter(given::hasMatchedOption).toList();
+        if (!unused.isEmpty()) {
+            log.line("These flags have no effect without --store etcd=...", "flags", String.join(" ", unused));
+        }
     }
 
     /** Whether the totals outlive the process, and other nodes can see them. */

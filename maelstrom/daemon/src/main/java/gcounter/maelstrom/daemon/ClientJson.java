@@ -6,6 +6,10 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Parses and quotes the JSON of clients within limits, so that it can't take much memory. Stateless. */
 public final class ClientJson {
@@ -30,6 +34,17 @@ public final class ClientJson {
         } catch (ArithmeticException e) {
             return false;
         }
+    }
+
+    /** The names of an object's fields that are not among the known ones. */
+    public static List<String> otherFields(JsonNode object, Set<String> known) {
+        List<String> others = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> field : object.properties()) {
+            if (!known.contains(field.getKey())) {
+                others.add(field.getKey());
+            }
+        }
+        return others;
     }
 
     /** Names the limit that was exceeded, in a clause. */

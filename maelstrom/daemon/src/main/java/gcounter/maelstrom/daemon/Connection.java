@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.nio.channels.ClosedChannelException;
+import java.util.List;
 
 /**
  * An accepted connection, as the last handler of its pipeline: its admission, its silence and its memory. An exception
@@ -56,6 +57,15 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
     public void logFailure(Throwable cause) {
         if (!(cause instanceof ClosedChannelException) && !memory.isEvicted()) {
             log.limited("connection", "A connection has failed.", "remote", channel.remoteAddress(), "reason", cause);
+        }
+    }
+
+    /** Logs the fields or parameters of a request that mean nothing to the daemon, if there are any. */
+    public void logIgnored(List<String> names) {
+        if (!names.isEmpty()) {
+            log.limited("ignored", "A request has fields or parameters that are ignored. An add has delta and key; a "
+                    + "fresh read is ?read=fresh, or fresh in a line. A cluster has one counter, without a name.",
+                    "remote", channel.remoteAddress(), "ignored", ClientJson.excerpt(String.join(",", names)));
         }
     }
 

@@ -145,8 +145,9 @@ public final class Daemon {
             handlers.put(loop, new LoopHandler(loop, submitter, this::serve, options, limits, store::hasRoomForKeys));
         }
         SslContext toPeers = ReloadingSslContext.orNone(options.tls(), () -> options.tls().client(), log::limited);
-        options.peers().forEach((peer, address) ->
-                peers.put(peer, new PeerLink(options.node(), peer, address, loops.next(), toPeers, log)));
+        for (String peer : options.peers().keySet()) {
+            peers.put(peer, new PeerLink(options, peer, loops.next(), toPeers, log));
+        }
         flusherThread.start();
         watchdogThread.start();
         watchStore();
@@ -200,7 +201,7 @@ public final class Daemon {
     }
 
     private void watchStore() {
-        StoreWatch watch = new StoreWatch(flusher.store(), log);
+        StoreWatch watch = new StoreWatch(flusher.store(), outbox.recentAdds(), log);
         EventLoop loop = loops.next();
         loop.scheduleWithFixedDelay(() -> handlers.get(loop).probe(watch), 1, 1, TimeUnit.SECONDS);
     }

@@ -11,6 +11,7 @@ import java.util.TreeSet;
  * The options of a daemon. Immutable and checked.
  *
  * @param node         the node's name
+ * @param cluster      the cluster's name
  * @param peers        the other nodes, with their addresses for lines
  * @param listen       the address for lines; null for none
  * @param http         the address for HTTP; null for none
@@ -23,11 +24,11 @@ import java.util.TreeSet;
  * @param drainSeconds how long the daemon keeps serving after SIGTERM
  * @param slots        how many commits to the store may be in flight at once
  */
-public record DaemonOptions(String node, Map<String, HostAndPort> peers, HostAndPort listen, HostAndPort http,
-                            HostAndPort health, Credentials tls, String store, int maxClients, int maxLine,
-                            int idleSeconds, int drainSeconds, int slots) {
+public record DaemonOptions(String node, String cluster, Map<String, HostAndPort> peers, HostAndPort listen,
+                            HostAndPort http, HostAndPort health, Credentials tls, String store, int maxClients,
+                            int maxLine, int idleSeconds, int drainSeconds, int slots) {
     /** All nodes of the cluster, in an order that is the same at each of them. */
-    List<String> nodes() {
+    public List<String> nodes() {
         Set<String> nodes = new TreeSet<>(peers.keySet());
         nodes.add(node);
         return List.copyOf(nodes);

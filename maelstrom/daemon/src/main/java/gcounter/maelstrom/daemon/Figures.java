@@ -43,7 +43,8 @@ public record Figures(String node, String store, boolean draining, boolean open,
         Map<String, Boolean> up = new TreeMap<>();
         peers.forEach((name, link) -> up.put(name, link.isUp()));
         SeqKv kv = flusher.store();
-        return new Figures(options.node(), options.store(), draining, flusher.isReady(), StoreWatch.problem(kv),
+        String storeProblem = StoreWatch.problem(kv, outbox.recentAdds());
+        return new Figures(options.node(), options.store(), draining, flusher.isReady(), storeProblem,
                 kv.waited(), kv.errors(), store.size(), totals, flusher.stats(), keyedAdds.repeated(),
                 outbox.lineOutcomes(), limits.connectedClients(), limits.budget().used(), limits.budget().limit(), up);
     }

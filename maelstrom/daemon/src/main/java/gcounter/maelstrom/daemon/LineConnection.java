@@ -25,18 +25,22 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
  * A connection that carries Maelstrom's messages, one per line, from any number of clients or from a peer. Plain
- * requests are scanned straight from the bytes, and Jackson parses the others. A line that is not a message closes the
- * connection. Runs on the connection's event loop.
+ * requests are scanned straight from the bytes, and Jackson parses the others. It also parses a sample of the plain
+ * ones, to find fields that the scanner ignores. A line that is not a message closes the connection. Runs on the
+ * connection's event loop.
  */
 final class LineConnection extends Connection implements LineSplitter.Receiver, RequestSink {
     private static final ObjectMapper JSON = ClientJson.mapper();
     private static final byte[] NOTHING = {};
+    private static final Set<String> ADD_FIELDS = Set.of("type", "msg_id", "delta", "key");
+    private static final Set<String> READ_FIELDS = Set.of("type", "msg_id", "fresh");
     private static final int SHOWN = 120;
     private static final int DNS_NAME = 2;
     /** How many client names a connection may cache without a permit. */
@@ -76,6 +80,9 @@ final class LineConnection extends Connection implements LineSplitter.Receiver, 
         if (!scanner.scan(bytes, offset, length) || scanner.type() == RequestScanner.Type.CAS_OK) {
             parse(bytes, offset, length);
         } else if (admitOrEnd()) {
+            if (handler.takeSample()) {
+                inspect(bytes, offset, length);
+            }
             if (scanner.type() == RequestScanner.Type.ADD) {
                 add(scanner.source(), scanner.messageId(), scanner.delta());
             } else {
@@ -84,9 +91,23 @@ final class LineConnection extends Connection implements LineSplitter.Receiver, 
         }
     }
 
+    /** Logs the fields of a plain request that the scanner has skipped. */
+    private void inspect(byte[] bytes, int offset, int length) {
+        try {
+            logIgnoredFields(JSON.readTree(bytes, offset, length).path("body"));
+        } catch (IOException e) {
+            // The line exceeds a limit of Jackson's, which does not apply to plain requests.
+        }
+    }
+
+    private void logIgnoredFields(JsonNode body) {
+        boolean isAdd = body.path("type").asText().equals("add");
+        logIgnored(ClientJson.otherFields(body, isAdd ? ADD_FIELDS : READ_FIELDS));
+    }
+
     @Override
     public int lines(byte[] bytes, int offset, int limit) {
-        if (ending || !admitOrEnd()) {
+        if (ending || handler.wantsSample() || !admitOrEnd()) {
             return offset;
         }
         return handler.shapes().scan(bytes, offset, limit, clients, this);
@@ -123,6 +144,11 @@ final class LineConnection extends Connection implements LineSplitter.Receiver, 
                 scanner = new RequestScanner(clients);
             }
         }
+        releaseBuffer();
+    }
+
+    /** The scanner refers to the bytes of its last line, which would keep the whole buffer of a read alive. */
+    private void releaseBuffer() {
         scanner.scan(NOTHING, 0, 0);
     }
 
@@ -167,9 +193,26 @@ final class LineConnection extends Connection implements LineSplitter.Receiver, 
                     end("gossip is for the cluster's nodes, and this connection is not that of '" + source + "'");
                 }
             }
-            case "ping" -> channel.writeAndFlush(memory().buffer(PeerLink.PONG.length).writeBytes(PeerLink.PONG));
+            case "ping" -> onPing(source, body.path("cluster"));
             default -> request(source, body);
         }
+    }
+
+    /**
+     * Refuses a node of another cluster, whose totals would otherwise count here. A peer pings before it gossips.
+     *
+     * @param cluster missing in the pings of clients, and of releases before 1.2.0
+     */
+    private void onPing(String source, JsonNode cluster) {
+        String own = handler.options().cluster();
+        if (cluster.isMissingNode() || cluster.asText().equals(own)) {
+            channel.writeAndFlush(memory().buffer(PeerLink.PONG.length).writeBytes(PeerLink.PONG));
+            return;
+        }
+        log.limited("cluster", "A node of another cluster was refused. Check --cluster and --peer on both.", "remote",
+                channel.remoteAddress(), "peer", source, "its_cluster", ClientJson.excerpt(cluster.asText()),
+                "cluster", own);
+        end(handler.options().node() + " belongs to the cluster '" + own + "'");
     }
 
     /**
@@ -208,8 +251,14 @@ final class LineConnection extends Connection implements LineSplitter.Receiver, 
             return;
         }
         switch (body.path("type").textValue()) {
-            case "add" -> handler.add(client, messageId, body.path("delta"), body.path("key"));
-            case "read" -> handler.read(client, messageId, body.path("fresh").asBoolean());
+            case "add" -> {
+                logIgnoredFields(body);
+                handler.add(client, messageId, body.path("delta"), body.path("key"), null);
+            }
+            case "read" -> {
+                logIgnoredFields(body);
+                handler.read(client, messageId, body.path("fresh").asBoolean());
+            }
             default -> handler.submitter().refuse(client, messageId, ErrorCode.NOT_SUPPORTED,
                     "unknown type " + ClientJson.excerpt(body.path("type"))
                             + ": clients may send \"add\" and \"read\"");

@@ -26,7 +26,7 @@ public final class Log {
 
     /** Writes at most one line of this kind in ten seconds. */
     public synchronized void limited(String kind, String event, Object... details) {
-        lines.limited(kind, text(event, details));
+        lines.limited(kind, () -> text(event, details));
     }
 
     private String text(String event, Object... details) {

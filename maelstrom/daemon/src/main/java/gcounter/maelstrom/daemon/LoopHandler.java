@@ -20,6 +20,8 @@ import java.util.function.BooleanSupplier;
 public final class LoopHandler {
     /** How long a new connection may take to send its first request. */
     private static final int FIRST_SECONDS = 5;
+    /** How many plain lines in each second are inspected for fields that the daemon ignores. */
+    private static final int SAMPLES = 50;
 
     private final EventLoop loop;
     private final Submitter submitter;
@@ -33,6 +35,7 @@ public final class LoopHandler {
     private final Set<Connection> peers = new LinkedHashSet<>();
     private final ShapeScanner shapes = new ShapeScanner();
     private boolean inBatch;
+    private int samplesLeft = SAMPLES;
     private volatile boolean draining;
 
     /**
@@ -47,7 +50,7 @@ public final class LoopHandler {
         this.options = options;
         this.limits = limits;
         this.hasRoomForKeys = hasRoomForKeys;
-        loop.scheduleWithFixedDelay(Watchdog.vital(this::closeSilent), 1, 1, TimeUnit.SECONDS);
+        loop.scheduleWithFixedDelay(Watchdog.vital(this::onSecond), 1, 1, TimeUnit.SECONDS);
     }
 
     /** Accepts requests. Their batch is published at the end of the loop's turn. */
@@ -60,8 +63,12 @@ public final class LoopHandler {
         return submitter;
     }
 
-    /** Submits an add from JSON, with its key if it has one, or refuses it with the reason. */
-    public void add(Client client, long messageId, JsonNode delta, JsonNode key) {
+    /**
+     * Submits an add from JSON, with its key if it has one, or refuses it with the reason.
+     *
+     * @param alias a second spelling of the key; null for none
+     */
+    public void add(Client client, long messageId, JsonNode delta, JsonNode key, String alias) {
         if (!ClientJson.isCount(delta)) {
             submitter().refuseDelta(client, messageId, delta.isMissingNode() ? "nothing" : ClientJson.excerpt(delta));
         } else if (key.isMissingNode()) {
@@ -74,7 +81,7 @@ public final class LoopHandler {
             submitter().refuse(client, messageId, ErrorCode.TEMPORARILY_UNAVAILABLE, "the store in memory has no room "
                     + "for more keys until older ones expire (--key-retention); nothing was added");
         } else {
-            submitter().addOnce(client, messageId, delta.longValue(), key.textValue());
+            submitter().addOnce(client, messageId, delta.longValue(), key.textValue(), alias);
         }
     }
 
@@ -104,6 +111,19 @@ public final class LoopHandler {
     /** The loop's connections share one, so that its memory does not grow with their number. */
     ShapeScanner shapes() {
         return shapes;
+    }
+
+    boolean wantsSample() {
+        return samplesLeft > 0;
+    }
+
+    /** Returns whether the next line is one of this second's sample. */
+    boolean takeSample() {
+        if (!wantsSample()) {
+            return false;
+        }
+        samplesLeft--;
+        return true;
     }
 
     ClientLimits limits() {
@@ -160,7 +180,8 @@ public final class LoopHandler {
         return draining;
     }
 
-    private void closeSilent() {
+    private void onSecond() {
+        samplesLeft = SAMPLES;
         closeSilent(unknown, FIRST_SECONDS);
         closeSilent(known, options.idleSeconds());
         closeSilent(peers, PeerLink.SILENCE);

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.daemon;
 
 import gcounter.node.wire.Client;
+import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
 import java.io.IOException;
@@ -19,6 +20,7 @@ final class NetworkOutbox implements Outbox {
     private final Map<String, PeerLink> peers;
     private final StreamOutbox encoder = new StreamOutbox(new ToCurrent());
     private final List<LineReplies> connections = new ArrayList<>();
+    private final RecentAdds recentAdds = new RecentAdds();
     // The replies in lines, counted for the metrics.
     private final Map<String, Long> errors = new TreeMap<>();
     private long adds;
@@ -43,6 +45,7 @@ final class NetworkOutbox implements Outbox {
 
     @Override
     public void addOk(Client client, long inReplyTo) {
+        recentAdds.onSuccess();
         if (client.origin() instanceof Exchange exchange) {
             exchange.addOk();
         } else {
@@ -63,6 +66,9 @@ final class NetworkOutbox implements Outbox {
 
     @Override
     public void error(Client client, long inReplyTo, int code, String text) {
+        if (code == ErrorCode.TIMED_OUT) {
+            recentAdds.onTimeOut();
+        }
         if (client.origin() instanceof Exchange exchange) {
             exchange.error(code, text);
         } else {
@@ -90,6 +96,10 @@ final class NetworkOutbox implements Outbox {
         current = null;
         connections.forEach(LineReplies::endTurn);
         connections.clear();
+    }
+
+    RecentAdds recentAdds() {
+        return recentAdds;
     }
 
     /** The number of replies in lines, by type, and for errors by code. */

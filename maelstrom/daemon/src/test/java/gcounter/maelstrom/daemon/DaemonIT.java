@@ -186,14 +186,42 @@ class DaemonIT {
     }
 
     @Test
+    void refusesAPeerOfAnotherClusterButNotOneThatNamesNone() throws Exception {
+        try (Daemons cluster = new Daemons(2)) {
+            cluster.start("n0", "old");
+            cluster.start("n1", "new");
+            while (!cluster.told.toString().contains("its_cluster=old")) {
+                Thread.sleep(20);
+            }
+            assertThat(cluster.told).noneMatch(line -> line.contains("There is a connection to a peer"));
+            try (Talker earlier = new Talker(cluster.address("n1"), "n1")) {
+                earlier.send("{\"src\":\"n0\",\"body\":{\"type\":\"ping\"}}\n");
+                assertThat(earlier.line()).contains("pong");
+            }
+        }
+    }
+
+    @Test
+    void logsAFieldThatItIgnores() throws Exception {
+        daemons.start("n0");
+        try (Talker talker = talker()) {
+            talker.ask("me", "{\"type\":\"add\",\"delta\":2,\"name\":\"visits\"");
+            assertThat(talker.read("me")).isEqualTo(2);
+        }
+        assertThat(daemons.told).anyMatch(line -> line.endsWith("ignored=name"));
+    }
+
+    @Test
     void anExceptionOfTheStoreEndsTheDaemon() throws Exception {
         Backend broken = (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(),
                 new Class<?>[] {Backend.class}, (proxy, method, arguments) -> {
                     throw new IllegalStateException("broken store");
                 });
         CompletableFuture<String> reason = new CompletableFuture<>();
-        Daemon daemon = new Daemon(new DaemonOptions("n0", Map.of(), null, null, null, null, "memory", 1, 256, 1, 0, 1),
-                waker -> broken, MemoryStore.SERVICE, new Log(line -> { }, "n0"), reason::complete);
+        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, null, null, "memory", 1, 256,
+                1, 0, 1);
+        Daemon daemon = new Daemon(options, waker -> broken, MemoryStore.SERVICE, new Log(line -> { }, "n0"),
+                reason::complete);
         daemon.start();
         assertThat(reason.get()).contains("thread loop", "broken store");
         daemon.stop();

@@ -67,9 +67,13 @@ public final class Daemons implements Closeable {
 
     /** Starts a daemon, which listens then. */
     public Daemon start(String node) throws IOException {
+        return start(node, "gcounter");
+    }
+
+    Daemon start(String node, String cluster) throws IOException {
         Map<String, HostAndPort> peers = new LinkedHashMap<>(addresses);
         HostAndPort own = peers.remove(node);
-        Daemon daemon = new Daemon(new DaemonOptions(node, peers, own, ANYWHERE, ANYWHERE, tls,
+        Daemon daemon = new Daemon(new DaemonOptions(node, cluster, peers, own, ANYWHERE, ANYWHERE, tls,
                 "memory", clients, 4096, idleSeconds, 0, 8),
                 store, MemoryStore.SERVICE, new Log(told::add, node),
                 reason -> told.add(node + ": " + reason));

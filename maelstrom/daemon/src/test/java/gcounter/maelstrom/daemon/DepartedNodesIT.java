@@ -25,8 +25,8 @@ class DepartedNodesIT {
 
     private static Daemon start(String node, EtcdMembers members) throws IOException {
         EtcdOptions etcd = new EtcdOptions(members.uris(), "gcounter/", Duration.ofSeconds(1), false);
-        DaemonOptions options = new DaemonOptions(node, Map.of(), ANYWHERE, ANYWHERE, null, null, "etcd", 10,
-                4096, 600, 0, 8);
+        DaemonOptions options = new DaemonOptions(node, "gcounter", Map.of(), ANYWHERE, ANYWHERE, null, null, "etcd",
+                10, 4096, 600, 0, 8);
         Daemon daemon = new Daemon(options,
                 waker -> new EtcdStore(etcd, waker, (kind, sentence) -> { }), "seq-kv", new Log(line -> { }, node),
                 reason -> { });

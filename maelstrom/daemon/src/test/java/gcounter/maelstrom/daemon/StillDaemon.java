@@ -45,7 +45,7 @@ public final class StillDaemon {
 
     /** @param most how many clients there may be */
     public StillDaemon(EventLoop loop, int most) {
-        options = new DaemonOptions("n0", Map.of(), null, null, null, null, "memory", most, 256, 60, 0, 8);
+        options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, null, null, "memory", most, 256, 60, 0, 8);
         store = new StoreLink(ImmediateEventExecutor.INSTANCE, "n0", waker -> store(), "lin-kv", intake::offer,
                 () -> { });
         outbox = new NetworkOutbox(store, Map.of());
@@ -57,7 +57,7 @@ public final class StillDaemon {
         limits = new ClientLimits(options, 512 << 20, 1);
         handler = new LoopHandler(loop, submitter, () -> { }, options, limits, store::hasRoomForKeys);
         watchdog = new Watchdog(List.of(handler), failures::add);
-        storeWatch = new StoreWatch(flusher.store(), new Log(logged::add, "n0"));
+        storeWatch = new StoreWatch(flusher.store(), outbox.recentAdds(), new Log(logged::add, "n0"));
     }
 
     /** Lets the watchdog probe, and wait for so many seconds, in which the flusher takes no turn. */

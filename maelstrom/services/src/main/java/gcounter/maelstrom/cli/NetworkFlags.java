@@ -56,9 +56,7 @@ final class NetworkFlags {
             OptionRules.require(!addresses.containsKey(name), flag + " has " + name + " twice");
             addresses.put(name, address(flag, text.substring(equals + 1)));
         }
-        if (!addresses.isEmpty()) {
-            OptionRules.nodes(null, List.copyOf(addresses.keySet()), List.of());
-        }
+        OptionRules.requireNodeNames(addresses.keySet());
         return addresses;
     }
 

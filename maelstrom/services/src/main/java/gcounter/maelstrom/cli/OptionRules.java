@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -95,16 +96,25 @@ public final class OptionRules {
         if (names.isEmpty()) {
             return DEFAULT_NODES;
         }
+        names.forEach(name -> requireName(name, !Names.isClient(name), "names that begin with a c belong to clients"));
+        requireNodeNames(names);
+        return List.copyOf(names);
+    }
+
+    /** Checks the names of nodes. Those of daemons may begin with a c, because no router looks at them. */
+    static void requireNodeNames(Collection<String> names) {
         for (String name : names) {
-            String wrong = "A node can't be named '" + name + "': ";
-            require(NODE_NAME.matcher(name).matches(), wrong + "use letters, digits, '_', '.', '-'");
-            require(!name.startsWith("c"), wrong + "names that begin with a c belong to clients");
-            require(!Names.isService(name), wrong + "that is a service");
+            requireName(name, NODE_NAME.matcher(name).matches(), "use letters, digits, '_', '.', '-'");
+            requireName(name, Names.clientNumber(name) == Names.NO_CLIENT, "a c with a number is a client's name");
+            requireName(name, !Names.isService(name), "that is a service");
         }
         require(names.size() <= MOST_NODES, names.size() + " nodes are too many: 1000 is the most");
         require(new HashSet<>(names).size() == names.size(),
                 "The nodes " + String.join(", ", names) + " do not all have different names");
-        return List.copyOf(names);
+    }
+
+    private static void requireName(String name, boolean condition, String otherwise) {
+        require(condition, "A node can't be named '" + name + "': " + otherwise);
     }
 
     /** The lines of a file that are not blank. */

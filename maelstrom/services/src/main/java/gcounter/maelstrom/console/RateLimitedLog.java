@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * A log that writes each kind of line at most once in ten seconds, with the number of lines that it suppressed. One
@@ -33,12 +34,18 @@ public final class RateLimitedLog {
 
     /** Writes a line, unless one of this kind was written in the last ten seconds. */
     public void limited(String kind, String sentence) {
+        limited(kind, () -> sentence);
+    }
+
+    /** Does the same, and makes the line only if it is written. */
+    public void limited(String kind, Supplier<String> line) {
         long now = clock.getAsLong();
         Kind known = kinds.computeIfAbsent(kind, k -> new Kind(now - INTERVAL));
         if (now - known.written < INTERVAL) {
             known.suppressed++;
             return;
         }
+        String sentence = line.get();
         out.accept(known.suppressed == 0 ? sentence
                 : sentence + " (And " + known.suppressed + " more of this kind before.)");
         known.written = now;

@@ -76,10 +76,12 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
                 });
     }
 
-    /** Only an answer ends the back-off, because a node rejects a certificate after the handshake. */
+    /** Only an answer ends the back-off, because a node rejects a certificate or a peer after the handshake. */
     private void onLine(byte[] bytes, int offset, int length) {
-        pauseMillis = FIRST_PAUSE_MILLIS;
         line(bytes, offset, length);
+        if (problem.isEmpty()) {
+            pauseMillis = FIRST_PAUSE_MILLIS;
+        }
     }
 
     private void again(String reason) {

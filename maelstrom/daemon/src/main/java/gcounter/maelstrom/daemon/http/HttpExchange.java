@@ -1,14 +1,17 @@
 package gcounter.maelstrom.daemon.http;
 
 import gcounter.maelstrom.daemon.Exchange;
+import gcounter.node.keyed.KeyedAdds;
 import java.util.function.Function;
 
 /**
  * Turns the flusher's replies into responses, and passes them to an {@link HttpRequestHandler}. The core refers to it
  * long after the connection has closed, so it lets go of the handler then. Flusher thread.
  */
-final class HttpExchange implements Exchange {
+final class HttpExchange implements Exchange, KeyedAdds.RepeatListener {
     private volatile HttpRequestHandler handler;
+    /** Whether the next reply is that to a repeat. */
+    private boolean isRepeat;
 
     HttpExchange(HttpRequestHandler handler) {
         this.handler = handler;
@@ -20,8 +23,15 @@ final class HttpExchange implements Exchange {
     }
 
     @Override
+    public void onRepeat() {
+        isRepeat = true;
+    }
+
+    @Override
     public void addOk() {
-        reply(request -> Response.json("{\"added\":" + request.delta() + '}'));
+        Response.Mark mark = isRepeat ? Response.Mark.REPEAT : Response.Mark.NONE;
+        isRepeat = false;
+        reply(request -> Response.json("{\"added\":" + request.delta() + '}', mark));
     }
 
     @Override

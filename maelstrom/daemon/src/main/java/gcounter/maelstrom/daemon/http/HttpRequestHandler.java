@@ -98,8 +98,9 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpRequest> 
         } else if (isForMonitors && pages.isStalled().getAsBoolean()) {
             respond(Problem.STALLED.response());
         } else {
+            connection.logIgnored(request.ignored());
             switch (request.route()) {
-                case ADD -> handler.add(client, 0, request.delta(), request.key());
+                case ADD -> handler.add(client, 0, request.delta(), request.key(), request.alias());
                 case COUNTER -> handler.read(client, 0, request.fresh());
                 case HEALTH -> respond(Pages.ALIVE);
                 default -> requestPage();

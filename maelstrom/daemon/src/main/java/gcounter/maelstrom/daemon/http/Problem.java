@@ -49,6 +49,6 @@ record Problem(HttpResponseStatus status, String detail, boolean rejectsCoding) 
     Response response() {
         String json = "{\"type\":\"about:blank\",\"title\":" + Outbox.quote(status.reasonPhrase()) + ",\"status\":"
                 + status.code() + ",\"detail\":" + Outbox.quote(detail) + '}';
-        return new Response(status, PROBLEM, json, rejectsCoding);
+        return new Response(status, PROBLEM, json, rejectsCoding ? Response.Mark.REJECTS_CODING : Response.Mark.NONE);
     }
 }

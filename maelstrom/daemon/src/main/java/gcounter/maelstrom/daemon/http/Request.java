@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.base.Splitter;
 import gcounter.maelstrom.daemon.ClientJson;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -25,6 +26,7 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.codec.http2.HttpConversionUtil;
 import io.netty.util.AsciiString;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,20 +39,30 @@ import java.util.stream.Collectors;
  * @param fresh   whether a read is to be fresh
  * @param delta   what to add, unchecked
  * @param key     of the add, unchecked; missing where there is none
+ * @param alias   a second spelling of the key; null for none
+ * @param ignored the names of its fields and parameters that mean nothing
  * @param problem the reason to refuse it; null if there is none so far
  */
-record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, JsonNode key, Problem problem) {
+record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, JsonNode key, String alias,
+               List<String> ignored, Problem problem) {
     private static final ObjectMapper JSON = ClientJson.mapper()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
     private static final AsciiString IDEMPOTENCY_KEY = AsciiString.cached("idempotency-key");
+    private static final Set<String> ADD_FIELDS = Set.of("delta", "key");
+    private static final String READ = "read";
 
-    private Request(HttpRequest message, Route route, boolean fresh, Problem problem) {
-        this(message, route, fresh, MissingNode.getInstance(), MissingNode.getInstance(), problem);
+    private Request(HttpRequest message, Route route, boolean fresh, List<String> ignored, Problem problem) {
+        this(message, route, fresh, MissingNode.getInstance(), MissingNode.getInstance(), null, ignored, problem);
+    }
+
+    /** @param problem null for a request without arguments */
+    private Request(HttpRequest message, Route route, Problem problem) {
+        this(message, route, false, List.of(), problem);
     }
 
     private static Request refused(HttpRequest message, Route route, HttpResponseStatus status, String why) {
-        return new Request(message, route, false, new Problem(status, why));
+        return new Request(message, route, new Problem(status, why));
     }
 
     /**
@@ -64,7 +76,7 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
         Route route = known != null && routes.contains(known) ? known : null;
         String method = message.method().name();
         if (message.decoderResult().isFailure()) {
-            return new Request(message, route, false, broken(message.decoderResult().cause()));
+            return new Request(message, route, broken(message.decoderResult().cause()));
         }
         int hosts = message.headers().getAll(HttpHeaderNames.HOST).size();
         if (hosts != 1 && message.protocolVersion().equals(HttpVersion.HTTP_1_1)
@@ -83,12 +95,12 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
                     route.path() + " takes " + route.allowed() + ", not " + excerpt(method));
         }
         if (route == Route.ADD) {
-            return add((FullHttpRequest) message);
+            return add((FullHttpRequest) message, uri);
         }
         if (route == Route.COUNTER && query >= 0) {
             return read(message, uri);
         }
-        return new Request(message, route, false, null);
+        return new Request(message, route, null);
     }
 
     /** The path and the query. A client may put a scheme and a host before them, as it does for a proxy. */
@@ -118,18 +130,31 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
     private static Request read(HttpRequest message, String uri) {
         List<String> how;
         try {
-            how = new QueryStringDecoder(uri).parameters().getOrDefault("read", List.of("view"));
+            how = new QueryStringDecoder(uri).parameters().getOrDefault(READ, List.of("view"));
         } catch (IllegalArgumentException e) {
             return refused(message, Route.COUNTER, HttpResponseStatus.BAD_REQUEST,
                     "the query has a % without two hexadecimal digits: " + excerpt(uri));
         }
         boolean fresh = how.equals(List.of("fresh"));
-        return fresh || how.equals(List.of("view")) ? new Request(message, Route.COUNTER, fresh, null)
-                : refused(message, Route.COUNTER, HttpResponseStatus.BAD_REQUEST,
-                        "read is to be fresh or view, not " + excerpt(String.join(", ", how)));
+        if (!fresh && !how.equals(List.of("view"))) {
+            return refused(message, Route.COUNTER, HttpResponseStatus.BAD_REQUEST,
+                    "read is to be fresh or view, not " + excerpt(String.join(", ", how)));
+        }
+        List<String> ignored = parameters(uri).stream().filter(name -> !name.equals(READ)).toList();
+        return new Request(message, Route.COUNTER, fresh, ignored, null);
     }
 
-    private static Request add(FullHttpRequest message) {
+    /** The names in the query. They are not decoded, so that a malformed query does not fail an add. */
+    private static List<String> parameters(String uri) {
+        int query = uri.indexOf('?');
+        if (query < 0) {
+            return List.of();
+        }
+        return Splitter.on('&').omitEmptyStrings().splitToStream(uri.substring(query + 1))
+                .map(parameter -> parameter.split("=", 2)[0]).toList();
+    }
+
+    private static Request add(FullHttpRequest message, String uri) {
         String type = message.headers().get(HttpHeaderNames.CONTENT_TYPE);
         if (type != null && !AsciiString.contentEqualsIgnoreCase(HttpUtil.getMimeType(type),
                 HttpHeaderValues.APPLICATION_JSON)) {
@@ -144,14 +169,13 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
         String coding = message.headers().get(HttpHeaderNames.CONTENT_ENCODING);
         if (coding != null && !HttpHeaderValues.IDENTITY.contentEqualsIgnoreCase(coding)) {
             String why = "the body is compressed (Content-Encoding: " + excerpt(coding) + "): send it as it is";
-            return new Request(message, Route.ADD, false, Problem.ofCoding(why));
+            return new Request(message, Route.ADD, Problem.ofCoding(why));
         }
         List<String> keys = message.headers().getAll(IDEMPOTENCY_KEY).stream().distinct().toList();
         if (keys.size() > 1) {
             return refused(message, Route.ADD, HttpResponseStatus.BAD_REQUEST,
                     "there are " + keys.size() + " different Idempotency-Key headers; nothing was added");
         }
-        JsonNode inHeader = keys.isEmpty() ? MissingNode.getInstance() : keyIn(keys.get(0));
         JsonNode body;
         try {
             body = json(message.content());
@@ -164,18 +188,18 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
             return refused(message, Route.ADD, HttpResponseStatus.BAD_REQUEST,
                     "the body has to be a JSON object such as {\"delta\":3}; nothing was added");
         }
-        if (!inHeader.isMissingNode() && !inBody.isMissingNode() && !inHeader.equals(inBody)) {
+        List<String> ignored = new ArrayList<>(parameters(uri));
+        ignored.addAll(ClientJson.otherFields(body, ADD_FIELDS));
+        if (keys.isEmpty()) {
+            return new Request(message, Route.ADD, false, body.path("delta"), inBody, null, ignored, null);
+        }
+        IdempotencyKey inHeader = IdempotencyKey.of(keys.get(0));
+        if (!inBody.isMissingNode() && !inHeader.matches(inBody)) {
             return refused(message, Route.ADD, HttpResponseStatus.BAD_REQUEST,
                     "the Idempotency-Key and the body's \"key\" are not the same; nothing was added");
         }
-        return new Request(message, Route.ADD, false, body.path("delta"), inHeader.isMissingNode() ? inBody : inHeader,
-                null);
-    }
-
-    /** The key, without its optional quotation marks. */
-    private static JsonNode keyIn(String header) {
-        boolean quoted = header.length() > 1 && header.startsWith("\"") && header.endsWith("\"");
-        return TextNode.valueOf(quoted ? header.substring(1, header.length() - 1) : header);
+        return new Request(message, Route.ADD, false, body.path("delta"), TextNode.valueOf(inHeader.key()),
+                inHeader.alias(), ignored, null);
     }
 
     /** The body; missing when it is not JSON. */

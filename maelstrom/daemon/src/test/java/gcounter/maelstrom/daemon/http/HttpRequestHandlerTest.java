@@ -9,7 +9,13 @@ import gcounter.maelstrom.daemon.http.StillServer.Answer;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +63,47 @@ class HttpRequestHandlerTest {
                 + add("{}", JSON, "Content-Encoding: gzip\r\n"));
         assertThat(server.turn().answers()).allMatch(answer -> answer.status() == 415)
                 .extracting(Answer::acceptEncoding).containsExactly(null, null, "identity");
+    }
+
+    @Test
+    void marksTheRepeatOfAQuotedKeyInAnySpelling() throws IOException {
+        String quoted = add("{\"delta\":3}", "Idempotency-Key: \"a\\\"b\"\r\n");
+        String plain = add("{\"delta\":3,\"key\":\"a\\\"b\"}");
+        String asReleased = add("{\"delta\":3}", "Idempotency-Key: a\\\"b\r\n");
+        server.send(quoted + plain + asReleased);
+        server.send(asReleased.replace("Key: a", "Key: z") + quoted.replace("Key: \"a", "Key: \"z"));
+        assertThat(server.turn().answers()).allMatch(answer -> answer.status() == 200).extracting(Answer::replayed)
+                .containsExactly(null, "true", "true", null, "true");
+        assertThat(server.send(get("/v1/counter")).turn().answer().body()).isEqualTo("{\"value\":6}");
+    }
+
+    @Test
+    void isNotReadyWhileMostAddsTimeOut() throws IOException {
+        server.daemon.silence(true);
+        for (int i = 0; i < 3; i++) {
+            server.send(add("{\"delta\":1}")).turn().daemon.pass(4_001);
+            assertThat(server.turn().answer().status()).isEqualTo(504);
+        }
+        server.daemon.silence(false);
+        server.daemon.pass(600);
+        assertThat(server.send(get("/readyz")).turn().answer().body()).contains("503", "3 requests have timed out");
+        server.send(add("{\"delta\":1}").repeat(3) + get("/readyz"));
+        assertThat(server.turn().answers()).extracting(Answer::status).containsExactly(200, 200, 200, 200);
+    }
+
+    @Test
+    void theManualListsEveryMetric() throws IOException {
+        server.send(add("{\"delta\":1}")).turn().answer();
+        String page = Files.readString(Path.of("doc/monitoring.md"));
+        String metrics = server.send(get("/metrics")).turn().answer().body();
+        Set<String> served = matches("# TYPE (\\w+)", metrics);
+        served.add("counterd_peer_up"); // this daemon has no peers
+        assertThat(matches("`(counterd_\\w+)", page)).isEqualTo(served);
+    }
+
+    private static Set<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Test

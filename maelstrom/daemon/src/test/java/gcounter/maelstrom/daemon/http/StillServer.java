@@ -74,7 +74,8 @@ final class StillServer implements AutoCloseable {
         while ((response = decoder.readInbound()) != null) {
             answers.add(new Answer(response.status().code(), response.headers().get("content-type"),
                     response.headers().get("retry-after"), response.headers().get("allow"),
-                    response.headers().get("accept-encoding"), response.content().toString(StandardCharsets.UTF_8)));
+                    response.headers().get("accept-encoding"), response.headers().get("idempotent-replayed"),
+                    response.content().toString(StandardCharsets.UTF_8)));
             response.release();
         }
         decoder.finishAndReleaseAll();
@@ -96,7 +97,8 @@ final class StillServer implements AutoCloseable {
     }
 
     /** A response. Absent headers are null. */
-    record Answer(int status, String type, String retryAfter, String allow, String acceptEncoding, String body) {
+    record Answer(int status, String type, String retryAfter, String allow, String acceptEncoding, String replayed,
+                  String body) {
         JsonNode json() throws IOException {
             return new ObjectMapper().readTree(body);
         }
