@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLongFieldUpdater;
  * neighbours. HotSpot lays out fields of the same size in the order of their declaration, those of a superclass first.
  */
 @SuppressWarnings("unused") // the padding is never read
-class PaddedCount {
+abstract class PaddedCount {
     /** A {@code VarHandle} would give a cold node more to link and to compile. */
     private static final AtomicLongFieldUpdater<PaddedCount> COUNT =
             AtomicLongFieldUpdater.newUpdater(PaddedCount.class, "count");
