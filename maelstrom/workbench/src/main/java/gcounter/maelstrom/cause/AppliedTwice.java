@@ -3,11 +3,11 @@ package gcounter.maelstrom.cause;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import gcounter.maelstrom.cause.trace.Call;
-import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.PeerField;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.workload.Operation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,13 +20,14 @@ import java.util.stream.Stream;
 
 /** Evidence that a read is high because a delta reached the store or a peer twice. */
 final class AppliedTwice {
-    private static final String KIND = "applied-twice";
-
     private AppliedTwice() {
     }
 
     /** Finds two writes for one add, at a node whose writes add more than it acknowledged. */
     static Optional<Cause> inStore(Trace trace, WrongRead read) {
+        if (!read.isWithin(trace.store())) {
+            return Optional.empty();
+        }
         return Cause.clearest(trace.nodes().stream()
                 .filter(node -> trace.store().addedBy(node) > trace.acknowledgedSum(node, Long.MAX_VALUE))
                 .flatMap(node -> trace.addsAt(node).stream())
@@ -41,22 +42,14 @@ final class AppliedTwice {
             return Optional.empty();
         }
         Packet first = writes.get(0).request();
-        List<Step> steps = new ArrayList<>(List.of(Step.of(add.request(), "operation " + add.row()),
-                Step.of(first, "applied"), Step.of(writes.get(1).request(), "applied again"), read.step()));
-        first.replies().stream().limit(2).map(AppliedTwice::arrival).forEach(steps::add);
-        Cause cause = new Cause(KIND, add.node() + " wrote one delta to " + first.dest() + " twice", steps,
+        List<Step> steps = new ArrayList<>(List.of(Steps.of(add.request(), "operation " + add.row()),
+                Steps.of(first, "applied"), Steps.of(writes.get(1).request(), "applied again"), read.step()));
+        first.replies().stream().limit(2).map(Steps::ofArrival).forEach(steps::add);
+        String finding = add.node() + " wrote one delta to " + first.dest() + " twice";
+        Cause cause = new Cause(CauseKind.APPLIED_TWICE, finding, steps,
                 "A CAS may have been applied even if its reply is lost or an error. Let each node write its whole "
                 + "total to a key of its own, so that a retry is harmless.");
         return Optional.of(cause.ambiguousIf(trace.hasTwin(add)));
-    }
-
-    /** The order of arrival matters, because the error for a duplicate may overtake the first reply. */
-    private static Step arrival(Packet reply) {
-        if (!reply.isDelivered()) {
-            return Step.of(reply);
-        }
-        String note = reply.type().equals("error") ? "arrives, for a duplicate of the CAS" : "arrives";
-        return Step.of(new Delivery(reply.message().received().get(0), reply), note);
     }
 
     /** Finds deltas that a node received more often than their sender did, and that add up to the read's error. */
@@ -110,10 +103,11 @@ final class AppliedTwice {
     }
 
     private static Cause cause(List<PeerField.Value> pair, String note, long surplus, WrongRead read) {
-        List<Step> steps = List.of(Step.of(pair.get(0).delivery(), "arrives"), Step.of(pair.get(1).delivery(), note),
+        List<Step> steps = List.of(Steps.of(pair.get(0).delivery(), "arrives"), Steps.of(pair.get(1).delivery(), note),
                 read.step());
         String finding = pair.get(0).packet().dest() + " received a delta twice. All repeated deltas come to "
                 + surplus + ", which fits the excess of the read";
-        return new Cause(KIND, finding, steps, "Send each node's total instead of deltas, and merge by maximum.");
+        return new Cause(CauseKind.APPLIED_TWICE, finding, steps,
+                "Send each node's total instead of deltas, and merge by maximum.");
     }
 }

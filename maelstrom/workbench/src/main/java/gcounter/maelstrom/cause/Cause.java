@@ -1,9 +1,10 @@
 package gcounter.maelstrom.cause;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import gcounter.maelstrom.cause.trace.Call;
 import gcounter.maelstrom.console.Text;
+import gcounter.maelstrom.results.CauseResult;
+import gcounter.maelstrom.results.CauseResult.NextTest;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,34 +13,23 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The cause of a verdict, as stored in the results. Immutable.
+ * A cause during the search. {@link CauseResult} describes the components. Immutable.
  *
- * @param kind      the name of the evidence, such as {@code stale-answer}
- * @param finding   the fact that the steps show, as a sentence without a full stop
- * @param steps     at most six, so that the text has at most a dozen lines
- * @param advice    what to change or to try
- * @param ambiguous whether the steps fit the symptom, but other messages might fit as well
- * @param operation the operation that went wrong, or null
- * @param next      a test that would show more, or null
+ * @param steps at most six, so that the text has at most a dozen lines
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public record Cause(String kind, String finding, List<Step> steps, String advice, boolean ambiguous, Integer operation,
-                    NextTest next) {
+record Cause(CauseKind kind, String finding, List<Step> steps, String advice, boolean ambiguous, Integer operation,
+             NextTest next) {
     private static final int WIDTH = 80;
     private static final int LINES_PER_PARAGRAPH = 2;
     private static final double MICROS = 1e6;
     /** A search ends after this many ambiguous findings, because a busy test has thousands. */
     private static final int MAX_AMBIGUOUS = 50;
 
-    /** A command, and the line that introduces it. */
-    public record NextTest(String reason, String command) {
+    Cause {
+        steps = steps.stream().distinct().sorted(Steps.ORDER).toList();
     }
 
-    public Cause {
-        steps = steps.stream().distinct().sorted(Step.ORDER).toList();
-    }
-
-    Cause(String kind, String finding, List<Step> steps, String advice) {
+    Cause(CauseKind kind, String finding, List<Step> steps, String advice) {
         this(kind, finding, steps, advice, false, null, null);
     }
 
@@ -59,13 +49,20 @@ public record Cause(String kind, String finding, List<Step> steps, String advice
         return new Cause(kind, finding, steps, advice, ambiguous, call.row(), next);
     }
 
+    Cause withAdvice(String other) {
+        return new Cause(kind, finding, steps, other, ambiguous, operation, next);
+    }
+
     Cause withNextTest(String reason, String command) {
         return new Cause(kind, finding, steps, advice, ambiguous, operation, new NextTest(reason, command));
     }
 
+    CauseResult result() {
+        return new CauseResult(kind.toString(), finding, steps, advice, ambiguous, operation, next, lines());
+    }
+
     /** The text for the summary and the report. */
-    @JsonProperty
-    public List<String> lines() {
+    private List<String> lines() {
         String opening = ambiguous ? "A possible cause: " : "";
         String closing = steps.isEmpty() ? "." : ":";
         List<String> lines = new ArrayList<>(Text.wrap(opening + finding + closing, WIDTH, LINES_PER_PARAGRAPH));
@@ -77,8 +74,8 @@ public record Cause(String kind, String finding, List<Step> steps, String advice
         }
         lines.addAll(Text.wrap(advice, WIDTH, LINES_PER_PARAGRAPH));
         if (next != null) {
-            lines.add(next.reason);
-            lines.add("  " + next.command);
+            lines.add(next.reason());
+            lines.add("  " + next.command());
         }
         return lines;
     }

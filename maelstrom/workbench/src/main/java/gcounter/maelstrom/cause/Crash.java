@@ -5,6 +5,7 @@ import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.cluster.net.Names;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,17 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Evidence on a node that crashed: a repeated message that it did not outlive, or else its last messages. */
+/** Evidence on a node that crashed: a repeated message that it did not outlive, a fault, or its last messages. */
 final class Crash {
     private static final int LAST_MESSAGES = 4;
 
     private Crash() {
     }
 
-    /** @param time when the workbench noticed the crash */
-    static Cause explain(Trace trace, String node, long time) {
-        Step crash = Step.event(time, node, "has failed");
-        List<Delivery> deliveries = trace.receivedBy(node, time);
+    /** @param crash the moment at which the workbench noticed it */
+    static Cause explain(Trace trace, Step crash) {
+        String node = crash.who();
+        List<Delivery> deliveries = trace.receivedBy(node, crash.time());
         // The node reads its input in order, so it outlived everything before the last request that it answered.
         int lastAnswered = -1;
         for (int i = 0; i < deliveries.size(); i++) {
@@ -45,22 +46,23 @@ final class Crash {
                 return cause.ambiguousIf(!outlivedTypes.isEmpty());
             }
         }
-        return lastMessages(trace, node, crash);
+        return LastFault.beforeCrash(trace, crash).orElseGet(() -> lastMessages(trace, node, crash));
     }
 
     private static Cause secondReply(Delivery first, Delivery second, Step crash) {
-        List<Step> steps = List.of(Step.of(first.packet().request()), Step.of(first, "the first reply"),
-                Step.of(second, "the second reply"), crash);
-        return new Cause("crash-on-duplicate", crash.who() + " failed after it got a second reply to one request",
-                steps, "The network may duplicate messages. Ignore a reply that nothing waits for.");
+        List<Step> steps = List.of(Steps.of(first.packet().request()), Steps.of(first, "the first reply"),
+                Steps.of(second, "the second reply"), crash);
+        String finding = crash.who() + " failed after it got a second reply to one request";
+        return new Cause(CauseKind.CRASH_ON_DUPLICATE, finding, steps,
+                "The network may duplicate messages. Ignore a reply that nothing waits for.");
     }
 
     private static Cause lastMessages(Trace trace, String node, Step crash) {
         List<Step> steps = new ArrayList<>(List.of(crash));
         Lists.reverse(trace.packets()).stream()
                 .filter(packet -> packet.src().equals(node) || packet.dest().equals(node))
-                .limit(LAST_MESSAGES).map(Step::of).forEach(steps::add);
-        return new Cause(Unexplained.KIND, "No message shows a known cause. These are the last ones of " + node, steps,
-                "Look at its stderr, in node-logs/" + node + ".log.");
+                .limit(LAST_MESSAGES).map(Steps::of).forEach(steps::add);
+        return new Cause(CauseKind.UNKNOWN, "No message shows a known cause. These are the last ones of " + node, steps,
+                Unexplained.whereToLook(node));
     }
 }

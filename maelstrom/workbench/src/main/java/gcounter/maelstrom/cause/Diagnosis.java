@@ -1,27 +1,39 @@
 package gcounter.maelstrom.cause;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.Call;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.check.Check;
+import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.results.CauseResult;
+import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.maelstrom.results.NodesResult;
+import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.History;
+import gcounter.maelstrom.workload.Operation;
+import gcounter.maelstrom.workload.Outcome;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Picks the symptom that decided a verdict, and searches the journal for its cause. */
+/**
+ * Searches the journal for the cause of the symptom that a verdict names. A node may have several mistakes, so evidence
+ * on another symptom does not count.
+ */
 public final class Diagnosis {
     /** Damage in the store comes first, because it makes a read wrong however the node reads. */
-    private static final List<Evidence> OF_LOW_READS = List.of(FailedCas::find, Overwrite::find, StaleAnswer::find,
-            UnreachablePeer::find, Restart::find, LateGossip::find, LostGossip::find);
-    private static final List<Evidence> OF_HIGH_READS = List.of(AppliedTwice::inStore, AppliedTwice::atPeer);
-    private static final int MAX_TIMEOUTS = 20;
-    private static final double MICROS = 1e6;
+    private static final List<Evidence> OF_LOW_READS = List.of(EarlyAck::find, FailedCas::find, Overwrite::find,
+            StaleAnswer::find, UnreachablePeer::find, Restart::find, LateGossip::find, LostGossip::find);
+    private static final List<Evidence> OF_HIGH_READS =
+            List.of(ErrorButApplied::find, AppliedTwice::inStore, AppliedTwice::atPeer);
+    private static final int MAX_FAILURES = 20;
 
-    private final JsonNode results;
+    private final TestResults results;
     private final Trace trace;
     private final String command;
 
@@ -32,92 +44,133 @@ public final class Diagnosis {
     }
 
     /**
-     * @param results  the content of {@code results.json}, for a test that is not valid or has no verdict
+     * @param results  those of a test that is not valid or has no verdict
      * @param messages the journal
      * @param command  the command line of the test
      */
-    public Diagnosis(JsonNode results, History history, List<TimedMessage> messages, String command) {
+    public Diagnosis(TestResults results, History history, List<TimedMessage> messages, String command) {
         this.results = results;
         this.trace = new Trace(results, history, messages);
         this.command = command;
     }
 
     /** The cause, or the known facts. Empty if there is nothing to add to the verdict. */
-    public Optional<Cause> cause() {
-        JsonNode nodes = results.path("nodes");
-        if (nodes.has("crash")) {
-            return Optional.of(ofCrash(nodes.path("crash")));
-        }
-        if (nodes.has("no-longer-heard")) {
-            return SecondReply.find(trace); // the journal lacks the node's later messages, so other evidence misleads
-        }
-        List<WrongRead> reads = WrongRead.allOf(results.path("workload"), trace);
-        if (!reads.isEmpty()) {
-            return Optional.of(ofWrongReads(reads));
-        }
-        if (results.at("/workload/second-replies/violation-count").asLong() > 0) {
-            return SecondReply.find(trace).or(this::ofMissingJournal);
-        }
-        return ofTimeouts();
+    public Optional<CauseResult> cause() {
+        return search().map(Cause::result);
     }
 
-    private Cause ofCrash(JsonNode crash) {
-        long time = Math.round(crash.path("seconds").asDouble() * MICROS);
-        return ofMissingJournal().orElseGet(() -> Crash.explain(trace, crash.path("node").asText(), time));
+    /** Follows the order in which the checks decide a verdict. */
+    private Optional<Cause> search() {
+        if (results.nodes().crash() != null) {
+            return Optional.of(ofCrash(results.nodes().crash()));
+        }
+        if (results.nodes().noLongerHeard() != null) {
+            return SecondReply.toInit(trace); // the journal lacks the node's later messages, so other evidence misleads
+        }
+        WorkloadResult workload = results.workload();
+        List<WrongRead> named = WrongRead.named(workload, trace);
+        if (!named.isEmpty()) {
+            return Optional.of(ofWrongRead(named));
+        }
+        Optional<Check> broken = workload.firstBroken();
+        if (broken.isEmpty()) {
+            return ofFailures(decisiveFailures().limit(MAX_FAILURES).toList());
+        }
+        return switch (broken.get()) {
+            case SECOND_REPLIES -> SecondReply.find(trace).or(this::ofMissingJournal);
+            case LATE_REPLIES -> ofFailures(List.of(trace.call(workload.firstViolation().orElseThrow().operation())));
+            default -> Optional.empty();
+        };
     }
 
-    private Cause ofWrongReads(List<WrongRead> reads) {
-        Stream<WrongRead> recorded = reads.stream().filter(read -> read.call().isAcknowledged());
-        Optional<Cause> found = Cause.clearest(recorded.map(read -> ofRead(read, reads.get(0))));
+    private Cause ofCrash(NodesResult.Crash crash) {
+        Step failure = Steps.event(Trace.micros(crash.seconds()), crash.node(), "has failed");
+        if (isJournalWhole()) {
+            return Crash.explain(trace, failure);
+        }
+        return LastFault.beforeUnrecordedCrash(trace, failure).map(this::askForJournal).or(this::ofMissingJournal)
+                .orElseThrow();
+    }
+
+    /** @param named the read that the verdict names, as too low, too high, or both */
+    private Cause ofWrongRead(List<WrongRead> named) {
+        WrongRead read = named.get(0);
+        if (!read.call().isAcknowledged()) {
+            return askForJournal(withOtherRead(Unexplained.describe(trace, read, false)));
+        }
+        Optional<Cause> found = Cause.clearest(named.stream().map(this::ofRead));
         if (found.isPresent() && !found.get().ambiguous()) {
             return found.get();
         }
-        boolean searched = reads.get(0).call().isAcknowledged();
-        Cause cause = found.orElseGet(() -> Unexplained.describe(trace, reads, searched));
-        if (!searched) {
-            return askForJournal(cause);
-        }
-        if (results.at("/test/deltas").asText().equals("large")) {
+        Cause cause = found.orElseGet(() -> withOtherRead(Unexplained.describe(trace, read, true)));
+        if (results.test().deltas().equals("large")) {
             return cause;
         }
         return cause.withNextTest("Deltas of 0 to 4 are ambiguous. Large ones tell the adds apart:",
                 new Rerun(command, results).set("--deltas", "large").command());
     }
 
-    /** @param named the read that the verdict names */
-    private Optional<Cause> ofRead(WrongRead read, WrongRead named) {
+    private Optional<Cause> ofRead(WrongRead read) {
         List<Evidence> kinds = read.isLow() ? OF_LOW_READS : OF_HIGH_READS;
-        Optional<Cause> found = Cause.clearest(kinds.stream().map(kind -> kind.find(trace, read)));
-        if (named.isFinal() && !read.isFinal()) { // a mere suspicion about an earlier read says little about this one
-            found = found.filter(cause -> !cause.ambiguous());
-        }
-        return found.map(cause -> cause.about(read.call()));
+        return Cause.clearest(kinds.stream().map(kind -> kind.find(trace, read)))
+                .map(cause -> cause.about(read.call()));
     }
 
-    private Optional<Cause> ofTimeouts() {
-        History history = trace.history();
-        List<Call> timedOut = IntStream.range(0, history.size()).filter(row -> history.code(row) == History.TIMED_OUT)
-                .limit(MAX_TIMEOUTS).mapToObj(trace::call).toList();
-        if (timedOut.isEmpty() || results.path("faults").isEmpty() || results.path("nodes").has("flood")) {
-            return Optional.empty();
+    /** Mentions another wrong read that has a clear cause, in place of the general advice. */
+    private Cause withOtherRead(Cause unexplained) {
+        return WrongRead.allOf(results.workload(), trace).stream().filter(read -> read.call().isAcknowledged())
+                .flatMap(read -> ofRead(read).stream()).filter(cause -> !cause.ambiguous()).findFirst()
+                .map(other -> unexplained.withAdvice("Read " + other.operation() + " is wrong too, and its cause is "
+                        + other.kind() + ": " + other.finding() + "."))
+                .orElse(unexplained);
+    }
+
+    /** The operations whose failure decided the verdict, the earliest first. */
+    private Stream<Call> decisiveFailures() {
+        Stream<Call> failures = trace.allCalls().filter(call -> call.outcome() != Outcome.OK);
+        if (results.stats().valid() == Verdict.INVALID) {
+            return failures.filter(call -> results.stats().byF().get(call.operation().label()).okCount() == 0);
         }
-        List<Call> recorded = timedOut.stream().filter(this::isRecordedToItsEnd).toList();
-        return NoTimeout.find(trace, recorded).or(this::ofMissingJournal);
+        if (results.availability().valid() == Verdict.INVALID) {
+            return failures;
+        }
+        if (List.of().equals(results.workload().finalReads())) { // a node may have got stuck long before them
+            Map<String, Integer> lastRead = new HashMap<>();
+            trace.allCalls().filter(call -> call.operation() == Operation.READ && call.outcome() == Outcome.OK)
+                    .forEach(read -> lastRead.put(read.node(), read.row()));
+            return failures.filter(call -> call.row() > lastRead.getOrDefault(call.node(), -1));
+        }
+        return failures.filter(call -> call.operation() == Operation.ADD);
+    }
+
+    private Optional<Cause> ofFailures(List<Call> failures) {
+        List<Call> begun = failures.stream().filter(call -> call.request() != null).toList();
+        List<Call> recorded = begun.stream().filter(this::isRecordedToItsEnd).toList();
+        Stream<Optional<Cause>> waits = recorded.stream()
+                .filter(call -> trace.history().code(call.row()) == History.TIMED_OUT)
+                .map(call -> NoTimeout.find(trace, call));
+        Stream<Optional<Cause>> keys = begun.stream().map(call -> StuckKey.find(trace, call));
+        Optional<Cause> found = Cause.clearest(Stream.concat(waits, keys))
+                .or(() -> Cause.clearest(recorded.stream().map(call -> LastFault.beforeFailure(trace, call))));
+
+        boolean mayShowMore = recorded.size() < failures.size() && results.net().servers().msgCount() > 0
+                && results.nodes().flood() == null;
+        return mayShowMore ? found.or(this::ofMissingJournal) : found;
     }
 
     private boolean isRecordedToItsEnd(Call call) {
-        return call.request() != null && (isJournalWhole() || Iterables.getLast(trace.packets()).sent() > call.end());
+        return isJournalWhole() || Iterables.getLast(trace.packets()).sent() > call.end();
     }
 
     private boolean isJournalWhole() {
-        return trace.packets().size() >= results.at("/net/all/msg-count").asLong();
+        return trace.packets().size() >= results.net().all().msgCount();
     }
 
     private Optional<Cause> ofMissingJournal() {
         if (isJournalWhole()) {
             return Optional.empty();
         }
-        return Optional.of(askForJournal(new Cause(Unexplained.KIND, "The messages may show why", List.of(), "")));
+        return Optional.of(askForJournal(new Cause(CauseKind.UNKNOWN, "The messages may show why", List.of(), "")));
     }
 
     private Cause askForJournal(Cause cause) {

@@ -5,6 +5,7 @@ import gcounter.maelstrom.cause.trace.Call;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,10 @@ final class FailedCas {
     }
 
     static Optional<Cause> find(Trace trace, WrongRead read) {
-        return Cause.clearest(trace.nodes().stream()
+        if (read.hasFallen() || trace.store().amountAt(read.call().begin()) >= read.call().value() + read.minError()) {
+            return Optional.empty(); // a lost add neither takes back what a read has seen, nor is it in the store
+        }
+        return Cause.clearest(read.adders(trace).stream()
                 .filter(node -> trace.store().addedBy(node) < trace.acknowledgedSum(node, Long.MAX_VALUE))
                 .flatMap(node -> trace.addsAt(node).stream())
                 .filter(add -> add.isAcknowledged() && add.value() > 0 && add.end() <= read.call().begin())
@@ -34,15 +38,15 @@ final class FailedCas {
         if (failed.isEmpty() || !store.writesOf(attempts).isEmpty() || isCarriedLater(trace, add)) {
             return Optional.empty();
         }
-        List<Step> steps = new ArrayList<>(Step.ofExchange(failed.get()));
-        steps.add(Step.of(add.request(), "operation " + add.row()));
-        steps.add(Step.of(add.reply(), "no write has carried the delta"));
+        List<Step> steps = new ArrayList<>(Steps.ofExchange(failed.get()));
+        steps.add(Steps.of(add.request(), "operation " + add.row()));
+        steps.add(Steps.of(add.reply(), "no write has carried the delta"));
         steps.add(read.step());
         String finding = add.node() + " acknowledged an add whose CAS did not succeed. Its writes add "
                 + store.addedBy(add.node()) + " in all, and it acknowledged "
                 + trace.acknowledgedSum(add.node(), Long.MAX_VALUE);
         String advice = "Send add_ok only after cas_ok. If a CAS fails, read the key again and retry.";
-        return Optional.of(new Cause("failed-cas", finding, steps, advice).ambiguousIf(trace.hasTwin(add)));
+        return Optional.of(new Cause(CauseKind.FAILED_CAS, finding, steps, advice).ambiguousIf(trace.hasTwin(add)));
     }
 
     /** The node may carry the delta while it serves a concurrent add. */

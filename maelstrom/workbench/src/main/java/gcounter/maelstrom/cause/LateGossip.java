@@ -1,78 +1,92 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.Call;
-import gcounter.maelstrom.cause.trace.Packet;
-import gcounter.maelstrom.cause.trace.PeerField;
+import gcounter.maelstrom.cause.trace.PeerTotals;
 import gcounter.maelstrom.cause.trace.Trace;
-import gcounter.maelstrom.workload.Operation;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Evidence that old gossip replaced newer gossip. The last value that the node received for some total must be below
- * an earlier one, by exactly the read's error.
+ * an earlier one. Either the read is the sum of the last values, or it lacks exactly the difference.
  */
 final class LateGossip {
+    private static final int SAMPLED_READS = 500;
+    /** So many reads don't all fit the last values by chance. */
+    private static final int ENOUGH_READS = 3;
+
     private LateGossip() {
     }
 
+    /** How a read compares with the totals that its node had received. */
+    private enum Fit { LAST_VALUES, LARGEST_VALUES, UNDECIDED }
+
     static Optional<Cause> find(Trace trace, WrongRead read) {
         // A message that arrived during the read may or may not have been handled before the reply.
+        List<PeerTotals> fields = PeerTotals.receivedBy(trace, read.node(), read.call().end());
         return Cause.clearest(Stream.of(read.call().begin(), read.call().end())
-                .flatMap(time -> PeerField.receivedBy(trace, read.node(), time).stream())
-                .flatMap(field -> totals(trace, field).stream())
-                .map(values -> examine(trace, values, read)));
+                .flatMap(time -> fields.stream().map(totals -> examine(trace, totals, time, read))));
     }
 
-    /** Splits a field into the series that may each be one total. */
-    private static List<List<PeerField.Value>> totals(Trace trace, PeerField field) {
-        if (trace.nodes().stream().anyMatch(node -> field.path().endsWith("/" + node))) {
-            return List.of(field.values()); // one node's total, whoever relays it
-        }
-        Map<String, List<PeerField.Value>> bySender = field.values().stream()
-                .collect(Collectors.groupingBy(value -> value.packet().src()));
-        return bySender.values().stream().filter(LateGossip::growsAtSender).toList();
-    }
-
-    private static boolean growsAtSender(List<PeerField.Value> values) {
-        List<Long> asSent = values.stream().sorted(Comparator.comparingLong(value -> value.packet().id()))
-                .map(PeerField.Value::number).toList();
-        return asSent.equals(asSent.stream().sorted().toList());
-    }
-
-    private static Optional<Cause> examine(Trace trace, List<PeerField.Value> values, WrongRead read) {
-        PeerField.Value late = Iterables.getLast(values);
+    private static Optional<Cause> examine(Trace trace, PeerTotals totals, long time, WrongRead read) {
         Call contradicted = read.contradicted();
-        if (contradicted != null && late.delivery().time() < contradicted.begin()) {
+        List<PeerTotals.Setback> setbacks = totals.setbacksAt(time).stream()
+                .filter(setback -> !read.hasFallen() || setback.late().delivery().time() >= contradicted.begin())
+                .toList();
+        long lacking = setbacks.stream().mapToLong(PeerTotals.Setback::amount).sum();
+        if (lacking < read.minError()) {
             return Optional.empty();
         }
-        PeerField.Value newer = Lists.reverse(values).stream()
-                .filter(value -> read.isOffBy(value.number() - late.number())).findFirst().orElse(null);
-        if (newer == null || hasRestartedBetween(trace, newer.packet(), late.packet())) {
+        boolean isSumOfLast = fits(trace, read.call(), totals.sumOfLastAt(time));
+        if (!isSumOfLast && !read.isOffBy(lacking)) {
             return Optional.empty();
         }
+        List<Fit> others = trace.readsAt(read.node()).stream()
+                .filter(call -> call.isAcknowledged() && call.end() <= read.call().end())
+                .sorted(Comparator.comparingLong(Call::end).reversed()).limit(SAMPLED_READS)
+                .map(call -> compare(trace, totals, call)).toList();
+        if (others.contains(Fit.LARGEST_VALUES)) {
+            return Optional.empty();
+        }
+        boolean isClear = read.hasDistinctiveError() || Collections.frequency(others, Fit.LAST_VALUES) >= ENOUGH_READS;
+        PeerTotals.Setback largest = Collections.max(setbacks, Comparator.comparingLong(PeerTotals.Setback::amount));
+        return Optional.of(cause(largest, read).ambiguousIf(!isClear));
+    }
+
+    private static Fit compare(Trace trace, PeerTotals totals, Call read) {
+        long lacking = totals.setbacksAt(read.begin()).stream().mapToLong(PeerTotals.Setback::amount).sum();
+        if (lacking == 0 || totals.changesBetween(read.begin(), read.end())) {
+            return Fit.UNDECIDED;
+        }
+        long last = totals.sumOfLastAt(read.begin());
+        boolean fitsLast = fits(trace, read, last);
+        if (fitsLast == fits(trace, read, last + lacking)) {
+            return Fit.UNDECIDED;
+        }
+        return fitsLast ? Fit.LAST_VALUES : Fit.LARGEST_VALUES;
+    }
+
+    /** Whether a read is the sum of its node's own adds and this amount from the peers. */
+    private static boolean fits(Trace trace, Call read, long ofPeers) {
+        long own = read.value() - ofPeers;
+        return own >= trace.acknowledgedSum(read.node(), read.begin())
+                && own <= trace.requestedSum(read.node(), read.end());
+    }
+
+    private static Cause cause(PeerTotals.Setback setback, WrongRead read) {
         List<Step> steps = new ArrayList<>(List.of(read.step()));
-        steps.add(Step.of(newer.delivery(), "arrives with " + newer.number()));
-        steps.add(Step.of(late.delivery(), "arrives later, with " + late.number()));
-        if (contradicted != null && contradicted.operation() != Operation.ADD) {
-            steps.add(Step.ofRead(contradicted, ""));
+        steps.add(Steps.of(setback.newer().delivery(), "arrives with " + setback.newer().number()));
+        steps.add(Steps.of(setback.late().delivery(), "arrives later, with " + setback.late().number()));
+        if (read.hasFallen()) {
+            steps.add(Steps.ofRead(read.contradicted(), ""));
         }
         String finding = read.node() + " received an old value after a newer one, and its read lacks the difference";
-        Cause cause = new Cause("late-gossip", finding, steps,
-                "Messages overtake each other. Keep the largest total of each node, not the last.");
-        return Optional.of(cause.ambiguousIf(!read.hasDistinctiveError()));
-    }
-
-    /** The lower value of a restarted sender is not an old one. */
-    private static boolean hasRestartedBetween(Trace trace, Packet newer, Packet late) {
-        return trace.kills().stream().filter(kill -> kill.node().equals(late.src()))
-                .anyMatch(kill -> kill.time() >= newer.sent() && kill.time() < late.sent());
+        return new Cause(CauseKind.LATE_GOSSIP, finding, steps, "Messages overtake each other, and a retry may carry "
+                + "an old value. Keep the largest total of each node, not the last.");
     }
 }

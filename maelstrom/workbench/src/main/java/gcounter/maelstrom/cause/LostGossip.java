@@ -4,6 +4,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,10 +60,10 @@ final class LostGossip {
             return Optional.empty();
         }
         List<Step> steps = new ArrayList<>(List.of(read.step()));
-        lastLost.values().stream().limit(2).map(Step::of).forEach(steps::add);
+        lastLost.values().stream().limit(2).map(Steps::of).forEach(steps::add);
         String finding = read.node() + " missed messages from its peers. They would have added " + lost
                 + ", which fits the error of the read";
-        Cause cause = new Cause("lost-gossip", finding, steps,
+        Cause cause = new Cause(CauseKind.LOST_GOSSIP, finding, steps,
                 "A fault loses messages for good. Send each node's total again from time to time.");
         return Optional.of(cause.ambiguousIf(!read.hasDistinctiveError()));
     }

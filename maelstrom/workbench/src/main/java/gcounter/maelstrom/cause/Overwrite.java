@@ -1,10 +1,11 @@
 package gcounter.maelstrom.cause;
 
+import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.Call;
-import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.workload.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,12 @@ final class Overwrite {
                 .takeWhile(write -> write.answer().sent() <= read.call().end()).toList();
         if (trace.store().amountAt(read.call().end()) >= read.call().value() + read.minError()) {
             return Optional.empty(); // the store had all that the read lacks
+        }
+        if (read.hasFallen()) { // only a write that undid what the earlier read saw makes a read fall
+            long seen = read.contradicted().value();
+            return Lists.reverse(writes).stream().filter(write -> write.growth() < 0)
+                    .filter(write -> trace.store().amountAt(write.answer().sent() - 1) >= seen)
+                    .findFirst().map(write -> lowered(trace, write, read));
         }
         return lastingLowering(writes).map(write -> lowered(trace, write, read)).or(() -> lostUpdate(trace, read));
     }
@@ -73,8 +80,8 @@ final class Overwrite {
                         .filter(answer -> store.amountIn(answer) + add.value() == write.after()).findFirst();
                 if (basis.isPresent() && write.request().type().equals("write")) {
                     List<Step> steps = steps(trace, write, read);
-                    steps.add(Step.of(add.request()));
-                    steps.add(Step.of(basis.get()));
+                    steps.add(Steps.of(add.request()));
+                    steps.add(Steps.of(basis.get()));
                     return Optional.of(cause(write, steps));
                 }
             }
@@ -83,17 +90,14 @@ final class Overwrite {
     }
 
     private static List<Step> steps(Trace trace, StoreLog.Write write, WrongRead read) {
-        List<Step> steps = new ArrayList<>(List.of(applied(write, "replaces " + write.before()), read.step()));
-        trace.store().lastWriteBefore(write.answer()).ifPresent(last -> steps.add(applied(last, "")));
+        List<Step> steps = new ArrayList<>(List.of(Steps.of(write, "replaces " + write.before()), read.step()));
+        trace.store().lastWriteBefore(write.answer()).ifPresent(last -> steps.add(Steps.of(last, "")));
         return steps;
     }
 
-    private static Step applied(StoreLog.Write write, String note) {
-        return Step.of(new Delivery(write.answer().sent(), write.request()), note);
-    }
-
     private static Cause cause(StoreLog.Write write, List<Step> steps) {
-        return new Cause("overwrite", write.node() + " overwrote a newer value in " + write.key().store(), steps,
+        String finding = write.node() + " overwrote a newer value in " + write.key().store();
+        return new Cause(CauseKind.OVERWRITE, finding, steps,
                 "Change a key only with a CAS from the value that the new one is based on. Reads may be stale, and "
                 + "writes may overtake each other.");
     }

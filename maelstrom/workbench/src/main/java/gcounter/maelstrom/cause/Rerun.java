@@ -1,10 +1,11 @@
 package gcounter.maelstrom.cause;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cluster.net.MessageLog;
+import gcounter.maelstrom.results.TestResults;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -16,18 +17,18 @@ final class Rerun {
     private static final double MARGIN = 1.5;
     private static final long SHORTEST_SECONDS = 5;
 
-    private final JsonNode results;
+    private final TestResults results;
     private final List<String> flags;
     private final List<String> nodeArguments;
 
     /** @param command the command line of the test, quoted for a shell */
-    Rerun(String command, JsonNode results) {
+    Rerun(String command, TestResults results) {
         this.results = results;
         List<String> words = WORD.matcher(command).results().map(MatchResult::group).toList();
         flags = new ArrayList<>(words.stream().takeWhile(word -> !word.equals("--")).toList());
         nodeArguments = words.subList(flags.size(), words.size());
         remove("--test-count");
-        set("--seed", results.at("/test/seed").asText());
+        set("--seed", Long.toString(results.test().seed()));
     }
 
     Rerun set(String flag, String value) {
@@ -46,15 +47,15 @@ final class Rerun {
 
     /** Keeps all messages. If no journal holds that many, it shortens the test, and then lowers its rate. */
     Rerun withJournal() {
-        double needed = Math.max(MessageLog.DEFAULT_KEPT, MARGIN * results.at("/net/all/msg-count").asLong());
+        double needed = Math.max(MessageLog.DEFAULT_KEPT, MARGIN * results.net().all().msgCount());
         if (needed > MessageLog.MAX_KEPT) {
-            long seconds = results.at("/test/time-limit").asLong();
+            long seconds = results.test().timeLimit().longValue();
             double fittingSeconds = seconds * (MessageLog.MAX_KEPT / needed);
             long shorter = Math.min(seconds, Math.max(SHORTEST_SECONDS, (long) fittingSeconds));
             remove("--warm-up"); // it may not exceed the time limit
             set("--time-limit", Long.toString(shorter));
             if (fittingSeconds < shorter) {
-                double rate = results.at("/rate/achieved").asDouble(results.at("/test/rate").asDouble());
+                double rate = Objects.requireNonNullElse(results.rate().achieved(), results.test().rate());
                 set("--rate", Long.toString((long) Math.ceil(rate * fittingSeconds / shorter)));
             }
         }

@@ -3,10 +3,12 @@ package gcounter.maelstrom.cause;
 import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.Call;
 import gcounter.maelstrom.cause.trace.Delivery;
+import gcounter.maelstrom.cause.trace.Interruption;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.cluster.net.Names;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +16,6 @@ import java.util.Optional;
 
 /** Evidence that a node lost its state in a kill: the last value before it, and the first write or read after it. */
 final class Restart {
-    private static final String KIND = "restart";
     private static final String ADVICE = "A kill erases the memory. Store each add before add_ok, and load the stored "
             + "value in init.";
 
@@ -29,13 +30,12 @@ final class Restart {
     static Optional<Cause> ofWrite(Trace trace, StoreLog.Write write, List<Step> shown) {
         String node = write.node();
         long sent = write.request().sent();
-        Trace.Kill kill = Lists.reverse(trace.kills()).stream()
-                .filter(each -> each.node().equals(node) && each.time() < sent).findFirst().orElse(null);
+        Interruption kill = trace.lastKill(node, sent).orElse(null);
         if (kill == null || hasRaisedBetween(trace, kill, write)) {
             return Optional.empty();
         }
         List<Step> steps = new ArrayList<>(shown);
-        steps.add(step(kill));
+        steps.add(Steps.of(kill));
         Optional<Packet> loaded = Lists.reverse(trace.receivedBy(node, sent)).stream().map(Delivery::packet)
                 .filter(answer -> answer.sent() > kill.time() && trace.store().revealsAmount(answer))
                 .filter(answer -> answer.id() < write.request().id())
@@ -43,17 +43,17 @@ final class Restart {
         if (loaded.isPresent() && write.after() > 0 && trace.store().writersOf(write.key()).size() > 1) {
             return Optional.empty(); // it did load the value, and a shared key is overwritten without a kill too
         }
-        loaded.ifPresent(answer -> steps.add(Step.of(answer)));
+        loaded.ifPresent(answer -> steps.add(Steps.of(answer)));
         if (loaded.isPresent() && loaded.get().isStale()) {
             String finding = node + " got a stale answer after its restart, and then lowered the stored value";
-            return Optional.of(new Cause(StaleAnswer.KIND, finding, steps, StaleAnswer.ADVICE));
+            return Optional.of(new Cause(CauseKind.STALE_ANSWER, finding, steps, StaleAnswer.ADVICE));
         }
-        return Optional.of(new Cause(KIND, node + " lowered the stored value after its restart", steps,
+        return Optional.of(new Cause(CauseKind.RESTART, node + " lowered the stored value after its restart", steps,
                 "A restarted node gets init again. Continue from the stored value, and create the key only if it is "
                 + "missing: cas with create_if_not_exists."));
     }
 
-    private static boolean hasRaisedBetween(Trace trace, Trace.Kill kill, StoreLog.Write write) {
+    private static boolean hasRaisedBetween(Trace trace, Interruption kill, StoreLog.Write write) {
         return trace.store().writes().stream().takeWhile(earlier -> !earlier.equals(write))
                 .filter(earlier -> earlier.node().equals(kill.node()))
                 .anyMatch(earlier -> earlier.request().sent() > kill.time() && earlier.growth() > 0);
@@ -64,7 +64,7 @@ final class Restart {
                 .map(kill -> examine(trace, kill, read)));
     }
 
-    private static Optional<Cause> examine(Trace trace, Trace.Kill kill, WrongRead read) {
+    private static Optional<Cause> examine(Trace trace, Interruption kill, WrongRead read) {
         String node = kill.node();
         Optional<Call> firstRead = trace.readsAt(node).stream()
                 .filter(call -> call.isAcknowledged() && call.begin() > kill.time())
@@ -79,26 +79,27 @@ final class Restart {
         if (!(fell && isFirstRead || unstored && spansKill)) {
             return Optional.empty();
         }
-        List<Step> steps = new ArrayList<>(List.of(step(kill), read.step()));
-        lastRead.ifPresent(call -> steps.add(Step.ofRead(call, "the last read before the kill")));
+        List<Step> steps = new ArrayList<>(List.of(Steps.of(kill), read.step()));
+        lastRead.ifPresent(call -> steps.add(Steps.ofRead(call, "the last read before the kill")));
         lastBefore(trace.addsAt(node), kill)
-                .ifPresent(add -> steps.add(Step.of(add.reply(), "its adds come to " + acknowledged)));
+                .ifPresent(add -> steps.add(Steps.of(add.reply(), "its adds come to " + acknowledged)));
         if (!isFirstRead) {
-            firstRead.ifPresent(call -> steps.add(Step.ofRead(call, "the first read after the kill")));
+            firstRead.ifPresent(call -> steps.add(Steps.ofRead(call, "the first read after the kill")));
         }
         if (!fell) {
             String finding = node + " was killed with acknowledged adds that it had not written to a store";
-            return Optional.of(new Cause(KIND, finding, steps, ADVICE).ambiguousIf(true));
+            return Optional.of(new Cause(CauseKind.RESTART, finding, steps, ADVICE).ambiguousIf(true));
         }
 
-        return Optional.of(new Cause(KIND, node + " had a lower value after its restart than before", steps, ADVICE));
+        String finding = node + " had a lower value after its restart than before";
+        return Optional.of(new Cause(CauseKind.RESTART, finding, steps, ADVICE));
     }
 
     /**
      * Whether the node had written less than it acknowledged, and nothing since its last add. False if it uses a
      * service in a way that the store's log does not understand.
      */
-    private static boolean isUnstored(Trace trace, Trace.Kill kill, long acknowledged) {
+    private static boolean isUnstored(Trace trace, Interruption kill, long acknowledged) {
         List<Packet> requests = trace.sentBy(kill.node()).stream()
                 .filter(packet -> packet.sent() <= kill.time() && Names.isService(packet.dest())).toList();
         List<StoreLog.Write> writes = trace.store().writesOf(requests);
@@ -112,12 +113,8 @@ final class Restart {
         return !wroteSince && writes.stream().mapToLong(write -> Math.max(0, write.growth())).sum() < acknowledged;
     }
 
-    private static Optional<Call> lastBefore(List<Call> calls, Trace.Kill kill) {
+    private static Optional<Call> lastBefore(List<Call> calls, Interruption kill) {
         return calls.stream().filter(call -> call.isAcknowledged() && call.end() <= kill.time())
                 .max(Comparator.comparingLong(Call::end));
-    }
-
-    private static Step step(Trace.Kill kill) {
-        return Step.event(kill.time(), kill.node(), "is killed");
     }
 }

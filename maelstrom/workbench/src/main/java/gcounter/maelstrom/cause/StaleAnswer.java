@@ -6,6 +6,7 @@ import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,7 +21,6 @@ import java.util.Optional;
  * if the node had no later answer for the key, and if their numbers add up to the read or to its error.
  */
 final class StaleAnswer {
-    static final String KIND = "stale-answer";
     static final String ADVICE = "To read the newest state, first write a value that was never written before.";
 
     private StaleAnswer() {
@@ -69,18 +69,19 @@ final class StaleAnswer {
     }
 
     private static Cause cause(StoreLog store, List<Packet> answers, Packet stale, WrongRead read) {
-        List<Step> steps = new ArrayList<>(List.of(Step.of(stale.request()), read.step()));
-        store.lastWriteBefore(stale).ifPresent(write -> steps.add(Step.of(write.request(), "the write it missed")));
+        List<Step> steps = new ArrayList<>(List.of(Steps.of(stale.request()), read.step()));
+        store.lastWriteBefore(stale).ifPresent(write -> steps.add(Steps.of(write.request(), "the write it missed")));
         if (stale.request().type().equals("read")) {
-            steps.add(Step.of(stale));
+            steps.add(Steps.of(stale));
         } else {
-            steps.add(Step.of(stale, "stale: a " + stale.request().type() + " that changes nothing is no barrier"));
+            steps.add(Steps.of(stale, "stale: a " + stale.request().type() + " that changes nothing is no barrier"));
             Lists.reverse(answers).stream()
                     .filter(answer -> answer.id() < stale.request().id() && answer.type().equals("read_ok"))
                     .filter(answer -> store.amountIn(answer) == store.amountIn(stale))
-                    .findFirst().ifPresent(answer -> steps.add(Step.of(answer)));
+                    .findFirst().ifPresent(answer -> steps.add(Steps.of(answer)));
         }
-        String finding = stale.src() + " answered " + read.node() + " from an old state, as it may";
-        return new Cause(KIND, finding, steps, ADVICE);
+        String right = stale.isRewind() ? "as Maelstrom's does, and even went back in time" : "as it may";
+        String finding = stale.src() + " answered " + read.node() + " from an old state, " + right;
+        return new Cause(CauseKind.STALE_ANSWER, finding, steps, ADVICE);
     }
 }

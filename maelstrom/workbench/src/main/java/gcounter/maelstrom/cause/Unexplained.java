@@ -3,45 +3,39 @@ package gcounter.maelstrom.cause;
 import gcounter.maelstrom.cause.trace.Call;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.cluster.net.Names;
+import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The facts about a wrong read that no message explains: the last right read at its node, and the first wrong one. */
+/** The facts about a wrong read that no message explains: the last right read at its node, and the wrong one. */
 final class Unexplained {
-    static final String KIND = "unknown";
-
     private Unexplained() {
     }
 
-    /**
-     * @param reads    the wrong reads; at least one
-     * @param searched whether the journal has all messages up to them
-     */
-    static Cause describe(Trace trace, List<WrongRead> reads, boolean searched) {
-        WrongRead first = Collections.min(reads, Comparator.comparingLong(read -> read.call().end()));
-        ReadsBefore before = new ReadsBefore(trace.history(), first);
+    /** @param searched whether the journal has all messages up to the read */
+    static Cause describe(Trace trace, WrongRead read, boolean searched) {
+        ReadsBefore before = new ReadsBefore(trace.history(), read);
         trace.history().replay(before);
-        List<Step> steps = new ArrayList<>(List.of(first.step()));
+        List<Step> steps = new ArrayList<>(List.of(read.step()));
         if (before.lastRight != ReadsBefore.NONE) {
-            steps.add(Step.ofRead(trace.call(before.lastRight), "read " + before.lastRight + " is the last right one"));
+            String note = "read " + before.lastRight + " is the last right one";
+            steps.add(Steps.ofRead(trace.call(before.lastRight), note));
         }
         if (before.firstBehind != ReadsBefore.NONE) {
             String note = "read " + before.firstBehind + " lacks acknowledged adds, as do all later ones";
-            steps.add(Step.ofRead(trace.call(before.firstBehind), note));
+            steps.add(Steps.ofRead(trace.call(before.firstBehind), note));
         }
-        String finding = "The reads at " + first.node() + " went wrong here";
+        String finding = "The reads at " + read.node() + " went wrong here";
         if (!searched) {
-            return new Cause(KIND, finding, steps, "").about(first.call());
+            return new Cause(CauseKind.UNKNOWN, finding, steps, "").about(read.call());
         }
-        return new Cause(KIND, "No message shows a known cause. " + finding, steps, advice(trace, first))
-                .about(first.call());
+        return new Cause(CauseKind.UNKNOWN, "No message shows a known cause. " + finding, steps, advice(trace, read))
+                .about(read.call());
     }
 
     private static String advice(Trace trace, WrongRead read) {
@@ -55,8 +49,16 @@ final class Unexplained {
             return "--check-fresh demands that a read includes the adds of all nodes at once. Gossip alone can't do "
                     + "that: each read has to ask the store or the peers.";
         }
-        return "Check what the node did in that time. If the test passes with one client for each node "
-                + "(--concurrency 1n), look for a race between requests.";
+        if (!trace.hasConcurrentClients()) {
+            return whereToLook(read.node());
+        }
+        return whereToLook(read.node()) + " If the test passes with one client for each node (--concurrency 1n), "
+                + "look for a race between requests.";
+    }
+
+    /** The advice if the messages don't show the mistake. */
+    static String whereToLook(String node) {
+        return "The stderr of " + node + " is in node-logs/" + node + ".log.";
     }
 
     /**

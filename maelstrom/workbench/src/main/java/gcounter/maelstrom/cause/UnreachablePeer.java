@@ -7,6 +7,7 @@ import gcounter.maelstrom.cause.trace.Call;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -90,15 +91,15 @@ final class UnreachablePeer {
     }
 
     private static Cause cause(Packet request, WrongRead read) {
-        List<Step> steps = new ArrayList<>(List.of(Step.of(read.call().request()), read.step()));
+        List<Step> steps = new ArrayList<>(List.of(Steps.of(read.call().request()), read.step()));
         if (request.isExchangeLost()) {
-            steps.addAll(Step.ofExchange(request));
+            steps.addAll(Steps.ofExchange(request));
         } else {
-            steps.add(Step.of(request, "no reply before the read ended"));
+            steps.add(Steps.of(request, "no reply before the read ended"));
         }
         String finding = read.node() + " answered a read without a reply from " + request.dest()
                 + ", and the value lacks that part";
-        return new Cause("unreachable-peer", finding, steps,
+        return new Cause(CauseKind.UNREACHABLE_PEER, finding, steps,
                 "A missing reply is not 0. Use the last total that you saw, or answer with an error.");
     }
 }

@@ -1,58 +1,75 @@
 package gcounter.maelstrom.cause;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
-import gcounter.maelstrom.workload.Operation;
+import gcounter.maelstrom.check.Check;
+import gcounter.maelstrom.check.Violation;
+import gcounter.maelstrom.check.WorkloadResult;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * A read that a check rejected, and the size of its error. Adds in doubt make that size a range.
  *
+ * @param check        the check; null for Maelstrom's check of the final reads
  * @param isLow        whether the value is too low, and not too high
  * @param contradicted the operation that set the bound, or null
  * @param problem      a few words, such as "below 18"
  */
-record WrongRead(Call call, boolean isLow, long minError, long maxError, Call contradicted, String problem) {
+record WrongRead(Call call, Check check, boolean isLow, long minError, long maxError, Call contradicted,
+                 String problem) {
     private static final int MAX_FINAL_READS = 5;
     /** Smaller numbers are often equal by chance. */
     private static final long DISTINCTIVE = 10_000;
 
-    /** The first wrong reads of each check. The one that the verdict names comes first. */
-    static List<WrongRead> allOf(JsonNode workload, Trace trace) {
-        List<WrongRead> reads = new ArrayList<>();
-        long lowest = workload.at("/acceptable-span/0").asLong();
-        long highest = workload.at("/acceptable-span/1").asLong();
-        for (JsonNode error : Iterables.limit(workload.path("errors"), MAX_FINAL_READS)) {
-            reads.addAll(of(trace.call(error.path("operation").asInt()), lowest, highest, null));
+    /** The read that the verdict names; empty if it names none. It is listed twice if it may be low or high. */
+    static List<WrongRead> named(WorkloadResult workload, Trace trace) {
+        if (!workload.errors().isEmpty()) {
+            return ofFinal(workload.errors().get(0), workload, trace);
         }
-        for (JsonNode check : workload) {
-            for (JsonNode violation : check.path("violations")) {
-                if (violation.has("bound")) {
-                    long bound = violation.path("bound").asLong();
-                    JsonNode against = violation.at("/against/operation");
-                    Call contradicted = against.isNumber() ? trace.call(against.asInt()) : null;
-                    reads.addAll(of(trace.call(violation.path("operation").asInt()), bound, bound, contradicted));
-                }
-            }
+        return workload.firstBroken().map(check -> of(check, workload.violationsOf(check).get(0), trace))
+                .orElse(List.of());
+    }
+
+    /** The first wrong reads of each check. */
+    static List<WrongRead> allOf(WorkloadResult workload, Trace trace) {
+        List<WrongRead> reads = new ArrayList<>();
+        workload.errors().stream().limit(MAX_FINAL_READS).forEach(read -> reads.addAll(ofFinal(read, workload, trace)));
+        for (Check check : Check.values()) {
+            workload.violationsOf(check).forEach(violation -> reads.addAll(of(check, violation, trace)));
         }
         return reads;
     }
 
+    private static List<WrongRead> ofFinal(WorkloadResult.WrongFinalRead read, WorkloadResult workload, Trace trace) {
+        return of(trace.call(read.operation()), null, workload.acceptableSpan(), null);
+    }
+
+    private static List<WrongRead> of(Check check, Violation violation, Trace trace) {
+        if (violation.bound() == null) {
+            return List.of();
+        }
+        Call contradicted = violation.against() == null ? null : trace.call(violation.against().operation());
+        WorkloadResult.Sums bound = new WorkloadResult.Sums(violation.bound(), violation.bound());
+        return of(trace.call(violation.operation()), check, bound, contradicted);
+    }
+
     /** A value between two acceptable sums may be too low or too high, so it is listed as both. */
-    private static List<WrongRead> of(Call call, long lowest, long highest, Call contradicted) {
-        long value = call.value();
-        if (value < lowest) {
-            return List.of(new WrongRead(call, true, lowest - value, highest - value, contradicted, "below " + lowest));
-        } else if (value > highest) {
-            String problem = "above " + highest;
-            return List.of(new WrongRead(call, false, value - highest, value - lowest, contradicted, problem));
+    private static List<WrongRead> of(Call call, Check check, WorkloadResult.Sums span, Call contradicted) {
+        long belowLowest = span.low() - call.value();
+        long belowHighest = span.high() - call.value();
+        if (belowLowest > 0) {
+            String problem = "below " + span.low();
+            return List.of(new WrongRead(call, check, true, belowLowest, belowHighest, contradicted, problem));
+        } else if (belowHighest < 0) {
+            String problem = "above " + span.high();
+            return List.of(new WrongRead(call, check, false, -belowHighest, -belowLowest, contradicted, problem));
         }
         String problem = "not a sum of the adds";
-        return List.of(new WrongRead(call, true, 1, highest - value, contradicted, problem),
-                new WrongRead(call, false, 1, value - lowest, contradicted, problem));
+        return List.of(new WrongRead(call, check, true, 1, belowHighest, contradicted, problem),
+                new WrongRead(call, check, false, 1, -belowLowest, contradicted, problem));
     }
 
     String node() {
@@ -60,7 +77,22 @@ record WrongRead(Call call, boolean isLow, long minError, long maxError, Call co
     }
 
     boolean isFinal() {
-        return call.operation() == Operation.FINAL_READ && contradicted == null;
+        return check == null;
+    }
+
+    /** Whether the read is lower than an earlier read at its node. */
+    boolean hasFallen() {
+        return check == Check.READS_GOING_DOWN && contradicted != null;
+    }
+
+    /** The nodes whose adds a low read had to include. */
+    List<String> adders(Trace trace) {
+        return check == Check.READS_BELOW_OWN_ADDS ? List.of(node()) : trace.nodes();
+    }
+
+    /** Whether the stores had held as much as the read answered. If not, its value came from elsewhere. */
+    boolean isWithin(StoreLog store) {
+        return call.value() <= store.peakUntil(call.end());
     }
 
     /** Whether the read may be wrong by exactly this amount. */
@@ -74,6 +106,6 @@ record WrongRead(Call call, boolean isLow, long minError, long maxError, Call co
     }
 
     Step step() {
-        return Step.ofRead(call, "read " + call.row() + " is " + problem);
+        return Steps.ofRead(call, "read " + call.row() + " is " + problem);
     }
 }

@@ -12,7 +12,9 @@ import java.util.Locale;
  * makes a test invalid.
  */
 public enum Check {
-    READS_GOING_DOWN("A read is lower than one that its node answered before it began, restarts included."),
+    READS_GOING_DOWN("A read is lower than one that its node answered before it began, restarts included. A low "
+            + "read is excused, and counted separately, if seq-kv went back in time for its node, as "
+            + "Maelstrom's does."),
     READS_BELOW_OWN_ADDS("A read is lower than the sum of adds that its node acknowledged before it began, restarts "
             + "included."),
     READS_ABOVE_ALL_ADDS("A read is higher than the sum of all adds requested before it ended."),
@@ -29,12 +31,12 @@ public enum Check {
         this.help = help;
     }
 
-    ViolationsResult run(History history, List<String> nodes, UnsolicitedReplies unsolicited) {
+    ViolationsResult run(History history, List<String> nodes, UnsolicitedReplies unsolicited, RewindExcuse excuse) {
         return switch (this) {
-            case READS_GOING_DOWN -> new ReadCheck(Rule.MONOTONIC, history, nodes).check();
-            case READS_BELOW_OWN_ADDS -> new ReadCheck(Rule.OWN_ADDS, history, nodes).check();
-            case READS_ABOVE_ALL_ADDS -> new ReadCheck(Rule.ALL_ASKED, history, nodes).check();
-            case STALE_READS -> new ReadCheck(Rule.ALL_ADDS, history, nodes).check();
+            case READS_GOING_DOWN -> new ReadCheck(Rule.MONOTONIC, history, nodes, excuse).check();
+            case READS_BELOW_OWN_ADDS -> new ReadCheck(Rule.OWN_ADDS, history, nodes, excuse).check();
+            case READS_ABOVE_ALL_ADDS -> new ReadCheck(Rule.ALL_ASKED, history, nodes, excuse).check();
+            case STALE_READS -> new ReadCheck(Rule.ALL_ADDS, history, nodes, excuse).check();
             case LATE_REPLIES -> new ReplyCheck(history, nodes, unsolicited).check(Kind.LATE);
             case SECOND_REPLIES -> new ReplyCheck(history, nodes, unsolicited).check(Kind.SECOND);
             case UNKNOWN_REPLIES -> new ReplyCheck(history, nodes, unsolicited).check(Kind.UNKNOWN);

@@ -10,10 +10,12 @@ public interface CheckResult {
     /** A sentence; null if the check passed. */
     String reason();
 
+    /** A verdict and its reason, and nothing else. */
+    record Plain(Verdict valid, String reason) implements CheckResult {
+    }
+
     /** A result without details. */
     static CheckResult of(Verdict valid, String reason) {
-        record Plain(Verdict valid, String reason) implements CheckResult {
-        }
 
         return new Plain(valid, reason);
     }

@@ -19,7 +19,7 @@ final class ReadCheck implements History.Visitor {
         /** At least the sum that its node acknowledged before it began. */
         OWN_ADDS("%1$s had acknowledged a sum of %2$d before it began."),
         /** At most the sum of the adds that began before it ended, except those that definitely failed. */
-        ALL_ASKED("the adds sent until then come to only %2$d."),
+        ALL_ASKED("the adds sent until then come to only %2$d%3$s."),
         /** At least the sum that all nodes acknowledged before it began. */
         ALL_ADDS("a sum of %2$d had been acknowledged before it began.");
 
@@ -33,6 +33,7 @@ final class ReadCheck implements History.Visitor {
     private final Rule rule;
     private final History history;
     private final List<String> nodes;
+    private final RewindExcuse excuse;
     private final Violations violations;
     /** The current bound at each node, and the operation that raised it last. */
     private final long[] bound;
@@ -41,11 +42,14 @@ final class ReadCheck implements History.Visitor {
     private long[] boundThen = new long[64];
     private int[] raisedByThen = new int[64];
     private long checked;
+    private long excused;
+    private int failedAdds;
 
-    ReadCheck(Rule rule, History history, List<String> nodes) {
+    ReadCheck(Rule rule, History history, List<String> nodes, RewindExcuse excuse) {
         this.rule = rule;
         this.history = history;
         this.nodes = nodes;
+        this.excuse = excuse;
         violations = new Violations(history, nodes);
         bound = new long[nodes.size()];
         raisedBy = new int[nodes.size()];
@@ -54,7 +58,7 @@ final class ReadCheck implements History.Visitor {
 
     ViolationsResult check() {
         history.replay(this);
-        return violations.result(checked, null);
+        return violations.result(checked, rule == Rule.ALL_ASKED ? null : excused);
     }
 
     /** The index of the bound that applies to an operation. */
@@ -72,7 +76,9 @@ final class ReadCheck implements History.Visitor {
             }
             boundThen[client] = bound[place(row)];
             raisedByThen[client] = raisedBy[place(row)];
-        } else if (rule == Rule.ALL_ASKED && history.outcome(row) != Outcome.FAIL) {
+        } else if (history.outcome(row) == Outcome.FAIL) {
+            failedAdds++;
+        } else if (rule == Rule.ALL_ASKED) {
             raise(row, bound[0] + history.value(row));
         }
     }
@@ -94,10 +100,20 @@ final class ReadCheck implements History.Visitor {
         if (rule == Rule.ALL_ASKED && value > bound[0]) {
             violation(row, bound[0], raisedBy[0]);
         } else if (rule != Rule.ALL_ASKED && value < boundThen[client]) {
-            violation(row, boundThen[client], raisedByThen[client]);
+            tooLow(row, boundThen[client], raisedByThen[client]);
         }
         if (rule == Rule.MONOTONIC && value > bound[place(row)]) {
             raise(row, value);
+        }
+    }
+
+    private void tooLow(int row, long broken, int against) {
+        String node = nodes.get(history.node(row));
+        long value = history.value(row);
+        if (value >= 0 && excuse.covers(node, history.invoked(against), history.completed(row), broken - value)) {
+            excused++;
+        } else {
+            violation(row, broken, against);
         }
     }
 
@@ -109,8 +125,8 @@ final class ReadCheck implements History.Visitor {
     private void violation(int row, long broken, int against) {
         String node = nodes.get(history.node(row));
         String why = history.value(row) < 0 ? "a counter that only grows is never below 0."
-                : String.format(Locale.ROOT, rule.why, node, broken);
+                : String.format(Locale.ROOT, rule.why, node, broken, WrongSums.without(failedAdds));
         violations.add(() -> "Read " + row + " at " + node + " answered " + history.value(row) + ", though " + why,
-                row, against, broken);
+                history.completed(row), row, against, broken);
     }
 }

@@ -6,12 +6,13 @@ import java.util.List;
  * One violation of a {@link Check}.
  *
  * @param what      what happened, in a sentence
+ * @param time      when the reply came, in microseconds since the test began; null in results of older releases
  * @param bound     the bound that a read broke; null for a check of replies
  * @param against   the operation that set the bound, or null
  * @param operation the number of the operation that broke the rule; null for a reply that belongs to none
  * @param around    that operation and its nearest neighbours at the same node; null if there is no operation
  */
-public record Violation(String what, Long bound, Row against, Integer operation, List<Row> around) {
+public record Violation(String what, Long time, Long bound, Row against, Integer operation, List<Row> around) {
 
     /**
      * An operation, as in {@code history.jsonl}.

@@ -6,7 +6,7 @@ import java.util.List;
  * The result of one {@link Check}.
  *
  * @param reads        the number of reads that it checked; null for a check of replies
- * @param excusedCount the number of late replies that were excused; null for the other checks
+ * @param excusedCount the number of late replies or low reads that were excused; null for the other checks
  * @param violations   the first few
  */
 public record ViolationsResult(Verdict valid, String reason, Long reads, Long excusedCount, long violationCount,

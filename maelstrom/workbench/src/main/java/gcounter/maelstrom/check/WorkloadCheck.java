@@ -24,12 +24,17 @@ public final class WorkloadCheck {
         this.rules = rules;
     }
 
+    /** Checks nodes whose store is not ours. */
     public WorkloadResult check(History history, UnsolicitedReplies unsolicited) {
+        return check(history, unsolicited, RewindExcuse.NONE);
+    }
+
+    public WorkloadResult check(History history, UnsolicitedReplies unsolicited, RewindExcuse excuse) {
         WorkloadResult counter = new CounterCheck(nodes, rules != RuleSet.MAELSTROM).check(history);
         List<Check> checks = Stream.of(Check.values()).filter(check -> check.isIn(rules)).toList();
         // In parallel, because a check may replay millions of operations, and shares no state with the others.
-        List<ViolationsResult> results = checks.parallelStream().map(check -> check.run(history, nodes, unsolicited))
-                .toList();
+        List<ViolationsResult> results = checks.parallelStream()
+                .map(check -> check.run(history, nodes, unsolicited, excuse)).toList();
         Map<String, ViolationsResult> byName = new LinkedHashMap<>();
         for (int i = 0; i < checks.size(); i++) {
             byName.put(checks.get(i).toString(), results.get(i));

@@ -4,9 +4,12 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -56,14 +59,43 @@ public record WorkloadResult(
         return new WorkloadResult(Verdict.UNKNOWN, reason, null, null, null, null, null, null, null, null, null, null);
     }
 
-    /** Adds the results of further checks. The first of the worst decides the verdict. */
+    /** Adds the results of further checks. A wrong final read decides the verdict, or else the first violation. */
     WorkloadResult with(Map<String, ViolationsResult> further) {
-        CheckResult worst = this;
-        for (ViolationsResult check : further.values()) {
-            worst = worst.orWorse(check);
-        }
+        CheckResult worst = firstBroken(further).map(check -> orWorse(further.get(check.toString()))).orElse(this);
         return new WorkloadResult(worst.valid(), worst.reason(), agreement, finalReads, acceptable, acceptableSpan,
                 acceptableCount, acceptableExact, errors, addsInDoubt, chanceToHide, further);
+    }
+
+    /** The check with the earliest violation. */
+    public Optional<Check> firstBroken() {
+        return firstBroken(checks);
+    }
+
+    private static Optional<Check> firstBroken(Map<String, ViolationsResult> checks) {
+        Function<Check, Long> firstTime = check -> violationsOf(check, checks).get(0).time();
+        return Stream.of(Check.values()).filter(check -> !violationsOf(check, checks).isEmpty())
+                .min(Comparator.comparing(firstTime, Comparator.nullsLast(Comparator.naturalOrder())));
+    }
+
+    /** The earliest violation of any check. */
+    public Optional<Violation> firstViolation() {
+        return firstBroken().map(check -> violationsOf(check).get(0));
+    }
+
+    /** The described violations of a check, in the order of time. Empty if it did not run. */
+    public List<Violation> violationsOf(Check check) {
+        return violationsOf(check, checks);
+    }
+
+    private static List<Violation> violationsOf(Check check, Map<String, ViolationsResult> checks) {
+        ViolationsResult result = checks.get(check.toString());
+        return result == null ? List.of() : result.violations();
+    }
+
+    /** The number of violations by reads that a rewind of seq-kv excused. */
+    public long excusedReads() {
+        return checks.values().stream().filter(check -> check.reads() != null && check.excusedCount() != null)
+                .mapToLong(ViolationsResult::excusedCount).sum();
     }
 
     /** The described violations of all checks. In a test that has just run, they are in the order of the checks. */

@@ -6,6 +6,7 @@ import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** Describes final reads that can't be a sum of the adds. It states facts, and does not guess a cause. Stateless. */
 final class WrongSums {
@@ -32,7 +33,7 @@ final class WrongSums {
         if (value < 0) {
             return read + ", but the counter starts at 0 and only grows.";
         } else if (value > sums.highest()) {
-            return read + ", but the adds come to only " + figure(sums.highest()) + ".";
+            return read + ", but the adds come to only " + figure(sums.highest()) + without(failedAdds(history)) + ".";
         } else if (value >= sums.lowest()) {
             return read + ", which can't be a sum of the acknowledged adds and some of those in doubt.";
         }
@@ -42,6 +43,16 @@ final class WrongSums {
             return low;
         }
         return low + String.format(Locale.ROOT, " The nodes had %.1f s to agree (--recovery-time).", recovery);
+    }
+
+    /** The clause for an upper bound that leaves out some adds. Empty if there are none. */
+    static String without(long failedAdds) {
+        return failedAdds == 0 ? "" : ", without " + Text.count(failedAdds, "add") + " that got a definite error";
+    }
+
+    private static long failedAdds(History history) {
+        return IntStream.range(0, history.size())
+                .filter(row -> history.operation(row) == Operation.ADD && history.outcome(row) == Outcome.FAIL).count();
     }
 
     /** The seconds between the last operation and the final reads. */

@@ -1,13 +1,10 @@
 package gcounter.maelstrom.run;
 
-import gcounter.maelstrom.cause.Cause;
 import gcounter.maelstrom.cause.Diagnosis;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.results.CauseResult;
-import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -28,14 +25,13 @@ final class CauseSearch {
         if (results.valid() == Verdict.VALID || results.valid() == Verdict.UNKNOWN && results.partial()) {
             return results;
         }
-        FutureTask<Optional<Cause>> search = new FutureTask<>(() -> new Diagnosis(ResultsJson.tree(results),
-                recorded.history(), recorded.timedMessages(), options.command()).cause());
+        FutureTask<Optional<CauseResult>> search = new FutureTask<>(
+                () -> new Diagnosis(results, recorded.history(), recorded.timedMessages(), options.command()).cause());
         Thread thread = new Thread(search, "diagnosis");
         thread.setDaemon(true);
         thread.start();
         try {
-            Optional<Cause> cause = search.get(MOST_SECONDS, TimeUnit.SECONDS);
-            return cause.map(CauseSearch::result).map(results::withCause).orElse(results);
+            return search.get(MOST_SECONDS, TimeUnit.SECONDS).map(results::withCause).orElse(results);
         } catch (ExecutionException e) {
             console.line("The search for the cause failed: " + e.getCause() + ".");
         } catch (TimeoutException e) {
@@ -43,15 +39,5 @@ final class CauseSearch {
                     + "or fewer clients.");
         }
         return results;
-    }
-
-    private static CauseResult result(Cause cause) {
-        List<CauseResult.Step> steps = cause.steps().stream()
-                .map(step -> new CauseResult.Step(step.time(), step.message(), step.who(), step.what(), step.note()))
-                .toList();
-        CauseResult.NextTest next =
-                cause.next() == null ? null : new CauseResult.NextTest(cause.next().reason(), cause.next().command());
-        return new CauseResult(cause.kind(), cause.finding(), steps, cause.advice(), cause.ambiguous(),
-                cause.operation(), next, cause.lines());
     }
 }

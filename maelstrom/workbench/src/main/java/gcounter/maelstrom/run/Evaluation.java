@@ -4,6 +4,7 @@ import gcounter.maelstrom.check.AvailabilityResult;
 import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.check.LatencySummary;
 import gcounter.maelstrom.check.OutcomeChecks;
+import gcounter.maelstrom.check.RewindExcuse;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadCheck;
@@ -55,8 +56,9 @@ final class Evaluation {
         latencies = new LatencySummary(history, (long) (options.load().warmUp() * NANOS));
 
         NodesResult nodes = NodesCheck.check(recorded);
+        RewindExcuse excuse = new RewindExcuse(recorded.network().messages().rewinds(), recorded.timing().start());
         WorkloadResult workload = new WorkloadCheck(options.nodes().names(), options.demands().rules())
-                .check(history, recorded.workload().unsolicited());
+                .check(history, recorded.workload().unsolicited(), excuse);
         StatsResult stats = OutcomeChecks.stats(history);
         AvailabilityResult availability = OutcomeChecks.availability(history, options.demands().availability());
         if (interrupted) { // these two need the whole history

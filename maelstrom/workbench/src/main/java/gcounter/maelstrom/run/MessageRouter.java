@@ -10,6 +10,7 @@ import gcounter.maelstrom.cluster.service.Backend;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.results.NodesResult;
+import gcounter.maelstrom.run.NodeOutput.Reason;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.ErrorReplies;
@@ -142,21 +143,25 @@ final class MessageRouter {
         return client == Names.NO_CLIENT ? isServer(name) : registry.isThere(client);
     }
 
-    private String whyUndeliverable(Message message) {
+    private Reason whyUndeliverable(Message message) {
         if (!isThere(message.src())) {
-            return "sent a message in the name of '" + Text.shorten(message.src(), SHORT_QUOTE) + "'";
+            return new Reason("sent a message in the name of '" + Text.shorten(message.src(), SHORT_QUOTE) + "'",
+                    false);
         }
         if (registry.known(Names.clientNumber(message.dest()))) {
-            return "answered " + message.dest() + ", a client that had gone";
+            // Maelstrom removes a client a moment after its last reply, so a prompt second reply may still find it.
+            return new Reason("answered " + message.dest() + ", a client that had gone", true);
         }
-        return "sent a message to '" + Text.shorten(message.dest(), SHORT_QUOTE) + "', which does not exist";
+        String dest = Text.shorten(message.dest(), SHORT_QUOTE);
+        return new Reason("sent a message to '" + dest + "', which does not exist", false);
     }
 
-    private void ignore(int node, String reason) {
+    private void ignore(int node, Reason reason) {
         if (!output.isIgnored(node)) {
             output.ignore(node, reason);
+            String opening = reason.isRace() ? "As may happen in Maelstrom" : "As in Maelstrom";
             report(Mistake.IGNORED_NODE,
-                    "As in Maelstrom, all further output of node " + nodes.get(node) + " is ignored.");
+                    opening + ", all further output of node " + nodes.get(node) + " is ignored.");
         }
     }
 
@@ -167,7 +172,7 @@ final class MessageRouter {
     void unparsable(NodeEvent.Unparsable unparsable) {
         report(Mistake.UNPARSABLE, "Node " + nodes.get(unparsable.node()) + " " + describe(unparsable) + ".");
         if (strict) {
-            ignore(unparsable.node(), "printed a line that is not a message");
+            ignore(unparsable.node(), new Reason("printed a line that is not a message", false));
         }
     }
 

@@ -25,7 +25,16 @@ final class NodeOutput {
     private final long[] lastSent;
     private final BitSet ignored = new BitSet();
     /** All nodes that have ever been ignored, each with its first reason. */
-    private final Map<String, String> reasons = new LinkedHashMap<>();
+    private final Map<String, Reason> reasons = new LinkedHashMap<>();
+
+    /**
+     * Why a node is ignored.
+     *
+     * @param predicate such as "printed a line that is not a message"
+     * @param isRace    whether Maelstrom sometimes goes on listening, depending on the timing of its threads
+     */
+    record Reason(String predicate, boolean isRace) {
+    }
 
     NodeOutput(List<String> nodes) {
         this.nodes = nodes;
@@ -46,8 +55,7 @@ final class NodeOutput {
         return lastSent[node] > time;
     }
 
-    /** @param reason a predicate, such as "printed a line that is not a message" */
-    void ignore(int node, String reason) {
+    void ignore(int node, Reason reason) {
         ignored.set(node);
         reasons.putIfAbsent(nodes.get(node), reason);
     }
@@ -68,10 +76,14 @@ final class NodeOutput {
             return Optional.empty();
         }
         String first = reasons.keySet().iterator().next();
-        String sentence = "Like Maelstrom, the workbench stopped listening to " + first + " when it "
-                + reasons.get(first) + ".";
+        Reason reason = reasons.get(first);
+        String stopped = "workbench stopped listening to " + first + " when it " + reason.predicate() + ".";
+        String sentence = reason.isRace() ? "The " + stopped : "Like Maelstrom, the " + stopped;
         if (reasons.size() > 1) {
             sentence += " It stopped listening to " + reasons.size() + " nodes in all.";
+        }
+        if (reason.isRace()) {
+            sentence += " Maelstrom may do so too, unless the message arrives before it has removed the client.";
         }
         return Optional.of(sentence);
     }

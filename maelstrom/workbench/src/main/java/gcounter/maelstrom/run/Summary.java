@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -47,6 +46,7 @@ final class Summary {
         figures();
         errors();
         evaluation.remarks().forEach(remark -> lines.addAll(Text.wrap(remark, WIDTH)));
+        excusedReads();
         violation();
         drawing();
         files(report, store);
@@ -109,9 +109,19 @@ final class Summary {
         }
     }
 
+    private void excusedReads() {
+        long excused = results.workload().excusedReads();
+        if (excused > 0) {
+            lines.addAll(Text.wrap("Excused: " + Text.count(excused, "low read") + ", because seq-kv gave the node an "
+                    + "older value than before. That is a quirk of Maelstrom's seq-kv for a node that is more than "
+                    + "32 states behind. Sequential consistency forbids it, and Maelstrom does not check these reads.",
+                    WIDTH));
+        }
+    }
+
     /** Adds the first violation, unless the verdict has named it. */
     private void violation() {
-        results.workload().violations().findFirst().map(Violation::what)
+        results.workload().firstViolation().map(Violation::what)
                 .filter(what -> !evaluation.reason().contains(what))
                 .ifPresent(what -> lines.addAll(Text.wrap("First violation: " + what, WIDTH, LINES_OF_VIOLATION)));
     }
@@ -130,7 +140,7 @@ final class Summary {
     private Optional<Integer> firstWrongOperation() {
         WorkloadResult workload = results.workload();
         Stream<Integer> finalReads = workload.errors().stream().map(WorkloadResult.WrongFinalRead::operation);
-        Stream<Integer> others = workload.violations().map(Violation::operation).filter(Objects::nonNull);
+        Stream<Integer> others = workload.firstViolation().map(Violation::operation).stream();
         return Stream.concat(finalReads, others).findFirst();
     }
 

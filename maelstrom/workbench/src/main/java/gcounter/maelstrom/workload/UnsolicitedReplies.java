@@ -56,7 +56,8 @@ public final class UnsolicitedReplies {
 
     public void add(UnsolicitedReply reply) {
         if (counts[reply.kind().ordinal()]++ < MOST_KEPT) {
-            first.put(reply.kind(), reply);
+            boolean repeatsFirstInit = reply.kind() == Kind.SECOND && history.size() == 0;
+            first.put(reply.kind(), repeatsFirstInit ? reply.atStart() : reply);
         }
     }
 

@@ -20,4 +20,9 @@ public record UnsolicitedReply(Kind kind, int node, String client, long id, long
         /** Nobody made that request. */
         UNKNOWN
     }
+
+    /** This reply at time 0. For one that came before the first operation, when the clock may have had no origin. */
+    UnsolicitedReply atStart() {
+        return new UnsolicitedReply(kind, node, client, id, 0);
+    }
 }

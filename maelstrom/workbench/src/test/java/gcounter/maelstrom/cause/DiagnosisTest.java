@@ -3,74 +3,116 @@ package gcounter.maelstrom.cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.results.CauseResult;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each wrong node gets its own cause, and never another one. */
+/** A node with one mistake gets its own cause, and never another one. */
 @Execution(ExecutionMode.CONCURRENT)
 class DiagnosisTest {
-    private static final int FAILURES = 12;
+    private static final int FAILURES = Seeds.times(10);
 
     /** Some mistakes show in only one test of ten. So it tries seeds until enough tests have failed. */
     @ParameterizedTest
     @EnumSource
     void aMistakeGetsItsOwnCause(Mistake mistake) throws IOException {
-        List<Cause> causes = new ArrayList<>();
+        List<CauseResult> causes = new ArrayList<>();
         for (int seed = 0; causes.size() < FAILURES && seed < 30 * FAILURES; seed++) {
-            int clientsPerNode = seed % 2 == 0 ? 1 : 4;
-            boolean largeDeltas = seed % 4 >= 2;
-            Simulation.Setup setup = new Simulation.Setup(mistake, clientsPerNode, largeDeltas, seed);
-            new Simulation(setup).run().ifPresent(cause -> {
-                check(setup, cause);
+            Setup setup = Setup.of(seed, mistake);
+            Simulation simulation = new Simulation(setup);
+            if (simulation.run().valid() != Verdict.VALID) {
+                CauseResult cause = simulation.diagnose().orElseThrow(() -> new AssertionError("no cause: " + setup));
+                check(setup, mistake, cause);
                 causes.add(cause);
-            });
+            }
         }
-        assertThat(causes).hasSize(FAILURES).anyMatch(cause -> !cause.ambiguous());
+        List<CauseResult> own = causes.stream().filter(cause -> is(cause, mistake.kind)).toList();
+        assertThat(own).hasSizeGreaterThanOrEqualTo(FAILURES * 9 / 10).anyMatch(cause -> !cause.ambiguous());
     }
 
-    private static void check(Simulation.Setup setup, Cause cause) {
+    private static void check(Setup setup, Mistake mistake, CauseResult cause) {
         String text = String.join("\n", cause.lines());
         String description = setup + "\n" + text;
-        assertThat(cause.kind()).as(description).isEqualTo(setup.mistake().kind);
-        assertThat(text).as(description).contains(setup.mistake().evidence).doesNotContain("…");
+        if (is(cause, mistake.kind) || !(is(cause, CauseKind.UNKNOWN) || is(cause, CauseKind.AFTER_FAULT))) {
+            assertThat(cause.kind()).as(description).isEqualTo(mistake.kind.toString());
+            assertThat(text.replace('\n', ' ')).as(description).contains(mistake.evidence);
+        }
+        assertThat(text).as(description).doesNotContain("…");
         assertThat(cause.lines()).as(description).hasSizeLessThanOrEqualTo(12);
-        if (cause.ambiguous() && !setup.largeDeltas() && setup.mistake() != Mistake.WAITS_FOR_EVER) {
+        if (cause.ambiguous() && !setup.largeDeltas() && !mistake.costsAvailability()) {
             assertThat(text).as(description).startsWith("A possible cause: ")
                     .endsWith("maelstrom test --seed " + setup.seed() + " --deltas large");
         }
     }
 
+    private static boolean is(CauseResult cause, CauseKind kind) {
+        return cause.kind().equals(kind.toString());
+    }
+
     @ParameterizedTest
     @EnumSource
     void aShortJournalGivesTheSameCauseOrTheCommandForALongerOne(Mistake mistake) throws IOException {
-        Simulation simulation = failed(mistake);
+        Simulation simulation = failed(mistake, 3);
         for (int kept : new int[] {0, 1, 7, 50, 200, 600}) {
-            Cause cause = simulation.diagnose(kept).orElseThrow();
-            assertThat(cause.kind()).as("%s with %d messages", mistake, kept).isIn(mistake.kind, Unexplained.KIND);
-            if (kept == 0 || !cause.kind().equals(mistake.kind)) {
-                assertThat(cause.next().command()).endsWith(" --keep-messages 50000");
+            CauseResult cause = simulation.diagnose(kept).orElseThrow();
+            if (kept == 0 || !is(cause, mistake.kind)) {
+                assertThat(cause.kind()).as("%s with %d messages", mistake, kept).isIn("unknown", "after-fault");
+                assertThat(cause.next().command()).contains(" --keep-messages ");
             }
         }
     }
 
     @Test
-    void aRaceGetsTheLastRightReadAndTheFirstWrongOneEvenWithoutAJournal() throws IOException {
-        List<Step> steps = failed(Mistake.RACE_BEFORE_THE_STORE).diagnose(0).orElseThrow().steps();
+    void aRaceGetsTheLastRightReadAndTheWrongOneEvenWithoutAJournal() throws IOException {
+        List<Step> steps = failed(Mistake.RACE_BEFORE_THE_STORE, 3).diagnose(0).orElseThrow().steps();
         assertThat(steps.get(0).note()).endsWith("is the last right one");
         assertThat(Iterables.getLast(steps).note()).contains("is below");
     }
 
-    /** The first seed with which the mistake shows. */
-    private static Simulation failed(Mistake mistake) throws IOException {
-        for (int seed = 0; seed < 100; seed++) {
-            Simulation simulation = new Simulation(new Simulation.Setup(mistake, 4, true, seed));
-            if (simulation.run().isPresent()) {
+    @Test
+    void aFailedInitNamesTheKillAndTheStoresError() throws IOException {
+        Simulation simulation = failed(Mistake.INIT_PASSES_ON_ERROR, 0);
+        assertThat(simulation.diagnose().orElseThrow().finding())
+                .endsWith("failed after it was killed, and after seq-kv answered its request with error 22");
+        assertThat(simulation.diagnose(0).orElseThrow().finding()).endsWith("failed after it was killed");
+    }
+
+    /** Nodes that keep their adds in memory and poll empty keys are wrong without any concurrency. */
+    @Test
+    void advisesOneClientForEachNodeOnlyIfThereWereMore() throws IOException {
+        assertThat(failed(Mistake.RACE, 1).diagnose().orElseThrow().advice()).contains("--concurrency 1n");
+        Simulation oneClientEach = new Simulation(new Setup(Design.POLLED_KEYS, Set.of(Mistake.RACE), Set.of(), 0));
+        assertThat(oneClientEach.run().valid()).isEqualTo(Verdict.INVALID);
+        assertThat(oneClientEach.diagnose().orElseThrow().advice()).contains("node-logs/").doesNotContain("1n");
+    }
+
+    @Test
+    void theManualListsEachKindOfCause() throws IOException {
+        String page = Files.readString(Path.of("../doc/verdicts.md"));
+        String section = page.substring(page.indexOf("## The causes"), page.indexOf("## How sure"));
+        Stream<String> listed = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|").matcher(section).results()
+                .map(row -> row.group(1)).skip(1);
+        assertThat(listed).containsExactlyElementsOf(Stream.of(CauseKind.values()).map(CauseKind::toString).toList());
+    }
+
+    /** The first test in which the mistake shows, among those with the clients and deltas of a seed. */
+    private static Simulation failed(Mistake mistake, int firstSeed) throws IOException {
+        for (int seed = firstSeed; seed < 400; seed += 4) {
+            Simulation simulation = new Simulation(Setup.of(seed, mistake));
+            if (simulation.run().valid() != Verdict.VALID) {
                 return simulation;
             }
         }

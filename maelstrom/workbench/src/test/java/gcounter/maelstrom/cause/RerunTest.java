@@ -2,21 +2,27 @@ package gcounter.maelstrom.cause;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
+import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RerunTest {
-    private static Rerun rerun(String command, long messages) {
-        return new Rerun(command, new ObjectMapper().valueToTree(Map.of(
+    private static Rerun rerun(String command, long messages) throws IOException {
+        JsonNode results = new ObjectMapper().valueToTree(Map.of(
+                "rate", Map.of("asked", 30_000),
                 "test", Map.of("seed", -7, "time-limit", 60, "rate", 30_000),
-                "net", Map.of("all", Map.of("msg-count", messages)))));
+                "net", Map.of("all", Map.of("msg-count", messages))));
+        return new Rerun(command, ResultsJson.read(results, TestResults.class));
     }
 
     @Test
-    void replacesFlagsAndLeavesTheArgumentsOfTheNodeAlone() {
+    void replacesFlagsAndLeavesTheArgumentsOfTheNodeAlone() throws IOException {
         Rerun rerun = rerun("m test --bin 'Al'\\''s -- node' --deltas=small --seed 1 --test-count 9 -- --seed ''", 0);
         assertThat(rerun.set("--deltas", "large").command())
                 .isEqualTo("m test --bin 'Al'\\''s -- node' --seed -7 --deltas large -- --seed ''");
@@ -29,7 +35,7 @@ class RerunTest {
         "900000, --time-limit 22 --keep-messages 500000",
         "7000000, --time-limit 5 --rate 17143 --keep-messages 500000",
     })
-    void changesNoMoreThanTheJournalNeeds(long messages, String flags) {
+    void changesNoMoreThanTheJournalNeeds(long messages, String flags) throws IOException {
         assertThat(rerun("m test", messages).withJournal().command()).isEqualTo("m test --seed -7 " + flags);
     }
 }

@@ -1,10 +1,12 @@
 package gcounter.maelstrom.cause;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ListMultimap;
+import gcounter.maelstrom.check.AvailabilityResult;
+import gcounter.maelstrom.check.OutcomeChecks;
+import gcounter.maelstrom.check.RewindExcuse;
 import gcounter.maelstrom.check.RuleSet;
+import gcounter.maelstrom.check.StatsResult;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadCheck;
 import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.cluster.fault.Fault;
@@ -24,7 +26,13 @@ import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import gcounter.maelstrom.cluster.service.MemoryServices;
 import gcounter.maelstrom.report.lamport.TimedMessage;
-import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.CauseResult;
+import gcounter.maelstrom.results.FaultResult;
+import gcounter.maelstrom.results.NetResult;
+import gcounter.maelstrom.results.NodesResult;
+import gcounter.maelstrom.results.RateResult;
+import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.results.TestSettings;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.Deltas;
@@ -36,9 +44,12 @@ import gcounter.maelstrom.workload.RequestWriter;
 import gcounter.maelstrom.workload.Schedule;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -48,18 +59,20 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Runs {@link WrongNode}s with the workbench's network, store, clients, faults and checks, but on a fake clock and
+ * Runs {@link ModelNode}s with the workbench's network, store, clients, faults and checks, but on a fake clock and
  * without processes. The seed alone decides the outcome.
  */
 final class Simulation implements NodeControl {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final List<String> NODES = List.of("n0", "n1", "n2");
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final int RATE = 150;
+    private static final int BURST = 200;
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final Setup setup;
+    private final List<String> nodes;
     private final SplittableRandom seeds;
+    private final MessageCounts counts = new MessageCounts();
     private final History history = new History();
     private final UnsolicitedReplies unsolicited = new UnsolicitedReplies(history, (node, since) -> false);
     private final MessageLog log = new MessageLog(MessageLog.DEFAULT_KEPT, null, null);
@@ -70,38 +83,38 @@ final class Simulation implements NodeControl {
     private final Clients clients;
     private final Nemesis nemesis;
     private final Map<Integer, Running> running = new TreeMap<>();
-    private final ObjectNode results = JSON.createObjectNode();
+    private final BitSet paused = new BitSet();
+    private NodesResult.Crash crash;
+    private TestResults results;
     private long now;
 
-    record Setup(Mistake mistake, int clientsPerNode, boolean largeDeltas, long seed) {
-    }
-
-    private record Running(WrongNode node, JsonBuffer stdin, ListMultimap<Long, Runnable> timers) {
+    private record Running(ModelNode node, JsonBuffer stdin, NavigableMap<Long, List<Runnable>> timers) {
     }
 
     Simulation(Setup setup) {
         this.setup = setup;
-        seeds = new SplittableRandom(setup.seed);
+        nodes = setup.nodes();
+        seeds = new SplittableRandom(setup.seed());
         faults = new NetworkFaults(seeds.split());
-        long meanMillis = setup.mistake.design == Mistake.Design.GOSSIP ? 20 : 2;
+        long meanMillis = setup.design() == Design.GOSSIP ? 20 : 2;
         Latency latency = new Latency(Latency.Shape.exponential, meanMillis);
-        network = new SimulatedNetwork(latency, faults, new MessageCounts(), log, seeds.split());
+        network = new SimulatedNetwork(latency, faults, counts, log, seeds.split());
         services = new MemoryServices(seeds.split());
         ClientRegistry registry = new ClientRegistry();
-        RequestWriter requests = new RequestWriter(NODES, network, node -> running.get(node).stdin);
-        handshake = new InitHandshake(NODES, requests, registry, SECOND, null, null);
-        Deltas deltas = setup.largeDeltas ? new Deltas(RATE, seeds.split()) : null;
-        clients = new Clients(setup.clientsPerNode * NODES.size(), NODES.size(), history, requests, registry,
+        RequestWriter requests = new RequestWriter(nodes, network, node -> running.get(node).stdin);
+        handshake = new InitHandshake(nodes, requests, registry, Clients.TIMEOUT, new Silence(), this::failed);
+        Deltas deltas = setup.largeDeltas() ? new Deltas(RATE, seeds.split()) : null;
+        clients = new Clients(setup.clients(), nodes.size(), history, requests, registry,
                 new OperationMix(seeds.split(), deltas), seeds.split(), ErrorCodes::isDefinite, unsolicited, null);
         Map<FaultKind, Random> random = new EnumMap<>(FaultKind.class);
-        setup.mistake.faults.forEach(kind -> random.put(kind, new Random(seeds.nextLong())));
-        FaultInjector injector = new FaultInjector(NODES, List.of("seq-kv"), faults, this, 0.1, 0.3);
-        nemesis = new Nemesis(setup.mistake.faults, injector, 0.3 * SECOND, random);
+        setup.faults().forEach(kind -> random.put(kind, new Random(seeds.nextLong())));
+        FaultInjector injector = new FaultInjector(nodes, List.of("seq-kv"), faults, this, 0.1, 0.3);
+        nemesis = new Nemesis(setup.faults(), injector, 0.3 * SECOND, random);
     }
 
-    /** Runs the test, and returns the cause if anything went wrong. */
-    Optional<Cause> run() throws IOException {
-        IntStream.range(0, NODES.size()).forEach(this::restart);
+    /** Runs the test, and returns its results without a cause. */
+    TestResults run() throws IOException {
+        IntStream.range(0, nodes.size()).forEach(this::restart);
         runUntil(handshake::isComplete);
         clients.begin(0);
         nemesis.begin(now);
@@ -111,39 +124,64 @@ final class Simulation implements NodeControl {
             nemesis.doWork(now);
             tick();
         }
-        runUntil(() -> clients.outstanding() == 0);
         nemesis.end(now);
+        runUntil(() -> clients.outstanding() == 0 && handshake.isComplete());
         long recovered = now + SECOND / 2;
         runUntil(() -> now >= recovered);
         if (!hasCrashed()) {
             clients.finalReads(now);
             runUntil(() -> clients.outstanding() == 0);
         }
-        check();
+        results = check();
+        return results;
+    }
+
+    private TestResults check() {
+        NodesResult processes = new NodesResult(hasCrashed() ? Verdict.INVALID : Verdict.VALID, null, null, null, null,
+                crash);
+        WorkloadResult workload = new WorkloadCheck(nodes, RuleSet.ALL)
+                .check(history, unsolicited, new RewindExcuse(log.rewinds(), 0));
+        StatsResult stats = OutcomeChecks.stats(history);
+        AvailabilityResult availability = OutcomeChecks.availability(history, setup.availability());
+        Verdict verdict = processes.orWorse(workload).orWorse(stats).orWorse(availability).valid();
+        NetResult net = new NetResult(Verdict.VALID, count(counts.all()), null, count(counts.servers()), null, null,
+                List.of());
+        TestSettings settings = new TestSettings("g-counter", null, null, nodes, RATE, setup.clients(), 1, 0,
+                null, null, 0, 0, 0, setup.largeDeltas() ? "large" : "small", "all", false, null, 0, 0, null,
+                setup.seed());
+        return new TestResults(verdict, false, processes, workload, stats, null, availability, net, null,
+                RateResult.of(RATE, null), null, nemesis.faults().stream().map(Simulation::result).toList(),
+                settings, null, null, null);
+    }
+
+    private static NetResult.Count count(MessageCounts.Count count) {
+        return new NetResult.Count(count.sent(), count.received(), count.sent(), null);
+    }
+
+    private static FaultResult result(Fault fault) {
+        return new FaultResult(fault.kind(), (double) fault.begin() / SECOND, (double) fault.end() / SECOND,
+                fault.target());
+    }
+
+    /** Searches the journal of the finished test. */
+    Optional<CauseResult> diagnose() {
         return diagnose(MessageLog.DEFAULT_KEPT);
     }
 
-    private void check() {
-        WorkloadResult workload = new WorkloadCheck(NODES, RuleSet.ALL).check(history, unsolicited);
-        results.set("workload", ResultsJson.tree(workload));
-        results.set("test", JSON.valueToTree(Map.of("nodes", NODES, "seed", setup.seed,
-                "deltas", setup.largeDeltas ? "large" : "small")));
-        results.withObject("/net/all").put("msg-count", log.entries().size());
-        for (Fault fault : nemesis.faults()) {
-            ObjectNode details = ResultsJson.tree(fault.target());
-            details.put("fault", fault.kind().toString()).put("begin", (double) fault.begin() / SECOND);
-            results.withArray("/faults").add(details);
-        }
-    }
-
     /** Searches the first messages of the finished test. */
-    Optional<Cause> diagnose(int kept) {
+    Optional<CauseResult> diagnose(int kept) {
         List<TimedMessage> messages = TimedMessage.of(log, 0).stream().limit(kept).toList();
         return new Diagnosis(results, history, messages, "maelstrom test").cause();
     }
 
     private boolean hasCrashed() {
-        return results.has("nodes");
+        return crash != null;
+    }
+
+    private void failed(int node, String what) {
+        if (crash == null) {
+            crash = new NodesResult.Crash(nodes.get(node), what, (double) now / SECOND, List.of());
+        }
     }
 
     private void runUntil(BooleanSupplier condition) throws IOException {
@@ -156,19 +194,33 @@ final class Simulation implements NodeControl {
         now += MILLI;
         for (int index : running.keySet()) {
             try {
-                runNode(running.get(index));
+                if (!paused.get(index)) {
+                    runNode(running.get(index));
+                }
             } catch (IllegalStateException e) {
-                results.withObject("/nodes/crash").put("node", NODES.get(index)).put("seconds", (double) now / SECOND);
+                failed(index, e.getMessage());
             }
         }
         network.deliver(now, (id, message) -> {
             if (Names.isService(message.dest())) {
                 network.send(services.answer(message), now);
             } else {
-                message.writeTo(running.get(NODES.indexOf(message.dest())).stdin, id);
+                message.writeTo(running.get(nodes.indexOf(message.dest())).stdin, id);
             }
         });
+        if (setup.hasBusyStore() && now % (SECOND / 4) == 0) {
+            writeBurst();
+        }
+        handshake.doWork(now);
         clients.expire(now);
+    }
+
+    /** Leaves all nodes several rings behind. */
+    private void writeBurst() {
+        for (int i = 0; i < BURST; i++) {
+            String write = "{\"type\":\"write\",\"key\":\"other\",\"value\":" + (now + i) + "}";
+            services.answer(new Message("neighbour", "seq-kv", "write", JsonBuffer.utf8(write)));
+        }
     }
 
     private void runNode(Running process) throws IOException {
@@ -176,7 +228,9 @@ final class Simulation implements NodeControl {
             process.node.handle(JSON.readTree(line));
         }
         process.stdin.clear();
-        process.timers.removeAll(now).forEach(Runnable::run);
+        while (process.timers.floorKey(now) != null) {
+            process.timers.pollFirstEntry().getValue().forEach(Runnable::run);
+        }
     }
 
     private void route(int node, Message message) {
@@ -185,10 +239,10 @@ final class Simulation implements NodeControl {
             return;
         }
         network.countReply(message, now);
-        if (handshake.receive(message.reply(), message, now) >= 0) {
-            clients.admit(node);
-        } else {
+        if (!handshake.awaits(message.reply().client())) {
             clients.receive(node, message.reply(), now);
+        } else if (handshake.receive(message.reply(), message, now) >= 0) {
+            clients.admit(node);
         }
     }
 
@@ -205,28 +259,41 @@ final class Simulation implements NodeControl {
     public void kill(int node) {
         running.remove(node);
         handshake.forget(node);
-        faults.disconnect(NODES.get(node));
+        faults.disconnect(nodes.get(node));
         clients.suspend(node, now);
     }
 
     @Override
     public void restart(int node) {
-        MessageParser parser = new MessageParser(NODES.get(node));
-        ListMultimap<Long, Runnable> timers = ArrayListMultimap.create();
-        WrongNode started = new WrongNode(setup.mistake, now, line -> route(node, parse(parser, line)),
-                (millis, task) -> timers.put(now + millis * MILLI, task));
+        MessageParser parser = new MessageParser(nodes.get(node));
+        NavigableMap<Long, List<Runnable>> timers = new TreeMap<>();
+        ModelNode started = new ModelNode(setup, now, line -> route(node, parse(parser, line)),
+                (millis, task) -> timers.computeIfAbsent(now + millis * MILLI, due -> new ArrayList<>()).add(task));
         running.put(node, new Running(started, new JsonBuffer(256), timers));
-        faults.reconnect(NODES.get(node));
+        faults.reconnect(nodes.get(node));
         handshake.begin(node, now);
     }
 
     @Override
     public void pause(int node) {
-        throw new UnsupportedOperationException();
+        paused.set(node);
     }
 
     @Override
     public void resume(int node) {
-        throw new UnsupportedOperationException();
+        paused.clear(node);
+    }
+
+    /** The signs of a node that hangs. */
+    private static final class Silence implements InitHandshake.Signs {
+        @Override
+        public boolean isWorking(int node) {
+            return false;
+        }
+
+        @Override
+        public String unfinishedLine(int node) {
+            return null;
+        }
     }
 }

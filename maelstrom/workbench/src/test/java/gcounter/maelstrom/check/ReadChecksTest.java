@@ -25,7 +25,7 @@ class ReadChecksTest {
     }
 
     private static ViolationsResult check(Rule rule, History history) {
-        return new ReadCheck(rule, history, NODES).check();
+        return new ReadCheck(rule, history, NODES, RewindExcuse.NONE).check();
     }
 
     private static long count(ViolationsResult result) {

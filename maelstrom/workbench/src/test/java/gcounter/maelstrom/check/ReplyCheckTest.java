@@ -20,7 +20,8 @@ class ReplyCheckTest {
 
     private Map<String, ViolationsResult> results() {
         return Stream.of(Check.LATE_REPLIES, Check.SECOND_REPLIES, Check.UNKNOWN_REPLIES).collect(Collectors.toMap(
-                Check::toString, check -> check.run(timeline.history, List.of("n0", "n1"), unsolicited)));
+                Check::toString,
+                check -> check.run(timeline.history, List.of("n0", "n1"), unsolicited, RewindExcuse.NONE)));
     }
 
     @Test

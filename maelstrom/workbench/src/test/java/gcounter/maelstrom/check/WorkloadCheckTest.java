@@ -2,11 +2,16 @@ package gcounter.maelstrom.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.TextNode;
+import gcounter.maelstrom.cluster.net.Rewind;
 import gcounter.maelstrom.workload.Outcome;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
 import gcounter.maelstrom.workload.UnsolicitedReply;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkloadCheckTest {
     private final Timeline timeline = new Timeline();
@@ -47,6 +52,43 @@ class WorkloadCheckTest {
         timeline.add(5, Outcome.OK).finalRead(4);
         assertThat(check(RuleSet.ALL).reason()).contains("final read is wrong");
         assertThat(check(RuleSet.ALL).checks().get("reads-below-own-adds").valid()).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void theEarliestViolationIsTheFirstWhateverItsCheck() {
+        timeline.added(0, 5).answered(0, 9).answered(0, 5).finalRead(5);
+        WorkloadResult result = check(RuleSet.ALL);
+        assertThat(result.violationsOf(Check.READS_GOING_DOWN)).isNotEmpty();
+        assertThat(result.firstBroken()).contains(Check.READS_ABOVE_ALL_ADDS);
+        assertThat(result.reason()).startsWith("Read 1 at n0 answered 9")
+                .isEqualTo(result.firstViolation().orElseThrow().what());
+    }
+
+    @Test
+    void aSecondReplyBeforeTheFirstOperationIsTheEarliestViolation() {
+        unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.SECOND, 0, "c0", 1, Long.MAX_VALUE));
+        timeline.added(0, 5).answered(0, 9).finalRead(5);
+        assertThat(check(RuleSet.ALL).reason()).isEqualTo("n0 answered init once more.");
+    }
+
+    @Test
+    void anUpperBoundNamesTheAddsThatItLeavesOut() {
+        timeline.add(5, Outcome.OK).add(3, Outcome.FAIL).finalRead(8);
+        String ending = "come to only 5, without 1 add that got a definite error.";
+        assertThat(check(RuleSet.ALL).reason()).endsWith(ending);
+        assertThat(check(RuleSet.ALL).firstViolation().orElseThrow().what()).endsWith(ending);
+    }
+
+    /** The read that falls by 3 ends 6 ms into the test. */
+    @ParameterizedTest
+    @CsvSource({"n0, 5, 3, true", "n0, 5, 2, false", "n1, 5, 3, false", "n0, 7, 3, false", "n0, -2000, 3, false"})
+    void onlyARewindThatExplainsALowReadExcusesIt(String node, long millis, double amount, boolean isExcused) {
+        timeline.added(1, 9).answered(0, 9).answered(0, 6).finalRead(9);
+        Rewind rewind = new Rewind(node, TextNode.valueOf("counter"), TimeUnit.MILLISECONDS.toNanos(millis), amount);
+        WorkloadResult result = new WorkloadCheck(List.of("n0", "n1"), RuleSet.ALL)
+                .check(timeline.history, unsolicited, new RewindExcuse(List.of(rewind), 0));
+        assertThat(result.valid()).isEqualTo(Verdict.of(isExcused));
+        assertThat(result.excusedReads()).isEqualTo(isExcused ? 1 : 0);
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.Programs;
 import gcounter.maelstrom.cause.Mistake;
-import gcounter.maelstrom.cause.WrongNode;
+import gcounter.maelstrom.cause.ModelNode;
 import gcounter.maelstrom.cli.CommandText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ class CauseIT extends WorkbenchTest {
     private int run(Mistake mistake, String... flags) throws IOException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         String command = Stream.of(java.toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
-                System.getProperty("java.class.path"), WrongNode.class.getName(), mistake.name())
+                System.getProperty("java.class.path"), ModelNode.class.getName(), mistake.name())
                 .map(CommandText::quoted).collect(Collectors.joining(" "));
         Path node = Programs.write(directory.resolve("node"), "#!/bin/sh\nexec " + command + "\n");
         List<String> args = new ArrayList<>(List.of("test", "--bin", node.toString(), "--node-count", "1", "--rate",
@@ -47,6 +47,13 @@ class CauseIT extends WorkbenchTest {
         String diagram = Files.readString(workbench.store().resolve("lamport.svg"));
         assertThat(diagram).contains("the first reply to init", "the second reply to init");
         assertThat(Files.readString(workbench.store().resolve("report.html"))).contains(text, diagram);
+    }
+
+    @Test
+    void whetherMaelstromIgnoresANodeThatAnswersInitTwiceIsARace() throws IOException {
+        assertThat(run(Mistake.ANSWERS_INIT_TWICE, "--checks", "maelstrom")).isEqualTo(1);
+        assertThat(workbench.verdict()).contains("Maelstrom may do so too").doesNotContain("Like Maelstrom");
+        assertThat(workbench.results().at("/cause/kind").asText()).isEqualTo("second-reply");
     }
 
     @Test

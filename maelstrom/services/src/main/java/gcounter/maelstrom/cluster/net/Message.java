@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cluster.net;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -36,11 +35,6 @@ public record Message(String src, String dest, String type, byte[] body, Reply r
     /** This answer of a store, marked as stale. */
     public Message markedStale(Staleness mark) {
         return new Message(src, dest, type, body, reply, mark);
-    }
-
-    /** The key's newest value if a store answered from an older one, otherwise null. */
-    public JsonNode newest() {
-        return staleness == null ? null : staleness.newest();
     }
 
     @Override

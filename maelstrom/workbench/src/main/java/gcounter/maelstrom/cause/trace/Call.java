@@ -18,7 +18,7 @@ public record Call(int row, String client, String node, Operation operation, Out
         return outcome == Outcome.OK && request != null && !request.replies().isEmpty();
     }
 
-    /** The reply to an {@linkplain #isAcknowledged acknowledged} operation. */
+    /** The reply to an operation that has one in the journal. */
     public Packet reply() {
         return request.replies().get(0);
     }

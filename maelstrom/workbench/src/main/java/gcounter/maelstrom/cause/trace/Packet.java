@@ -81,8 +81,17 @@ public final class Packet {
         return replies;
     }
 
+    public boolean isError() {
+        return type().equals("error");
+    }
+
     public boolean isStale() {
         return message.newest() != null;
+    }
+
+    /** Whether this stale answer is older than one that the store had given the same node. */
+    public boolean isRewind() {
+        return message.seen() != null;
     }
 
     public boolean isBetweenNodes() {
@@ -94,7 +103,12 @@ public final class Packet {
     }
 
     public boolean isDeliveredBy(long time) {
-        return isDelivered() && message.received().get(0) <= time;
+        return isDelivered() && arrival() <= time;
+    }
+
+    /** When a {@linkplain #isDelivered delivered} message first arrived. */
+    public long arrival() {
+        return message.received().get(0);
     }
 
     /** Whether the network kept this request from being answered: it lost the request, or each reply. */

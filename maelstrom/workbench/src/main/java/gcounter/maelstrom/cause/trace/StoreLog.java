@@ -187,6 +187,19 @@ public final class StoreLog {
         return writes.stream().filter(write -> write.answer.sent() <= time).mapToLong(Write::growth).sum();
     }
 
+    /** The largest amount that the stores had held until a time, over all keys. */
+    public long peakUntil(long time) {
+        long amount = 0;
+        long peak = 0;
+        for (Write write : writes) {
+            if (write.answer.sent() <= time) {
+                amount += write.growth();
+                peak = Math.max(peak, amount);
+            }
+        }
+        return peak;
+    }
+
     /** The nodes that have written a key. */
     public Set<String> writersOf(Key key) {
         return writes.stream().filter(write -> write.key().equals(key)).map(Write::node).collect(Collectors.toSet());
@@ -194,7 +207,13 @@ public final class StoreLog {
 
     /** The sum of all increases that a node's writes have caused. */
     public long addedBy(String node) {
-        return writes.stream().filter(write -> write.node().equals(node) && write.growth() > 0)
+        return addedBy(node, Long.MAX_VALUE);
+    }
+
+    /** The sum of the increases that a node's writes had caused at a time. */
+    public long addedBy(String node, long time) {
+        return writes.stream()
+                .filter(write -> write.node().equals(node) && write.growth() > 0 && write.answer.sent() <= time)
                 .mapToLong(Write::growth).sum();
     }
 }

@@ -3,9 +3,12 @@ package gcounter.maelstrom.cause.trace;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.net.Names;
 import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.results.FaultResult;
+import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -15,13 +18,18 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The messages, operations and kills of a test, as far as its journal reaches. */
+/** The messages, operations, kills and pauses of a test, as far as its journal reaches. */
 public final class Trace {
     private static final double NANOS = 1e9;
 
@@ -33,31 +41,39 @@ public final class Trace {
     private final List<Call> calls = new ArrayList<>();
     private final ListMultimap<String, Call> adds = ArrayListMultimap.create();
     private final ListMultimap<String, Call> reads = ArrayListMultimap.create();
-    private final List<Kill> kills = new ArrayList<>();
+    private final List<Interruption> interruptions = new ArrayList<>();
+    private final Set<String> answeredTypes = new HashSet<>();
+    private final boolean hasConcurrentClients;
+    private long longestDelay;
     private final StoreLog store;
-
-    /** The moment at which a fault killed a node. */
-    public record Kill(String node, long time) {
-    }
 
     private record RequestId(String src, String dest, String msgId) {
     }
 
-    /** @param results the content of {@code results.json} */
-    public Trace(JsonNode results, History history, List<TimedMessage> messages) {
+    public Trace(TestResults results, History history, List<TimedMessage> messages) {
         this.history = history;
-        nodes = results.at("/test/nodes").valueStream().map(JsonNode::asText).toList();
+        nodes = results.test().nodes();
+        hasConcurrentClients = results.test().concurrency() > nodes.size();
         packets = messages.stream().map(Packet::new).toList();
         indexPackets();
         linkReplies();
         indexCalls();
-        for (JsonNode fault : results.path("faults")) {
-            if (fault.path("fault").asText().equals(FaultKind.KILL.toString())) {
-                long time = TimeUnit.NANOSECONDS.toMicros(Math.round(fault.path("begin").asDouble() * NANOS));
-                fault.path("nodes").forEach(node -> kills.add(new Kill(node.asText(), time)));
+        results.faults().forEach(this::addInterruptions);
+        store = new StoreLog(packets, adds);
+    }
+
+    private void addInterruptions(FaultResult fault) {
+        if (fault.fault() == FaultKind.KILL || fault.fault() == FaultKind.PAUSE) {
+            long end = fault.end() == null ? Long.MAX_VALUE : micros(fault.end());
+            for (String node : fault.target().nodes()) {
+                interruptions.add(new Interruption(fault.fault(), node, micros(fault.begin()), end));
             }
         }
-        store = new StoreLog(packets, adds);
+    }
+
+    /** Converts the seconds of the results to the journal's unit, rounded down as the journal's times are. */
+    public static long micros(double seconds) {
+        return TimeUnit.NANOSECONDS.toMicros(Math.round(seconds * NANOS));
     }
 
     private void indexPackets() {
@@ -67,7 +83,10 @@ public final class Trace {
             packet.message().received().forEach(time -> deliveries.add(new Delivery(time, packet)));
         }
         deliveries.sort(Comparator.comparingLong(Delivery::time));
-        deliveries.forEach(delivery -> byReceiver.put(delivery.packet().dest(), delivery));
+        for (Delivery delivery : deliveries) {
+            byReceiver.put(delivery.packet().dest(), delivery);
+            longestDelay = Math.max(longestDelay, delivery.time() - delivery.packet().sent());
+        }
     }
 
     /**
@@ -83,6 +102,7 @@ public final class Trace {
             if (latest != null && (inReplyTo.isNumber() || Names.isService(packet.src()))) {
                 Deque<Packet> requests = latest.getValue();
                 requests.getFirst().addReply(packet);
+                answeredTypes.add(requests.getFirst().type());
                 if (requests.size() > 1) {
                     requests.removeFirst();
                 }
@@ -137,13 +157,48 @@ public final class Trace {
         return store;
     }
 
-    public List<Kill> kills() {
-        return kills;
+    public List<Interruption> kills() {
+        return interruptions.stream().filter(Interruption::isKill).toList();
+    }
+
+    /** The last kill of a node before a time. */
+    public Optional<Interruption> lastKill(String node, long time) {
+        return interruptionsBefore(node, time).filter(kill -> kill.isKill() && kill.time() < time).findFirst();
+    }
+
+    /** The last kill or pause of a node that had begun at a time. */
+    public Optional<Interruption> lastInterruption(String node, long time) {
+        return interruptionsBefore(node, time).findFirst();
+    }
+
+    private Stream<Interruption> interruptionsBefore(String node, long time) {
+        return Lists.reverse(interruptions).stream().filter(fault -> fault.node().equals(node) && fault.time() <= time);
+    }
+
+    /** Whether a node has more than one client. */
+    public boolean hasConcurrentClients() {
+        return hasConcurrentClients;
+    }
+
+    /** The longest time that the network may take for a request and its reply. */
+    public long longestRoundTrip() {
+        return 2 * longestDelay;
+    }
+
+    /** Whether a node's message expects a reply: it goes to a service, or others of its type have got one. */
+    public boolean isRequest(Packet packet) {
+        boolean isAnswerable = Names.isService(packet.dest()) || answeredTypes.contains(packet.type());
+        return isAnswerable && packet.request() == null && !Names.isClient(packet.dest());
     }
 
     /** All messages in the order of sending. */
     public List<Packet> packets() {
         return packets;
+    }
+
+    /** All operations of the history. */
+    public Stream<Call> allCalls() {
+        return IntStream.range(0, history.size()).mapToObj(this::call);
     }
 
     /** The operations whose requests are in the journal. */

@@ -6,7 +6,8 @@ import java.util.function.Consumer;
 
 /**
  * Keeps the first messages of a test with their times, and prints all messages for {@code --log-net-send} and
- * {@code --log-net-recv}. Conductor's thread while the test runs, then any one thread.
+ * {@code --log-net-recv}. It keeps every {@link Rewind}, because the verdict must not depend on the journal's length.
+ * Conductor's thread while the test runs, then any one thread.
  */
 public final class MessageLog {
     /** Enough for a minute of Maelstrom's usual hundred operations a second; a few megabytes. */
@@ -18,6 +19,7 @@ public final class MessageLog {
     private final Consumer<String> sends;
     private final Consumer<String> receipts;
     private final List<Entry> entries = new ArrayList<>();
+    private final List<Rewind> rewinds = new ArrayList<>();
 
     /**
      * @param most     how many messages to keep
@@ -53,6 +55,9 @@ public final class MessageLog {
         if (id < entries.size()) {
             entries.get((int) id).received.add(now);
         }
+        if (message.staleness() != null && message.staleness().isRewind()) {
+            rewinds.add(Rewind.of(message, now));
+        }
         if (receipts != null) {
             receipts.accept("recv " + text(message));
         }
@@ -72,6 +77,11 @@ public final class MessageLog {
     /** The messages in the order in which they were sent. A message's id is its index. */
     public List<Entry> entries() {
         return List.copyOf(entries);
+    }
+
+    /** All answers that took a node back in time, in the order of their arrival. */
+    public List<Rewind> rewinds() {
+        return List.copyOf(rewinds);
     }
 
     /** Whether there may have been messages that were not kept. */

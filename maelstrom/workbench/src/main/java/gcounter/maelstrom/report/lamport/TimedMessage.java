@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.cluster.net.Message;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.Names;
+import gcounter.maelstrom.cluster.net.Staleness;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -17,10 +18,12 @@ import java.util.concurrent.TimeUnit;
  * @param received when it was delivered; twice for a duplicate
  * @param dropped  when it was dropped on arrival
  * @param newest   for a store's stale answer, the key's newest value at that time; otherwise null
+ * @param seen     for a stale answer, the later value that its receiver had already seen, if any; otherwise null
  */
 public record TimedMessage(long id, String src, String dest, @JsonRawValue String body, long sent, List<Long> received,
                            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Long> dropped,
-                           @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode newest) {
+                           @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode newest,
+                           @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode seen) {
     public TimedMessage {
         dropped = dropped == null ? List.of() : dropped;
     }
@@ -28,7 +31,7 @@ public record TimedMessage(long id, String src, String dest, @JsonRawValue Strin
     /** A message that is not a stale answer. */
     public TimedMessage(long id, String src, String dest, String body, long sent, List<Long> received,
                         List<Long> dropped) {
-        this(id, src, dest, body, sent, received, dropped, null);
+        this(id, src, dest, body, sent, received, dropped, null, null);
     }
 
     /**
@@ -42,8 +45,11 @@ public record TimedMessage(long id, String src, String dest, @JsonRawValue Strin
 
     private static TimedMessage of(MessageLog.Entry entry, long start) {
         Message message = entry.message();
+        Staleness stale = message.staleness();
+        JsonNode newest = stale == null ? null : stale.newest();
+        JsonNode seen = stale == null ? null : stale.seen();
         return new TimedMessage(entry.id(), message.src(), message.dest(), message.text(), micros(entry.sent() - start),
-                times(entry.received(), start), times(entry.dropped(), start), message.newest());
+                times(entry.received(), start), times(entry.dropped(), start), newest, seen);
     }
 
     private static List<Long> times(List<Long> times, long start) {

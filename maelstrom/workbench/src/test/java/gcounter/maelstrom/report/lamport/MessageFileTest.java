@@ -2,7 +2,7 @@ package gcounter.maelstrom.report.lamport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.IntNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +15,8 @@ class MessageFileTest {
         List<TimedMessage> messages = List.of(
                 new TimedMessage(0, "c0", "n0", "{\"type\":\"add\",\"delta\":3}", 17, List.of(17L), List.of()),
                 new TimedMessage(1, "n0", "n1", "{\"type\":\"é \\\"x\\\"\"}", 18, List.of(19L, 25L), List.of(30L)),
-                new TimedMessage(3, "seq-kv", "n1", "{}", 20, List.of(), List.of(), new ObjectMapper().valueToTree(18)),
+                new TimedMessage(3, "seq-kv", "n1", "{}", 20, List.of(), List.of(), IntNode.valueOf(18),
+                        IntNode.valueOf(17)),
                 new TimedMessage(2, "n0", "n1", "{}", -5, List.of(), List.of()));
         Path file = directory.resolve("messages.jsonl");
         MessageFile.write(messages, file);

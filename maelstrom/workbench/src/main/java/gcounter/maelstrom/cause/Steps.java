@@ -1,28 +1,25 @@
 package gcounter.maelstrom.cause;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import gcounter.maelstrom.cause.trace.Call;
 import gcounter.maelstrom.cause.trace.Delivery;
+import gcounter.maelstrom.cause.trace.Interruption;
 import gcounter.maelstrom.cause.trace.Packet;
+import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.report.lamport.MessageLabels;
 import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * One line of evidence: a message, or an event such as a kill. Immutable.
- *
- * @param time    in microseconds since the test began
- * @param message the id in {@code messages.jsonl}, or null if that file does not have it
- * @param who     sender and receiver
- * @param note    why it matters; may be empty
- */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public record Step(long time, Long message, String who, String what, String note) {
+/** Builds the lines of evidence from messages and events. Stateless. */
+final class Steps {
     /** An event comes after the messages of the same duty cycle. */
     static final Comparator<Step> ORDER = Comparator.comparingLong(Step::time)
             .thenComparing(Step::message, Comparator.nullsLast(Comparator.naturalOrder()));
+
+    private Steps() {
+    }
 
     /** A message at the time of sending, with a note on what the network or the store did to it. */
     static Step of(Packet packet) {
@@ -40,6 +37,24 @@ public record Step(long time, Long message, String who, String what, String note
         return new Step(delivery.time(), packet.id(), packet.src() + " → " + packet.dest(), label, note);
     }
 
+    /** A write at the time at which the store applied it. */
+    static Step of(StoreLog.Write write, String note) {
+        return of(new Delivery(write.answer().sent(), write.request()), note);
+    }
+
+    static Step of(Interruption fault) {
+        return event(fault.time(), fault.node(), fault.isKill() ? "is killed" : "is paused");
+    }
+
+    /** A store's reply at the time of its arrival, because the error for a duplicate may overtake the first reply. */
+    static Step ofArrival(Packet reply) {
+        if (!reply.isDelivered()) {
+            return of(reply);
+        }
+        String note = reply.isError() ? "arrives, for one copy of the CAS" : "arrives";
+        return of(new Delivery(reply.arrival(), reply), note);
+    }
+
     /** The reply to a successful read. The history supplies it if the journal can't. */
     static Step ofRead(Call read, String note) {
         if (read.isAcknowledged()) {
@@ -50,7 +65,7 @@ public record Step(long time, Long message, String who, String what, String note
 
     /** A request and its first reply, if it has one. */
     static List<Step> ofExchange(Packet request) {
-        return Stream.concat(Stream.of(request), request.replies().stream().limit(1)).map(Step::of).toList();
+        return Stream.concat(Stream.of(request), request.replies().stream().limit(1)).map(Steps::of).toList();
     }
 
     static Step event(long time, String who, String what) {
@@ -61,6 +76,8 @@ public record Step(long time, Long message, String who, String what, String note
         TimedMessage message = packet.message();
         if (!packet.isDelivered()) {
             return message.dropped().isEmpty() ? "never arrived" : "blocked by a fault";
+        } else if (packet.isRewind()) {
+            return "stale: older than " + MessageLabels.value(message.seen()) + ", which it had seen";
         } else if (packet.isStale()) {
             return "stale: the newest value is " + MessageLabels.value(message.newest());
         } else if (message.received().size() > 1) {
