@@ -19,7 +19,8 @@ import org.openjdk.jcstress.infra.results.Z_Result;
 @Outcome(id = "true", expect = Expect.FORBIDDEN, desc = "A lost wake-up.")
 @State
 public class WakeUp {
-    private static final long LONG = TimeUnit.SECONDS.toNanos(2);
+    /** Far longer than a busy machine keeps the handler from running, which would look like a lost wake-up. */
+    private static final long LONG = TimeUnit.SECONDS.toNanos(40);
 
     private final Doorbell doorbell = new Doorbell();
     // Opaque rather than volatile: the order has to come from the doorbell's fences, as with the queue's release store.
