@@ -24,6 +24,9 @@ final class Crash {
     static Cause explain(Trace trace, Step crash) {
         String node = crash.who();
         List<Delivery> deliveries = trace.receivedBy(node, crash.time());
+        if (hasRejectedInit(deliveries)) {
+            return withoutDuplicate(trace, crash);
+        }
         // The node reads its input in order, so it outlived everything before the last request that it answered.
         int lastAnswered = -1;
         for (int i = 0; i < deliveries.size(); i++) {
@@ -42,11 +45,31 @@ final class Crash {
             if (i < lastAnswered) {
                 outlivedTypes.add(reply.type());
             } else if (!outlivedTypes.contains(reply.type())) {
+                boolean isPrompt = crash.time() - deliveries.get(i).time() <= trace.longestRoundTrip();
+                if (!(isPrompt && outlivedTypes.isEmpty()) && mayHaveTimedOut(trace, crash)) {
+                    break;
+                }
                 Cause cause = secondReply(firstReplies.get(reply.request()), deliveries.get(i), crash);
                 return cause.ambiguousIf(!outlivedTypes.isEmpty());
             }
         }
-        return LastFault.beforeCrash(trace, crash).orElseGet(() -> lastMessages(trace, node, crash));
+        return withoutDuplicate(trace, crash);
+    }
+
+    /** Such a node has not crashed: its reply ended the test. */
+    private static boolean hasRejectedInit(List<Delivery> deliveries) {
+        return deliveries.stream().map(Delivery::packet).filter(packet -> packet.type().equals("init"))
+                .flatMap(init -> init.replies().stream()).anyMatch(Packet::isError);
+    }
+
+    /** Whether the node lacked a reply, so that a timeout of its own may have ended it. */
+    private static boolean mayHaveTimedOut(Trace trace, Step crash) {
+        return FailedRequest.openAmong(trace, trace.sentBy(crash.who()), crash.time()).stream()
+                .anyMatch(FailedRequest::isUnanswered);
+    }
+
+    private static Cause withoutDuplicate(Trace trace, Step crash) {
+        return LastFault.beforeCrash(trace, crash).orElseGet(() -> lastMessages(trace, crash.who(), crash));
     }
 
     private static Cause secondReply(Delivery first, Delivery second, Step crash) {

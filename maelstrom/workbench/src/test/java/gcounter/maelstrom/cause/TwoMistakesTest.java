@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node with two mistakes gets a cause that it really has, and that can produce the symptom in the verdict. */
@@ -79,6 +80,15 @@ class TwoMistakesTest {
                 simulation.diagnose().ifPresent(cause -> check(setup, results, cause));
             }
         }
+    }
+
+    /** In these tests a harmless duplicate arrives shortly before the failure. */
+    @ParameterizedTest
+    @CsvSource({"INIT_PASSES_ON_ERROR, 30", "CRASHES_ON_TIMEOUT, 34"})
+    void aDuplicateIsNotBlamedForAnotherFailure(Mistake mistake, long seed) throws IOException {
+        Simulation simulation = new Simulation(Setup.of(seed, Mistake.RETRIES_APPLIED_CAS, mistake));
+        simulation.run();
+        assertThat(simulation.diagnose().orElseThrow().kind()).isEqualTo("after-fault");
     }
 
     private static void check(Setup setup, TestResults results, CauseResult cause) {
