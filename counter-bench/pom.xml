@@ -186,6 +186,13 @@
           <artifactId>counterd</artifactId>
           <scope>provided</scope>
         </dependency>
+        <!-- Compiles the benchmarks with which a test compares bench and plain JMH. -->
+        <dependency>
+          <groupId>org.openjdk.jmh</groupId>
+          <artifactId>jmh-generator-annprocess</artifactId>
+          <version>${jmh.version}</version>
+          <scope>test</scope>
+        </dependency>
         <!-- Tests the pages in a real browser. -->
         <dependency>
           <groupId>org.seleniumhq.selenium</groupId>

@@ -59,8 +59,19 @@ public final class Catalog {
                 .orElse(benchmark);
     }
 
+    /** Returns whether a benchmark is in one of this module's packages, with or without a description. */
+    public static boolean isInThisModule(String benchmark) {
+        return benchmark.startsWith(ROOT);
+    }
+
+    /** Returns today's key for that of an older release, which spelled out the default capacity of an add path. */
+    public static ResultKey currentKey(ResultKey older) {
+        boolean hasDefaultCapacity = older.description().equals(ADD_PATH) && older.param("capacity").equals("16384");
+        return hasDefaultCapacity ? older.without("capacity") : older;
+    }
+
     private static Optional<Description> find(String benchmark) {
-        if (!benchmark.startsWith(ROOT)) {
+        if (!isInThisModule(benchmark)) {
             return Optional.empty();
         }
         String name = ResultKey.withoutPackage(benchmark);

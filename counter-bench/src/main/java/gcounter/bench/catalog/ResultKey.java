@@ -62,6 +62,25 @@ public record ResultKey(String benchmark, String mode, int threads, Map<String, 
         return new ResultKey(benchmark, mode, threads, others);
     }
 
+    /** Returns the part of the key that is shared by results which are compared along a parameter. */
+    public ResultKey apartFrom(String param) {
+        return selectsNode(param) ? without(param).without(OPTIONS) : without(param);
+    }
+
+    /** Returns the name of this result among those. The options are part of a node's name, because others lack them. */
+    public String nameAlong(String param) {
+        return selectsNode(param) ? (param(param) + " " + param(OPTIONS)).strip() : param(param);
+    }
+
+    private boolean selectsNode(String param) {
+        return param.equals(NODE) && description().isWholeNode();
+    }
+
+    /** Returns whether it measures a whole node other than {@code counter}, which gets no options. */
+    public boolean isBaselineNode() {
+        return selectsNode(description().baselines().param()) && !isProduct();
+    }
+
     /** Returns whether the times of single operations were sampled, so that there are percentiles. */
     public boolean isSampled() {
         return mode.equals(SAMPLED);

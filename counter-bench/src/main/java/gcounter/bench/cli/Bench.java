@@ -1,8 +1,6 @@
 package gcounter.bench.cli;
 
 import gcounter.bench.Home;
-import gcounter.bench.experiment.ExperimentResult;
-import gcounter.bench.report.BenchReport;
 import gcounter.bench.results.Environment;
 import gcounter.bench.results.Results;
 import gcounter.bench.runner.Experiment;
@@ -35,7 +33,7 @@ import picocli.CommandLine.Parameters;
         description = {"Measures the parts of the counter beside their baselines, with JMH, and says what the figures"
             + " show.", ""},
         footer = {"", "A run leaves results.json (JMH's format), results.environment.json, report.html, report.txt,"
-            + " plots/ and jmh.log in store/bench/<time>, or where --out says."})
+            + " report.md, verdicts.json, plots/ and jmh.log in store/bench/<time>, or where --out says."})
 public final class Bench {
     static final String OUT_HELP = "Where the files go; store/bench/<time> when not given.";
 
@@ -65,6 +63,7 @@ public final class Bench {
     static CommandLine commandLine(BenchContext context) {
         return new CommandLine(new Bench(context))
                 .addSubcommand(RunCommand.commandLine(context))
+                .addSubcommand(new ReportCommand(context))
                 .addSubcommand(new CompareCommand(context.out(), context.err()))
                 .addSubcommand(new FullCommand(context))
                 .addSubcommand(new CalibrateCommand(context))
@@ -141,25 +140,6 @@ public final class Bench {
         CommandLineOptions all = new CommandLineOptions();
         new Runner(all, OutputFormatFactory.createFormatInstance(context.out(), VerboseMode.NORMAL))
                 .listWithParams(all);
-        return 0;
-    }
-
-    @Command(name = "report", mixinStandardHelpOptions = true, sortOptions = false,
-            description = "Writes the report on stored results.")
-    int report(@Parameters(paramLabel = "RESULTS",
-                    description = "A file of results, by bench or by JMH, or the directory of a run.") Path results,
-            @Option(names = "--out", paramLabel = "DIR",
-                    description = "Where the report goes; beside the results when not given.") Path directory)
-            throws Exception {
-        Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
-        Results stored = Results.read(results);
-        try {
-            ExperimentResult answers = BenchReport.write(stored, target);
-            context.printAnswer(target, stored, answers);
-        } catch (IOException e) {
-            throw new IOException("the report can't be written to " + target + ": " + FileErrors.describe(e)
-                    + "; choose another directory with --out", e);
-        }
         return 0;
     }
 }

@@ -1,14 +1,14 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.experiment.ExperimentResult;
-import gcounter.bench.report.ChartData;
-import gcounter.bench.report.Overview;
+import gcounter.bench.report.BenchReport;
 import gcounter.bench.results.Results;
 import gcounter.bench.runner.BenchmarkRun;
 import gcounter.bench.runner.Experiment;
 import gcounter.bench.runner.RunDirectory;
+import gcounter.maelstrom.cli.OptionRules;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -27,24 +27,27 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed) {
 
     /** Runs an experiment, prints its answer, and returns its results. */
     Results measure(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
-        answer(directory, experiment);
-        return Results.read(directory.path());
+        return answer(directory, experiment).findings().results();
     }
 
     /** Runs an experiment, and prints the path of its report and then its answer. */
-    ExperimentResult answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
-        ExperimentResult answers = new BenchmarkRun(experiment, home, directory, err).measure();
-        printAnswer(directory.path(), Results.read(directory.path()), answers);
-        return answers;
+    BenchReport answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
+        BenchReport report = new BenchmarkRun(experiment, home, directory, err).measure();
+        printAnswer(directory.path(), report);
+        return report;
     }
 
-    /** Prints the path of a report, and then its answer. */
-    void printAnswer(Path reportDirectory, Results results, ExperimentResult answers) {
-        out.println("Report: " + reportDirectory.resolve("report.html"));
-        if (answers.all().isEmpty()) {
-            new Overview(ChartData.of(results.scores())).sentences().forEach(out::println);
-        }
-        out.print(answers.text());
+    /** Prints the path of a report, its warnings, and then its answer. */
+    void printAnswer(Path reportDirectory, BenchReport report) {
+        out.println("Report: " + reportDirectory.resolve(BenchReport.PAGE));
+        report.warnings().forEach(err::println);
+        out.print(report.answer());
         out.flush();
+    }
+
+    /** Refuses to write over the results that a command reads. */
+    static void requireDistinct(Path results, Path output) throws IOException {
+        OptionRules.require(!Files.exists(output) || !Files.isSameFile(results, output),
+                "the verdicts would replace the results in " + results + "; choose another directory with --out");
     }
 }

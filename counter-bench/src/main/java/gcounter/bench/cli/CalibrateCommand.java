@@ -3,6 +3,7 @@ package gcounter.bench.cli;
 import gcounter.bench.baseline.Handicap;
 import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
+import gcounter.bench.results.Criteria;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Score;
 import gcounter.bench.runner.BenchmarkRun;
@@ -157,13 +158,13 @@ final class CalibrateCommand implements Callable<Integer> {
         String[] jmh = (profile == null ? BENCHMARK : SHORT_BENCHMARK).split(" ");
         Experiment experiment = new Experiment(List.of(), List.of(new CommandLineOptions(jmh)),
                 List.of(variant("a", 0, calibration), variant("b", calibration.percent(), calibration)), profile,
-                StoppingRule.within(isDone ? Duration.ZERO : budget));
+                StoppingRule.within(isDone ? Duration.ZERO : budget), Criteria.USUAL);
         PrintStream silence = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         if (!isDone) {
             Files.writeString(unfinished, "");
         }
         BenchmarkRun run = new BenchmarkRun(experiment, context.home(), new RunDirectory(place, true), silence);
-        ExperimentResult answers = run.measure();
+        ExperimentResult answers = run.measure().answers();
         Files.deleteIfExists(unfinished);
         return answers;
     }

@@ -2,8 +2,11 @@ package gcounter.bench.cli;
 
 import gcounter.bench.experiment.Answer;
 import gcounter.bench.experiment.ExperimentResult;
+import gcounter.bench.experiment.Outcome;
 import gcounter.bench.experiment.Variant;
 import gcounter.bench.experiment.VariantFlags;
+import gcounter.bench.report.BenchReport;
+import gcounter.bench.results.Criteria;
 import gcounter.bench.runner.BuiltVariant;
 import gcounter.bench.runner.Experiment;
 import gcounter.bench.stats.StoppingRule;
@@ -37,7 +40,8 @@ import picocli.CommandLine.Spec;
         description = {"Any benchmarks, chosen and set up with JMH's own patterns and options.",
             "For example, two add paths; and your changes against the last commit:",
             "  bench run AddPathBenchmark.handlers4 -p path=node,lock -f 3",
-            "  bench run NodeBenchmark --rev before=HEAD --budget 5m --profile cpu"})
+            "  bench run NodeBenchmark --rev before=HEAD --budget 5m --profile cpu",
+            CriteriaFlags.STATUS_HELP})
 final class RunCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
     private Path directory;
@@ -49,6 +53,9 @@ final class RunCommand implements Callable<Integer> {
 
     @Mixin
     private final VariantFlags variants = new VariantFlags();
+
+    @Mixin
+    private final CriteriaFlags criteriaFlags = new CriteriaFlags();
 
     @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
             description = "After the rounds, draw flame graphs of the variants and of their differences: cpu, alloc or"
@@ -114,26 +121,37 @@ final class RunCommand implements Callable<Integer> {
 
     private int run(CommandLineOptions options) throws Exception {
         List<Variant> wanted = variants.variants();
-        OptionRules.require(!bisect || wanted.size() > 1, "--bisect needs a variant to compare with, such as --rev");
+        Criteria criteria = criteriaFlags.criteria();
+        OptionRules.require(wanted.size() == 1 || criteria.by().isEmpty(),
+                "--by is not possible with --rev, --jdk or --java-opts, because a run compares along one thing only;"
+                + " run without it, and then use 'bench report DIR --by " + criteria.by() + "'");
         if (!wanted.contains(Variant.NONE) && options.getForkCount().orElse(1) == 0) {
             throw new CommandLineOptionException("-f 0 is not possible with --rev, --jdk or --java-opts, because each"
                     + " variant needs processes of its own");
         }
         List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
         StoppingRule rule = budget == null ? null : StoppingRule.within(budget);
-        Experiment experiment = new Experiment(typed, List.of(options), List.of(BuiltVariant.NONE), profile, rule);
+        Experiment experiment = new Experiment(typed, List.of(options), List.of(BuiltVariant.NONE), profile, rule,
+                criteria);
         experiment.check(line -> context.err().println("bench: " + line));
+        OptionRules.require(!(bisect || criteria.isGate()) || wanted.size() > 1 || experiment.hasVariants(),
+                (bisect ? "--bisect needs" : "--threshold and --fail-on need") + " a variant to compare with, such as"
+                + " --rev, --by, or two values of -p options");
         try {
             experiment = experiment.with(wanted, context.home(), context.err()::println);
         } catch (Revision.BuildException e) {
             context.err().println("bench: " + e.getMessage());
             return bisect && e.isBrokenRevision() ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
         }
-        ExperimentResult answers = context.answer(context.directory(directory), experiment);
+        BenchReport report = context.answer(context.directory(directory), experiment);
         if (profile == null) {
-            answers.profileHint("counter-bench/bench", typed).ifPresent(context.err()::println);
+            report.answers().profileHint("counter-bench/bench", typed).ifPresent(context.err()::println);
         }
-        return bisect ? answers.bisectStatus() : 0;
+        Outcome outcome = report.findings().verdicts().outcome();
+        if (bisect) {
+            return outcome.bisectStatus();
+        }
+        return criteria.isGate() ? outcome.status() : 0;
     }
 
     /** Prints the list that one of JMH's options asks for. Returns false if none does. */

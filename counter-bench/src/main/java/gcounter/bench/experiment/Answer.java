@@ -1,6 +1,5 @@
 package gcounter.bench.experiment;
 
-import gcounter.bench.stats.Ratio;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,9 +14,6 @@ import java.util.List;
 public record Answer(String context, Comparison decisive, Comparison cold, Comparison cpu) {
     /** The exit status with which {@code git bisect run} skips a commit. */
     public static final int CANT_TELL = 125;
-
-    static final int NOT_SLOWER = 0;
-    static final int SLOWER = 1;
 
     public String variant() {
         return decisive.variant().name();
@@ -44,12 +40,8 @@ public record Answer(String context, Comparison decisive, Comparison cold, Compa
         return decisive.verdict().isWin() || decisive.verdict().isLoss();
     }
 
-    /** A variant is not slower if its interval rules out a slowdown beyond the margin, however wide it is. */
-    int bisectStatus() {
-        if (decisive.verdict().isLoss()) {
-            return SLOWER;
-        }
-        boolean isRuledOut = decisive.verdict().isWin() || decisive.gain().low() >= 1 / (1 + Ratio.MARGIN);
-        return isRuledOut ? NOT_SLOWER : CANT_TELL;
+    /** Returns the same answer, judged by another standard. */
+    public Answer judgedBy(Standard standard) {
+        return new Answer(context, decisive.judgedBy(standard), cold.judgedBy(standard), cpu.judgedBy(standard));
     }
 }

@@ -54,10 +54,6 @@ public record ExperimentResult(List<Answer> all, List<Explanation> explanations)
 
     /** Returns the exit status that {@link #BISECT_HELP} describes. */
     public int bisectStatus() {
-        List<Integer> statuses = all.stream().map(Answer::bisectStatus).toList();
-        if (statuses.contains(Answer.SLOWER)) {
-            return Answer.SLOWER;
-        }
-        return statuses.isEmpty() || statuses.contains(Answer.CANT_TELL) ? Answer.CANT_TELL : Answer.NOT_SLOWER;
+        return Outcome.of(all.stream().map(Answer::decisive)).bisectStatus();
     }
 }

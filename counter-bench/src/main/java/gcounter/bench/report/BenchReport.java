@@ -2,78 +2,160 @@ package gcounter.bench.report;
 
 import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
-import gcounter.bench.results.Figure;
-import gcounter.bench.results.Labels;
+import gcounter.bench.results.Change;
+import gcounter.bench.results.Criteria;
+import gcounter.bench.results.Environment;
+import gcounter.bench.results.Findings;
 import gcounter.bench.results.Results;
-import gcounter.bench.results.Score;
-import gcounter.bench.results.ScoreGroup;
 import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.cli.CommandText;
 import gcounter.maelstrom.plot.DataTable;
+import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Drawing;
-import gcounter.maelstrom.plot.Numbers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Writes the report on a run: the self-contained {@code report.html}, {@code report.txt}, and each picture in
- * {@code plots}. The answer comes first, then the details, then the method. One thread.
+ * {@code plots}. The answer comes first, then the details, then the method. {@code report.md} has the answer alone, and
+ * {@code verdicts.json} has it for scripts. One thread.
  */
 public final class BenchReport {
+    public static final String PAGE = "report.html";
+    public static final String TEXT = "report.txt";
+    public static final String MARKDOWN = "report.md";
+    public static final String JSON = "verdicts.json";
+    public static final List<String> FILES = List.of(PAGE, TEXT, MARKDOWN, JSON);
+
     private static final String UNKNOWN = "Nothing is known of the machine: no record of it lies beside the results.";
     private static final String FORKS = "Each pale point is a fork. The dots are their means.";
-    private static final String METHOD = "Variants run in rounds, with one fork of each in a round. A ratio is the "
-            + "trimmed geometric mean over the rounds, with its 95 % confidence interval in parentheses. After "
-            + "\"equal\" and \"can't tell\", above 1 is better.";
-
-    private static final String SCORES = "A score covers all iterations of all forks. The range is that of the forks.";
+    private static final String INTERVALS = "In parentheses is the 95 % confidence interval.";
+    private static final String METHOD = "A ratio is a trimmed geometric mean over the rounds, in each of which both "
+            + "sides had a fork. " + INTERVALS + " After \"equal\" and \"can't tell\", above 1 is better. Verdicts "
+            + "on variants have Holm's correction for their number.";
     /** More sentences would push the picture off the first screen. */
     private static final int MAX_LEADS = 2;
+    /** With more sentences, the Markdown has only its table. */
+    private static final int MAX_BRIEF_SENTENCES = 4;
 
+    private final Findings findings;
+    private final ExperimentResult answers;
     private final Results results;
-    private final Labels labels;
     private final List<ChartData> charts;
     private final VariantSection variants;
+    private final ScoreSection scores;
     private final Overview overview;
     private final List<Block> blocks = new ArrayList<>();
     private final Map<String, Drawing> plots = new LinkedHashMap<>();
 
-    /** Writes the report, and returns its answers about variants. */
-    public static ExperimentResult write(Results results, Path directory) throws IOException {
-        ExperimentResult answers = results.answers(directory);
-        new BenchReport(results, answers).writeFiles(directory);
-        return answers;
+    public static BenchReport write(Results results, Criteria criteria, Path directory) throws IOException {
+        Findings findings = new Findings(results, criteria);
+        BenchReport report = new BenchReport(findings, findings.answers(directory));
+        report.writeFiles(directory);
+        return report;
     }
 
-    private BenchReport(Results results, ExperimentResult answers) {
-        this.results = results;
-        List<ScoreGroup> groups = ScoreGroup.of(results.scores());
-        labels = new Labels(results.scores());
+    private BenchReport(Findings findings, ExperimentResult answers) {
+        this.findings = findings;
+        this.answers = answers;
+        results = findings.results();
         charts = ChartData.of(results.scores());
-        variants = new VariantSection(groups, labels);
+        variants = new VariantSection(findings);
+        scores = new ScoreSection(findings.groups(), charts, findings.labels());
         overview = new Overview(charts);
 
-        summary(answers);
-        groups.stream().flatMap(group -> group.differentConditions().stream()).distinct().forEach(this::paragraph);
-        warnIfBusy();
+        summary();
+        findings.verdicts().remarks().forEach(this::paragraph);
+        busyMachine().ifPresent(blocks::add);
         blocks.add(new Block.Reasons(answers));
         variants.details().forEach(this::variants);
         if (!variants.isEmpty()) {
-            command(List.of());
+            command(List.of()).ifPresent(blocks::add);
         }
         charts.forEach(this::question);
-        otherFigures(groups);
+        otherFigures();
         method();
+    }
+
+    public Findings findings() {
+        return findings;
+    }
+
+    /** Returns the answers about variants. */
+    public ExperimentResult answers() {
+        return answers;
+    }
+
+    /** Returns the lines that a terminal shows before the answer: a busy machine, and other reasons for care. */
+    public List<String> warnings() {
+        Stream<String> busy = busyMachine().stream().map(warning -> TextRenderer.render(List.of(warning)));
+        return Stream.concat(busy, findings.verdicts().remarks().stream()).toList();
+    }
+
+    /** Returns the answer for a terminal. The deciding sentence, or the count of verdicts, comes last. */
+    public String answer() {
+        if (!findings.hasVariants()) {
+            return overview.sentences().stream().map(line -> line + "\n").collect(Collectors.joining())
+                    + answers.text();
+        }
+        VerdictSummary summary = new VerdictSummary(findings.verdicts());
+        List<Change> unspoken = findings.verdicts().changes().stream().filter(this::isWorthARow).toList();
+        String table = unspoken.isEmpty() ? "" : VerdictSummary.table(unspoken).text();
+        String uncounted = summary.uncountedLosses().map(line -> line + "\n").orElse("");
+        String tally = findings.criteria().isGate() ? summary.tally() + "\n" : "";
+        return table + uncounted + answers.text() + tally;
+    }
+
+    /** No sentence is about these: the figures of {@code --fail-on}, and large changes of allocation or parts. */
+    private boolean isWorthARow(Change change) {
+        if (change.counts()) {
+            return !findings.criteria().failOn().isEmpty();
+        }
+        return change.isLarge() && (change.isAllocation() || change.key().description().isForeign());
+    }
+
+    private List<Block> brief() {
+        VerdictSummary summary = new VerdictSummary(findings.verdicts());
+        List<Block> brief = new ArrayList<>();
+        boolean isGate = findings.criteria().isGate() && findings.hasVariants();
+        brief.add(new Block.Heading(isGate ? summary.headline() + ": the variants against their references" : title()));
+        if (isGate) {
+            brief.add(new Block.Paragraph(summary.tally()));
+        }
+        List<String> sentences = findings.hasVariants() ? answers.sentences() : overview.sentences();
+        if (sentences.size() <= MAX_BRIEF_SENTENCES) {
+            sentences.forEach(sentence -> brief.add(new Block.Lead(sentence)));
+        }
+        if (!findings.verdicts().changes().isEmpty()) {
+            brief.addAll(summary.briefTable(VerdictSummary::table));
+        }
+        brief.addAll(scores.briefTable());
+        busyMachine().ifPresent(brief::add);
+        List<String> notes = new ArrayList<>(findings.verdicts().remarks());
+        notes.add(findings.verdicts().changes().isEmpty() ? ScoreSection.CAPTION : INTERVALS);
+        origin().forEach(line -> notes.add(line.endsWith(".") ? line : line + "."));
+        brief.add(new Block.Footnote(String.join(" ", notes)));
+        command(List.of()).ifPresent(brief::add);
+        return brief;
+    }
+
+    /** Returns the machine and the commit, or else the JVMs that the results name. */
+    private List<String> origin() {
+        Environment run = results.environment();
+        return run == null ? jvms() : List.of("Measured at commit " + run.commit() + " on " + run.machine());
+    }
+
+    private List<String> jvms() {
+        return results.scores().stream().flatMap(score -> score.conditions().jvm().stream()).distinct()
+                .map(jvm -> "JVM: " + jvm).toList();
     }
 
     private String title() {
@@ -83,7 +165,7 @@ public final class BenchReport {
         return charts.isEmpty() ? "Benchmarks" : Overview.TITLE;
     }
 
-    private void summary(ExperimentResult answers) {
+    private void summary() {
         List<String> sentences = new ArrayList<>(answers.sentences());
         sentences.addAll(overview.sentences());
         boolean isBrief = sentences.size() <= MAX_LEADS;
@@ -91,6 +173,9 @@ public final class BenchReport {
             sentences.forEach(sentence -> blocks.add(new Block.Lead(sentence)));
         }
         if (!variants.isEmpty()) {
+            if (findings.criteria().isGate()) {
+                paragraph(new VerdictSummary(findings.verdicts()).tally());
+            }
             plot("experiment", variants.ratios(), RatioLabel.CAPTION);
         }
         if (!overview.isEmpty()) {
@@ -111,15 +196,15 @@ public final class BenchReport {
             Overview.write(overview.plot(), pictures);
         }
         linkFlameGraphs(directory.resolve(Explanation.DIRECTORY));
-        Files.writeString(directory.resolve("report.txt"), title() + "\n\n" + TextRenderer.render(blocks) + "\n");
-        HtmlRenderer.render(title(), blocks).write(directory.resolve("report.html"));
+        Files.writeString(directory.resolve(TEXT), title() + "\n\n" + TextRenderer.render(blocks) + "\n");
+        HtmlRenderer.render(title(), blocks).write(directory.resolve(PAGE));
+        Files.writeString(directory.resolve(MARKDOWN), MarkdownRenderer.render(brief()));
+        Files.writeString(directory.resolve(JSON), JsonRenderer.render(findings.verdicts()));
     }
 
-    private void warnIfBusy() {
-        if (results.environment() != null && !results.environment().disturbances().isEmpty()) {
-            String reasons = String.join(" ", results.environment().disturbances());
-            blocks.add(new Block.Warning("A busy machine", reasons));
-        }
+    private Optional<Block> busyMachine() {
+        String reasons = String.join(" ", results.disturbances());
+        return reasons.isEmpty() ? Optional.empty() : Optional.of(new Block.Warning("A busy machine", reasons));
     }
 
     private void question(ChartData chart) {
@@ -128,7 +213,7 @@ public final class BenchReport {
         paragraph(section.sentence());
         plot(chart.question().id(), section.plot(), plots.isEmpty() ? FORKS : "");
         table(section.table());
-        command(section.arguments());
+        command(section.arguments()).ifPresent(blocks::add);
     }
 
     private void variants(VariantSection.Details details) {
@@ -137,67 +222,40 @@ public final class BenchReport {
         table(details.table());
     }
 
-    /** Lists the figures that no section has. For our benchmarks, it only names those that JMH and profilers add. */
-    private void otherFigures(List<ScoreGroup> groups) {
-        List<List<?>> rows = new ArrayList<>();
-        Set<String> named = new TreeSet<>();
-        for (ScoreGroup group : groups) {
-            for (Score score : group.scores()) {
-                for (String figure : remainingFigures(group, score)) {
-                    boolean isMain = figure.equals(score.decisive()) || score.described().contains(figure);
-                    if (isMain || score.key().description().isForeign()) {
-                        rows.add(row(score, figure));
-                    } else {
-                        named.add(figure);
-                    }
-                }
-            }
-        }
-        if (rows.isEmpty() && named.isEmpty()) {
+    private void otherFigures() {
+        if (!scores.hasRows() && scores.onlyNamed().isEmpty()) {
             return;
         }
         heading(plots.isEmpty() ? "All figures" : "Other figures");
-        if (!rows.isEmpty()) {
-            table(new DataTable(List.of("benchmark", "#score", "unit", "#range", "#forks", "#bytes/op"), rows)
-                    .withoutEmptyColumns());
-            paragraph(SCORES);
+        String caption = FORKS;
+        for (DotPlot plot : scores.plots()) {
+            plot("scores-" + (plots.size() + 1), plot, caption);
+            caption = "";
         }
-        if (!named.isEmpty()) {
-            paragraph("The file of results also has " + String.join(", ", named) + ".");
+        if (scores.hasRows()) {
+            table(scores.table());
+            paragraph(ScoreSection.CAPTION);
         }
-    }
-
-    private Set<String> remainingFigures(ScoreGroup group, Score score) {
-        Set<String> figures = new LinkedHashSet<>(score.judged());
-        figures.addAll(score.figures().keySet());
-        figures.removeIf(figure -> charts.stream().anyMatch(chart -> chart.shows(score, figure)));
-        if (group.hasVariants()) {
-            score.described().forEach(figures::remove);
+        if (!scores.onlyNamed().isEmpty()) {
+            paragraph("The file of results also has " + String.join(", ", scores.onlyNamed()) + ".");
         }
-        if (!score.allocation().isEmpty()) {
-            figures.remove(Score.ALLOCATION);
-        }
-        return figures;
-    }
-
-    private List<?> row(Score score, String name) {
-        Figure figure = score.figure(name);
-        String allocation = name.equals(score.decisive()) ? score.allocation() : "";
-        return List.of(labels.of(score, name), Numbers.format(figure.score()), figure.unitText(), figure.forks(),
-                figure.forks().forks(), allocation);
     }
 
     private void method() {
         heading("How it was measured");
-        if (!plots.isEmpty()) {
+        if (findings.verdicts().changes().stream().anyMatch(change -> change.comparison().samples().isPaired())) {
             paragraph(METHOD);
         }
-        (results.environment() == null ? List.of(UNKNOWN) : results.environment().description())
-                .forEach(this::paragraph);
+        if (results.environment() == null) {
+            jvms().forEach(this::paragraph);
+            paragraph(UNKNOWN);
+        } else {
+            results.environment().description().forEach(this::paragraph);
+        }
     }
 
-    /** Shows the user's own {@code bench run}, because only that has JMH's options, or else the given arguments. */
-    private void command(List<String> selection) {
+    /** Returns the user's own {@code bench run}, because only that has JMH's options, or else the given arguments. */
+    private Optional<Block> command(List<String> selection) {
         List<String> own = results.environment() == null ? List.of() : results.environment().arguments();
         List<String> arguments = new ArrayList<>(own.indexOf("run") == 0 ? own : selection);
         // With the same --out, the command would overwrite this report.
@@ -206,11 +264,8 @@ public final class BenchReport {
             arguments.subList(out, out + 2).clear();
         }
         arguments.removeIf(argument -> argument.startsWith("--out="));
-        if (!arguments.isEmpty()) {
-            String command = "counter-bench/bench "
-                    + arguments.stream().map(CommandText::quoted).collect(Collectors.joining(" "));
-            blocks.add(new Block.ShellCommand(command));
-        }
+        String words = arguments.stream().map(CommandText::quoted).collect(Collectors.joining(" "));
+        return words.isEmpty() ? Optional.empty() : Optional.of(new Block.ShellCommand("counter-bench/bench " + words));
     }
 
     private void linkFlameGraphs(Path graphs) throws IOException {

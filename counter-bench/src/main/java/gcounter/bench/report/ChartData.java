@@ -70,7 +70,7 @@ public final class ChartData {
         List<Score> measured = group.scores().stream().filter(one -> one.valuesIn(figure, unit).forks() > 0).toList();
         String caseName = question.caseOf(group.key(), figure);
         if (!measured.isEmpty() && !cells.containsKey(caseName)) {
-            cells.put(caseName, new ScoreGroup(group.param(), measured));
+            cells.put(caseName, new ScoreGroup(group.param(), measured, false));
             scores.addAll(measured);
         }
     }
@@ -89,9 +89,14 @@ public final class ChartData {
 
     /** The measured variants: ours, its usual baselines, and then the rest. */
     public List<String> variants() {
-        List<String> measured = scores.stream().map(score -> score.param(question.baselines().param())).toList();
-        return Stream.of(List.of(question.baselines().ours()), question.baselines().names(), measured)
+        List<String> measured = scores.stream().map(this::variantOf).toList();
+        List<String> ours = scores.stream().filter(score -> score.key().isProduct()).map(this::variantOf).toList();
+        return Stream.of(ours, question.baselines().names(), measured)
                 .flatMap(List::stream).distinct().filter(measured::contains).toList();
+    }
+
+    private String variantOf(Score score) {
+        return score.key().nameAlong(question.baselines().param());
     }
 
     /** The variant that is compared with the others: ours, or the first one in a run without ours. */
@@ -126,8 +131,8 @@ public final class ChartData {
 
     /** Null if this was not measured. */
     Score score(String variant, String caseName) {
-        ScoreGroup group = cells.get(caseName);
-        return group.scores().stream().filter(one -> one.param(group.param()).equals(variant)).findFirst().orElse(null);
+        return cells.get(caseName).scores().stream().filter(one -> variantOf(one).equals(variant)).findFirst()
+                .orElse(null);
     }
 
     /** Null if this was not measured. */

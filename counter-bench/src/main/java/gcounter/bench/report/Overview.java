@@ -72,9 +72,14 @@ public final class Overview {
         boolean isKey = (caseName.equals(chart.headline()) && Questions.KEY.contains(question))
                 || (isUsual && pair.verdict().isLoss());
         String subject = isOurs ? baselines.subject() : pair.variant().name();
-        Heading heading = new Heading(subject, isMerged ? baselines.best() : baselines.nameOf(rival));
+        Heading heading = new Heading(subject, isMerged ? baselines.best() : name(baselines, rival));
         groups.computeIfAbsent(heading, unseen -> new ArrayList<>())
                 .add(new Line(question.label(caseName), RatioLabel.of(pair), isKey));
+    }
+
+    /** Our node with options goes by these. */
+    private static String name(Baselines baselines, String rival) {
+        return rival.startsWith(baselines.ours() + " ") ? rival : baselines.nameOf(rival);
     }
 
     /** The first group of each subject. */

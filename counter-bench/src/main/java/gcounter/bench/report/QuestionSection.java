@@ -1,7 +1,11 @@
 package gcounter.bench.report;
 
+import gcounter.bench.catalog.ResultKey;
+import gcounter.bench.experiment.Comparison;
 import gcounter.bench.experiment.Quantity;
+import gcounter.bench.results.Score;
 import gcounter.bench.stats.ForkValues;
+import gcounter.bench.stats.Samples;
 import gcounter.maelstrom.plot.DataTable;
 import gcounter.maelstrom.plot.DotPlot;
 import gcounter.maelstrom.plot.Drawing;
@@ -9,12 +13,16 @@ import gcounter.maelstrom.plot.LinePlot;
 import gcounter.maelstrom.plot.Numbers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Presents the answer to one question as a sentence, a plot, a table and the command that measures it again. */
 record QuestionSection(ChartData data) {
+    /** The heading over {@link #sharedMeans}. */
+    static final String SHARED_MEANS = "#means in shared rounds";
+
     private static final List<String> COLORS = List.of("blue", "orange", "purple", "teal", "ochre", "slate");
 
     String sentence() {
@@ -64,14 +72,24 @@ record QuestionSection(ChartData data) {
         List<List<?>> rows = new ArrayList<>();
         forEachCell((variant, caseName) -> {
             ForkValues forks = data.forks(variant, caseName);
-            Object verdict = data.comparisons(caseName).stream()
-                    .filter(pair -> pair.reference().name().equals(variant))
-                    .<Object>map(pair -> RatioLabel.of(pair).cell()).findFirst().orElse("");
+            Optional<Comparison> comparison = data.comparisons(caseName).stream()
+                    .filter(pair -> pair.reference().name().equals(variant)).findFirst();
+            Object verdict = comparison.<Object>map(pair -> RatioLabel.of(pair).cell()).orElse("");
             rows.add(List.of(caseName, variant, verdict, Numbers.format(forks.mean()), forks, forks.forks(),
-                    data.score(variant, caseName).allocation()));
+                    data.score(variant, caseName).allocation(),
+                    comparison.map(QuestionSection::sharedMeans).orElse("")));
         });
         return new DataTable(List.of("case", "variant", "against it, " + data.subject() + " is",
-                "#mean " + data.unit(), "#range", "#forks", "#bytes/op"), rows).withoutEmptyColumns();
+                "#mean " + data.unit(), "#range", "#forks", "#bytes/op", SHARED_MEANS), rows).withoutEmptyColumns();
+    }
+
+    /** Returns the means behind a verdict, if a side has further forks. The machine may have drifted during those. */
+    static String sharedMeans(Comparison comparison) {
+        Samples shared = comparison.samples();
+        boolean areAllShared = shared.variant().forks() == comparison.variant().values().forks()
+                && shared.reference().forks() == comparison.reference().values().forks();
+        return areAllShared ? ""
+                : Numbers.brief(shared.variant().mean()) + " against " + Numbers.brief(shared.reference().mean());
     }
 
     private void forEachCell(BiConsumer<String, String> action) {
@@ -86,8 +104,12 @@ record QuestionSection(ChartData data) {
         List<String> names = data.scores().stream().map(score -> score.key().name()).distinct().toList();
         List<String> arguments = new ArrayList<>(List.of("run", names.size() > 1 ? data.question().benchmark().name()
                 : names.get(0).replaceFirst("1$", "1\\$"))); // handlers1 would also match handlers16
-        for (String param : data.scores().get(0).key().params().keySet()) {
-            arguments.addAll(List.of("-p", data.scores().stream().map(score -> score.param(param)).distinct()
+        List<String> params = data.scores().stream().flatMap(score -> score.key().params().keySet().stream())
+                .distinct().toList();
+        for (String param : params) {
+            Stream<Score> having = data.scores().stream()
+                    .filter(score -> !param.equals(ResultKey.OPTIONS) || !score.key().isBaselineNode());
+            arguments.addAll(List.of("-p", having.map(score -> score.param(param)).distinct()
                     .collect(Collectors.joining(",", param + "=", ""))));
         }
         if (data.question().cases().only().containsKey("mode")) {

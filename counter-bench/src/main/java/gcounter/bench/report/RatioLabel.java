@@ -37,7 +37,7 @@ public record RatioLabel(Verdict verdict, Ratio gain) {
         };
     }
 
-    private String color() {
+    String color() {
         return switch (verdict) {
             case BETTER, FASTER -> "green";
             case WORSE, SLOWER -> "red";

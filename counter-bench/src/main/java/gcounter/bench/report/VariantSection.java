@@ -1,7 +1,9 @@
 package gcounter.bench.report;
 
+import gcounter.bench.experiment.Comparison;
+import gcounter.bench.experiment.Standard;
 import gcounter.bench.results.Figure;
-import gcounter.bench.results.Labels;
+import gcounter.bench.results.Findings;
 import gcounter.bench.results.Score;
 import gcounter.bench.results.ScoreGroup;
 import gcounter.bench.stats.ForkValues;
@@ -12,21 +14,25 @@ import gcounter.maelstrom.plot.Numbers;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Presents an experiment: each variant of the node against its reference, in every figure that was measured. */
+/** Presents an experiment: each variant against its reference, in every figure that was measured. */
 final class VariantSection {
     private final DotPlot ratios = DotPlot.ofRatios("The variants against their baselines", Double.POSITIVE_INFINITY);
     private final List<Details> details = new ArrayList<>();
+    private final Standard standard;
 
     /** The forks and the table of one benchmark. */
     record Details(String heading, Drawing forks, DataTable table) {}
 
     /** Takes the groups that have variants. */
-    VariantSection(List<ScoreGroup> groups, Labels labels) {
-        groups.stream().filter(ScoreGroup::hasVariants).forEach(group -> add(group, labels.of(group)));
+    VariantSection(Findings findings) {
+        standard = findings.verdicts().standard();
+        findings.groups().stream().filter(ScoreGroup::hasVariants)
+                .forEach(group -> add(group, findings.labels().of(group)));
     }
 
     private void add(ScoreGroup group, String heading) {
-        List<String> figures = group.scores().stream().flatMap(score -> score.described().stream()).distinct().toList();
+        List<String> figures = group.scores().stream().flatMap(score -> score.compared().stream()).distinct()
+                .filter(figure -> !figure.equals(Score.ALLOCATION)).toList();
         List<List<?>> rows = new ArrayList<>();
         for (String figure : figures) {
             for (Score score : group.scores()) {
@@ -35,8 +41,8 @@ final class VariantSection {
                 }
             }
         }
-        List<String> head =
-                List.of("figure", group.param(), "against", "it is", "#mean", "unit", "#range", "#forks", "#bytes/op");
+        List<String> head = List.of("figure", group.param(), "against", "it is", "#mean", "unit", "#range", "#forks",
+                "#bytes/op", QuestionSection.SHARED_MEANS);
         details.add(new Details(heading, forks(group), new DataTable(head, rows).withoutEmptyColumns()));
     }
 
@@ -45,9 +51,12 @@ final class VariantSection {
         String quantity = score.quantity(name).name();
         String against = "";
         Object verdict = "";
+        String sharedMeans = "";
         Score reference = group.reference(score);
         if (!score.equals(reference) && reference.has(name)) {
-            RatioLabel label = RatioLabel.of(group.compare(score, reference, name));
+            Comparison comparison = group.compare(score, reference, name).judgedBy(standard);
+            RatioLabel label = RatioLabel.of(comparison);
+            sharedMeans = QuestionSection.sharedMeans(comparison);
             against = group.name(reference);
             verdict = label.cell();
             ratios.add(group.name(score) + " against " + against + ": " + heading, label.row(quantity));
@@ -55,7 +64,7 @@ final class VariantSection {
         Figure own = score.figure(name);
         Figure figure = own.in(group.first().figure(name).unit()).orElse(own);
         return List.of(quantity, group.name(score), against, verdict, Numbers.format(figure.score()),
-                figure.unitText(), figure.forks(), figure.forks().forks(), score.allocation());
+                figure.unitText(), figure.forks(), figure.forks().forks(), score.allocation(), sharedMeans);
     }
 
     private static Drawing forks(ScoreGroup group) {

@@ -30,8 +30,8 @@ public record Environment(String command, String commit, String date, long secon
         List<String> flags, String jmh, double loadBefore, double loadAfter, double othersShare, double stealShare,
         double throttledSeconds, List<String> arguments, String sources) {
     private static final double BUSY_LOAD = 1;
-    private static final double BUSY_OTHERS = 0.05;
-    private static final double BUSY_STEAL = 0.01;
+    /** A machine is busy if the run has lost more than this share of it. */
+    private static final double BUSY_SHARE = 0.05;
     private static final int PERCENT = 100;
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -73,15 +73,15 @@ public record Environment(String command, String commit, String date, long secon
     /** A sentence for each sign that the machine was busy. */
     public List<String> disturbances() {
         List<String> reasons = new ArrayList<>();
-        if (othersShare > BUSY_OTHERS) {
+        if (othersShare > BUSY_SHARE) {
             reasons.add(percent(othersShare) + " of the machine was used by other programs.");
         } else if (othersShare < 0 && loadBefore > BUSY_LOAD) {
             reasons.add(String.format(Locale.ROOT, "The load average was %.2f before the run began.", loadBefore));
         }
-        if (stealShare > BUSY_STEAL) {
+        if (stealShare > BUSY_SHARE) {
             reasons.add(percent(stealShare) + " of the machine was given to other virtual machines.");
         }
-        if (throttledSeconds > 0) {
+        if (throttledSeconds > BUSY_SHARE * seconds) {
             reasons.add(String.format(Locale.ROOT,
                     "A quota of CPU time stopped the run for %.1f s.", throttledSeconds));
         }

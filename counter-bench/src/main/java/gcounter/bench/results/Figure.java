@@ -8,10 +8,15 @@ import java.util.Optional;
  *
  * @param unit  as JMH spells it
  * @param score the value over all forks: JMH's own for a foreign benchmark, and otherwise their mean
+ * @param error likewise: the one in the file, or else half of the mean's 95 % interval; may be NaN
  */
-public record Figure(String unit, ForkValues forks, double score) {
+public record Figure(String unit, ForkValues forks, double score, double error) {
     public Figure(String unit, ForkValues forks) {
-        this(unit, forks, forks.mean());
+        this(unit, forks, forks.mean(), forks.error());
+    }
+
+    Figure with(ForkValues others) {
+        return new Figure(unit, others, score, error);
     }
 
     /** Converts the figure to another unit. Empty if that is not possible. */
@@ -19,8 +24,8 @@ public record Figure(String unit, ForkValues forks, double score) {
         if (unit.equals(otherUnit)) {
             return Optional.of(this);
         }
-        return Unit.conversion(unit, otherUnit)
-                .map(conversion -> new Figure(otherUnit, forks.map(conversion), conversion.applyAsDouble(score)));
+        return Unit.conversion(unit, otherUnit).map(conversion -> new Figure(otherUnit, forks.map(conversion),
+                conversion.applyAsDouble(score), conversion.applyAsDouble(error)));
     }
 
     /** Returns the unit for people. */

@@ -13,10 +13,53 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import java.util.function.DoubleUnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.openjdk.jmh.util.Statistics;
 
 /** Rewrites the entries that our own runs store, so that other tools show the figures of our report. Stateless. */
 public final class JmhCorrections {
+    /** The name of a secondary figure that repeats a percentile of the score, with its rank from 0 to 1. */
+    private static final Pattern PERCENTILE = Pattern.compile("p([01]\\.\\d+)");
+    private static final double PERCENT = 100;
+
     private JmhCorrections() {}
+
+    /** Returns the key of an entry. */
+    public static ResultKey key(JsonNode entry) throws IOException {
+        return JmhEntry.parse(entry).key();
+    }
+
+    /** Brings the summaries in an entry up to date, after forks were appended to its raw data. */
+    public static void summarize(ObjectNode entry) throws IOException {
+        JmhEntry parsed = JmhEntry.parse(entry);
+        Statistics primary = parsed.primaryMetric().statistics();
+        putPercentiles(entry.withObjectProperty("primaryMetric"), primary);
+        parsed.secondaryMetrics().forEach((name, metric) -> {
+            ObjectNode node = entry.withObjectProperty("secondaryMetrics").withObjectProperty(name);
+            Statistics all = metric.statistics();
+            Matcher percentile = PERCENTILE.matcher(name);
+            putPercentiles(node, all);
+            if (percentile.matches()) {
+                node.put("score", primary.getPercentile(PERCENT * Double.parseDouble(percentile.group(1))));
+            } else if (isCount(name, metric)) {
+                node.put("score", all.getSum());
+            } else if (all.getN() > 0) {
+                putScore(node, metric.means());
+            }
+        });
+        correctScores(entry);
+    }
+
+    /** The file does not say which figures JMH adds up. These are those of counters and of the profiler gc. */
+    private static boolean isCount(String name, JmhMetric metric) {
+        return metric.scoreUnit().equals("#") || metric.scoreUnit().equals("counts") || name.equals("gc.time");
+    }
+
+    private static void putPercentiles(ObjectNode metric, Statistics all) {
+        metric.path("scorePercentiles").properties().forEach(rank ->
+                rank.setValue(metric.numberNode(all.getPercentile(Double.parseDouble(rank.getKey())))));
+    }
 
     /** JMH adds up the iterations of an auxiliary counter, and its score means nothing for a node at a fixed pace. */
     public static void correctScores(ObjectNode entry) throws IOException {
@@ -30,15 +73,22 @@ public final class JmhCorrections {
             }
         }
         if (description.hasScore()) {
-            boolean showsMedian = score.key().isSampled() && !description.isForeign();
-            String figure = showsMedian ? Description.P50 : Description.SCORE;
-            putScore(entry.withObject("/primaryMetric"), score.values(figure));
+            putScore(entry.withObject("/primaryMetric"), score.values(primaryFigure(score)));
         } else if (score.has(score.decisive())) {
             entry.set("primaryMetric", entry.at("/secondaryMetrics/" + score.decisive()).deepCopy());
             if (score.key().mode().equals(ResultKey.THROUGHPUT)) { // other tools would conclude that more is better
                 entry.put("mode", "avgt").put("measuredMode", ResultKey.THROUGHPUT);
             }
         }
+    }
+
+    /** Returns the figure that our files have as their primary score. */
+    static String primaryFigure(Score score) {
+        Description description = score.key().description();
+        if (!description.hasScore()) {
+            return score.decisive();
+        }
+        return score.key().isSampled() && !description.isForeign() ? Description.P50 : Description.SCORE;
     }
 
     private static void convert(ObjectNode metric, AuxCounter counter) {

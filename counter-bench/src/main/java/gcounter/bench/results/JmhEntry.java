@@ -9,70 +9,25 @@ import gcounter.bench.catalog.Catalog;
 import gcounter.bench.catalog.Description;
 import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.stats.ForkValues;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
-import org.apache.commons.math3.stat.StatUtils;
-import org.openjdk.jmh.util.MultisetStatistics;
 
 /**
  * Reads one entry of JMH's JSON. The iterations of a fork become one value, because they run the same compiled code and
  * are not independent. Immutable.
+ *
+ * @param rounds our own field: the n-th forks of entries with the same value shared a round
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record JmhEntry(String benchmark, String mode, String measuredMode, int threads, Map<String, String> params,
-        Metric primaryMetric, Map<String, Metric> secondaryMetrics) {
+        String jvm, String rounds, JmhMetric primaryMetric, Map<String, JmhMetric> secondaryMetrics) {
     private static final List<String> PERCENTILES = List.of(Description.P50, "p90", Description.P99, "p99.9");
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    /**
-     * One figure, by fork and iteration. JMH's error and confidence are not read, because they treat iterations as
-     * independent.
-     *
-     * @param rawDataHistogram pairs of a time and its count, if single operations were sampled
-     */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    @SuppressWarnings("ArrayRecordComponent") // as JMH has them; nobody compares metrics
-    record Metric(Double score, String scoreUnit, Map<String, Double> scorePercentiles, double[][] rawData,
-            double[][][][] rawDataHistogram) {
-        Metric {
-            score = Objects.requireNonNullElse(score, Double.NaN);
-            scoreUnit = Objects.requireNonNullElse(scoreUnit, "");
-            scorePercentiles = Objects.requireNonNullElse(scorePercentiles, Map.of());
-            rawData = Objects.requireNonNullElse(rawData, new double[0][]);
-            rawDataHistogram = Objects.requireNonNullElse(rawDataHistogram, new double[0][][][]);
-        }
-
-        int iterations() {
-            return IntStream.concat(Arrays.stream(rawData).mapToInt(fork -> fork.length),
-                    Arrays.stream(rawDataHistogram).mapToInt(fork -> fork.length)).max().orElse(0);
-        }
-
-        ForkValues means() {
-            ForkValues means = ofHistograms(fork -> merged(fork).getMean());
-            if (means.forks() == 0) {
-                means = new ForkValues(Arrays.stream(rawData).mapToDouble(StatUtils::mean).toArray());
-            }
-            // Some profilers report only a total, and so does JMH with -Djmh.json.rawData=false.
-            return means.forks() == 0 ? new ForkValues(score) : means;
-        }
-
-        ForkValues ofHistograms(ToDoubleFunction<double[][][]> ofFork) {
-            return new ForkValues(Arrays.stream(rawDataHistogram).mapToDouble(ofFork).toArray());
-        }
-
-        /** Returns NaN if the iteration is missing. */
-        double at(int fork, int iteration) {
-            boolean exists = fork < rawData.length && iteration < rawData[fork].length;
-            return exists ? rawData[fork][iteration] : Double.NaN;
-        }
-    }
 
     JmhEntry {
         params = Objects.requireNonNullElse(params, Map.of());
@@ -80,14 +35,50 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
     }
 
     /** @throws IllegalArgumentException if a required field is missing */
-    static Score read(JsonNode json) throws JsonProcessingException {
+    static JmhEntry parse(JsonNode json) throws JsonProcessingException {
         JmhEntry entry = JSON.treeToValue(json, JmhEntry.class);
         if (entry == null || entry.benchmark == null || entry.mode == null || entry.primaryMetric == null) {
             throw new IllegalArgumentException("lacks its benchmark, mode or primaryMetric");
         }
-        String mode = Objects.requireNonNullElse(entry.measuredMode, entry.mode);
-        ResultKey key = new ResultKey(Catalog.currentName(entry.benchmark), mode, entry.threads, entry.params);
-        return new Score(key, RunConditions.of(json, key, entry.primaryMetric.iterations()), entry.figures(key));
+        return entry;
+    }
+
+    static Score read(JsonNode json) throws JsonProcessingException {
+        return read(json, "");
+    }
+
+    /** @param olderRun names the run, in case an older release has written it in rounds; otherwise empty */
+    static Score read(JsonNode json, String olderRun) throws JsonProcessingException {
+        JmhEntry entry = parse(json);
+        ResultKey key = entry.key();
+        String experiment = entry.experiment(olderRun);
+        Map<String, Figure> figures = entry.figures(key);
+        figures.replaceAll((name, figure) -> figure.with(
+                experiment.isEmpty() ? figure.forks().withoutRounds() : figure.forks().inRoundsOf(experiment)));
+        return new Score(key, RunConditions.of(json, key, entry.primaryMetric.iterations()), figures);
+    }
+
+    ResultKey key() {
+        String measured = Objects.requireNonNullElse(measuredMode, mode);
+        ResultKey key = new ResultKey(Catalog.currentName(benchmark), measured, threads, params);
+        return isFromOlderRelease() ? Catalog.currentKey(key) : key;
+    }
+
+    /** JMH writes the whole path of the JVM, and all our releases only its name. */
+    private boolean isFromOlderRelease() {
+        return rounds == null && "java".equals(jvm) && Catalog.isInThisModule(benchmark);
+    }
+
+    /** Returns the name of the experiment in whose rounds the forks ran; empty if they ran one after another. */
+    private String experiment(String olderRun) {
+        if (!isFromOlderRelease() || olderRun.isEmpty()) {
+            return Objects.requireNonNullElse(rounds, "");
+        }
+        // Older releases ran the variants of a benchmark in turn, or else its options and baselines.
+        ResultKey key = key();
+        ResultKey shared = key.params().containsKey(ScoreGroup.VARIANT) ? key.without(ScoreGroup.VARIANT)
+                : key.without(ResultKey.OPTIONS).without(key.description().baselines().param());
+        return olderRun + "/" + shared.fileName() + "/" + threads;
     }
 
     private Map<String, Figure> figures(ResultKey key) {
@@ -105,37 +96,39 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
                     .orElseGet(() -> plain(metric, description));
             figures.put(figures.containsKey(name) ? "secondary " + name : name, figure);
         });
+        // Fractions of a byte are JMH's own allocations, spread over the operations.
+        figures.computeIfPresent(Score.ALLOCATION, (name, bytes) -> bytes.with(bytes.forks().map(Math::rint)));
         figures.values().removeIf(figure -> figure.forks().forks() == 0);
         return figures;
     }
 
-    private static Figure plain(Metric metric, Description description) {
-        return figure(metric.scoreUnit, metric.means(), metric.score, description);
+    private static Figure plain(JmhMetric metric, Description description) {
+        return figure(metric.scoreUnit(), metric.means(), metric.score(), metric.scoreError(), description);
     }
 
     /** The scores in our own files are derived from the forks, by the rules of the release that wrote them. */
-    private static Figure figure(String unit, ForkValues forks, double written, Description description) {
+    private static Figure figure(String unit, ForkValues forks, double written, double error, Description description) {
         if (description.isForeign() && Double.isFinite(written)) {
-            return new Figure(unit, forks, written);
+            return new Figure(unit, forks, written, Double.isFinite(error) ? error : forks.error());
         }
         return new Figure(unit, forks);
     }
 
-    private Figure counted(AuxCounter counter, Metric metric) {
+    private Figure counted(AuxCounter counter, JmhMetric metric) {
         ForkValues forks = metric.means();
         if (counter.combination() == AuxCounter.Combination.PER_REQUEST && metric.iterations() > 0) {
-            forks = new ForkValues(IntStream.range(0, metric.rawData.length)
-                    .mapToDouble(fork -> perRequest(metric.rawData[fork], fork)).toArray());
+            forks = new ForkValues(IntStream.range(0, metric.rawData().size())
+                    .mapToDouble(fork -> perRequest(metric.rawData().get(fork).iterations(), fork)).toArray());
         }
-        return new Figure(counter.unit(), forks.map(conversion(counter, metric.scoreUnit)));
+        return new Figure(counter.unit(), forks.map(conversion(counter, metric.scoreUnit())));
     }
 
-    private double perRequest(double[] costs, int fork) {
+    private double perRequest(List<Double> costs, int fork) {
         double cost = 0;
         double requests = 0;
-        for (int iteration = 0; iteration < costs.length; iteration++) {
+        for (int iteration = 0; iteration < costs.size(); iteration++) {
             double weight = requests(fork, iteration);
-            cost += weight * costs[iteration];
+            cost += weight * costs.get(iteration);
             requests += weight;
         }
         return cost / requests;
@@ -143,7 +136,7 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
 
     /** Returns a number that is proportional to an iteration's requests. Older runs have only its speed. */
     private double requests(int fork, int iteration) {
-        Metric answered = secondaryMetrics.get(AuxCounter.ANSWERED);
+        JmhMetric answered = secondaryMetrics.get(AuxCounter.ANSWERED);
         if (answered != null) {
             return Math.max(1, answered.at(fork, iteration));
         }
@@ -165,31 +158,18 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
 
     private Figure percentile(String name, Description description) {
         double rank = Double.parseDouble(name.substring(1));
-        double written = primaryMetric.scorePercentiles.getOrDefault(Double.toString(rank), Double.NaN);
+        double written = primaryMetric.scorePercentiles().getOrDefault(Double.toString(rank), Double.NaN);
         ForkValues forks;
-        if (primaryMetric.rawDataHistogram.length == 0) {
+        if (primaryMetric.rawDataHistogram().isEmpty()) {
             forks = new ForkValues(written);
         } else if (name.equals(Description.P50) && description.isWholeNode()) {
             // A shared machine may switch between two speeds, and the median of a whole fork would land in either.
-            forks = primaryMetric.ofHistograms(fork -> meanOfTurns(fork, rank));
+            forks = primaryMetric.ofSampledForks(fork -> fork.meanOfPercentiles(rank));
         } else {
-            forks = primaryMetric.ofHistograms(fork -> merged(fork).getPercentile(rank));
+            forks = primaryMetric.ofSampledForks(fork -> fork.merged().getPercentile(rank));
         }
-        return figure(primaryMetric.scoreUnit, forks, written, description);
-    }
-
-    private static double meanOfTurns(double[][][] turns, double rank) {
-        return Arrays.stream(turns).mapToDouble(turn -> merged(turn).getPercentile(rank)).average().orElse(Double.NaN);
-    }
-
-    /** Merges the histograms of a fork's iterations. */
-    private static MultisetStatistics merged(double[][]... iterations) {
-        MultisetStatistics all = new MultisetStatistics();
-        for (double[][] iteration : iterations) {
-            for (double[] bucket : iteration) {
-                all.addValue(bucket[0], Math.round(bucket[1]));
-            }
-        }
-        return all;
+        // A whole node takes many ticks, so a gap between its samples is real.
+        double tick = description.isWholeNode() ? 0 : primaryMetric.histogram().tickAt(forks.mean());
+        return figure(primaryMetric.scoreUnit(), forks.withTick(tick), written, Double.NaN, description);
     }
 }

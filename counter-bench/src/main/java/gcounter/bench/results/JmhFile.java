@@ -33,8 +33,11 @@ final class JmhFile {
 
     private JmhFile() {}
 
-    /** @throws IOException that says what is wrong with the file, and where */
-    static List<Score> read(Path file) throws IOException {
+    /**
+     * @param mayHaveRounds whether entries of an older release ran in rounds, which they don't say themselves
+     * @throws IOException that says what is wrong with the file, and where
+     */
+    static List<Score> read(Path file, boolean mayHaveRounds) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException(Files.exists(file) ? file + " is not a file of results"
                     : file + " can't be read: there is no such file");
@@ -49,9 +52,10 @@ final class JmhFile {
                             + " has " + token.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " on line "
                             + parser.currentTokenLocation().getLineNr());
                 }
+                String run = mayHaveRounds ? "run from entry " + entry : "";
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
                     entry++;
-                    Score score = JmhEntry.read(JSON.readTree(parser));
+                    Score score = JmhEntry.read(JSON.readTree(parser), run);
                     scores.merge(new Pool(score.key(), score.conditions()), score, Score::pooledWith);
                 }
             }
@@ -82,13 +86,13 @@ final class JmhFile {
                 + (e.getLocation() == null ? "" : "on line " + e.getLocation().getLineNr());
     }
 
-    /** Writes scores as JMH would, for {@link #read} and for others that read JMH's JSON. */
+    /** Writes the scores of one experiment as JMH would, for {@link #read} and for other tools. */
     static void write(Path file, List<Score> scores) throws IOException {
         ArrayNode entries = JSON.createArrayNode();
         for (Score score : scores) {
             ResultKey key = score.key();
             ObjectNode entry = entries.addObject().put("benchmark", key.benchmark()).put("mode", key.mode())
-                    .put("threads", key.threads());
+                    .put("threads", key.threads()).put("rounds", "all");
             entry.set("params", JSON.valueToTree(key.params()));
             metric(entry.putObject("primaryMetric"), score.figure(Description.SCORE));
             ObjectNode secondary = entry.putObject("secondaryMetrics");

@@ -49,8 +49,19 @@ public final class Labels {
 
     /** Names a figure of a score. JMH's own score needs no name. */
     public String of(Score score, String figure) {
-        boolean isPlain = figure.equals(Description.SCORE) && !score.key().isSampled();
-        return isPlain ? of(score) : of(score) + " " + figure;
+        return of(score) + suffix(score, figure);
+    }
+
+    /** Names a figure that the scores of a group have. */
+    String of(ScoreGroup group, String figure) {
+        return of(group) + suffix(group.first(), figure);
+    }
+
+    private static String suffix(Score score, String figure) {
+        if (figure.equals(Description.SCORE) && !score.key().isSampled()) {
+            return "";
+        }
+        return " " + (figure.equals(Score.ALLOCATION) ? "allocation" : figure);
     }
 
     /** Names what the scores of a group have in common. */

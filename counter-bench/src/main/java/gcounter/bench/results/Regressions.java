@@ -2,13 +2,13 @@ package gcounter.bench.results;
 
 import gcounter.bench.catalog.Description;
 import gcounter.bench.catalog.ResultKey;
+import gcounter.bench.experiment.Comparison;
+import gcounter.bench.experiment.Phase;
+import gcounter.bench.experiment.Quantity;
 import gcounter.bench.stats.ForkValues;
-import gcounter.bench.stats.Ratio;
 import gcounter.bench.stats.Verdict;
-import gcounter.bench.stats.Welch;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,45 +25,27 @@ import java.util.stream.Collectors;
  * Immutable.
  */
 public final class Regressions {
-    private static final double SIGNIFICANCE = 0.05;
-    private static final double PERCENT = 100;
     private static final int NAMES_SHOWN = 5;
 
-    /**
-     * One figure of a benchmark, in both runs.
-     *
-     * @param test its ratio is above 1 if a time has fallen or a rate has grown
-     */
-    public record Change(String label, ForkValues before, ForkValues now, String unit, Welch test, Verdict verdict) {
-        public Ratio gain() {
-            return test.ratio();
-        }
-
-        private Change judged(Verdict result) {
-            return new Change(label, before, now, unit, test, result);
-        }
-    }
-
     private final Labels labels;
-    private final double percent;
-    private final double threshold;
-    private final List<Change> changes;
+    private final Criteria criteria;
+    private final Verdicts verdicts;
     private final Set<String> remarks = new LinkedHashSet<>();
     private final Set<String> unjudged = new TreeSet<>();
     /** The labels of benchmarks, by the condition that prevents their comparison. */
     private final Map<String, List<String>> incomparable = new TreeMap<>();
     private int shared;
 
-    /** @param percent the largest acceptable slowdown; 0 or more */
-    public Regressions(Results before, Results now, double percent) {
-        this.percent = percent;
-        this.threshold = 1 + percent / PERCENT;
+    /** @param criteria with a threshold */
+    public Regressions(Results before, Results now, Criteria criteria) {
+        this.criteria = criteria;
         this.labels = new Labels(before.scores(), now.scores());
-        this.changes = judge(pair(before.scores(), now.scores()));
+        List<Change> changes = pair(before.scores(), now.scores());
         incomparable.forEach((condition, names) ->
                 remarkOn("Not compared, because the runs differ in " + condition, names));
         remarkOn("Figures without a verdict", unjudged);
         remark(before.environment(), now.environment());
+        this.verdicts = Verdicts.of(changes, criteria, before.scores(), remarks);
     }
 
     private List<Change> pair(List<Score> before, List<Score> now) {
@@ -83,7 +65,7 @@ public final class Regressions {
                 pairs.addAll(compare(old, partner.get()));
             } else {
                 missing.add(labels.of(old));
-                pairs.add(withoutRatio(old, Score.unmeasured(old.key()), old.decisive()));
+                pairs.add(withoutRatio(old, old.decisive(), true));
             }
         }
         remarkOn("Only in the new run", added.stream().map(labels::of).toList());
@@ -108,24 +90,27 @@ public final class Regressions {
         Optional<String> obstacle = old.conditions().obstacle(now.conditions());
         if (obstacle.isPresent()) {
             incomparable.computeIfAbsent(obstacle.get(), unseen -> new ArrayList<>()).add(labels.of(old));
-            return List.of(withoutRatio(old, now, old.decisive()));
+            return List.of(withoutRatio(old, old.decisive(), true));
         }
-        List<String> judged = old.judged();
-        now.figures().keySet().stream().filter(figure -> !judged.contains(figure)).forEach(unjudged::add);
-        return judged.stream().map(figure -> change(old, now, figure)).toList();
+        Set<String> compared = new LinkedHashSet<>(old.judged());
+        old.watched().stream().filter(now::has).forEach(compared::add);
+        old.compared().stream().filter(figure -> criteria.failsOn(old, figure)).forEach(compared::add);
+        now.figures().keySet().stream().filter(figure -> !compared.contains(figure)).forEach(unjudged::add);
+        return compared.stream().map(figure -> change(old, now, figure)).toList();
     }
 
     private Change change(Score old, Score now, String name) {
         String label = labels.of(old, name);
+        boolean counts = old.judged().contains(name) || criteria.failsOn(old, name);
         if (!old.has(name) || !now.has(name)) {
             remarks.add(label + " can't be compared: one of the runs has no value for it.");
-            return withoutRatio(old, now, name);
+            return withoutRatio(old, name, counts);
         }
         Figure figure = now.figure(name);
         if (old.figure(name).in(figure.unit()).isEmpty()) {
             remarks.add(label + " can't be compared: the old run is in " + old.figure(name).unitText()
                     + ", the new one in " + figure.unitText() + ".");
-            return withoutRatio(old, now, name);
+            return withoutRatio(old, name, counts);
         }
         boolean moreIsBetter = now.quantity(name).moreIsBetter();
         String mode = now.key().mode();
@@ -133,41 +118,27 @@ public final class Regressions {
             remarks.add(label + " has the mode " + mode + ", but the unit " + figure.unit() + ". The unit decides: "
                     + (moreIsBetter ? "more" : "less") + " is better.");
         }
-        ForkValues before = old.valuesIn(name, figure.unit());
-        Welch test = moreIsBetter ? Welch.of(figure.forks(), before) : Welch.of(before, figure.forks());
-        return new Change(label, before, figure.forks(), figure.unitText(), test, Verdict.UNDECIDED);
+        Comparison comparison = comparison(now.quantity(name), old.valuesIn(name, figure.unit()), figure.forks());
+        if (comparison.samples().isOneTickApart() && comparison.verdict() == Verdict.UNDECIDED) {
+            // More forks would not help. The mean has no ticks, so it decides alone.
+            boolean hasMean = old.judged().contains(Description.SCORE);
+            remarks.add(label + " differs by one tick of the timer" + (hasMean ? ", so the mean decides." : "."));
+            counts &= !hasMean;
+        }
+        comparison.outliers().forEach(sentence -> remarks.add(label + ": " + sentence));
+        return new Change(old.key(), label, name, figure.unit(), comparison, counts);
     }
 
-    private Change withoutRatio(Score old, Score now, String name) {
+    /** Returns a change that can't be judged. It shows the old run's forks only. */
+    private Change withoutRatio(Score old, String name, boolean counts) {
         Figure figure = old.figure(name);
-        Welch none = new Welch(Ratio.withoutInterval(Double.NaN, 0), Double.NaN);
-        return new Change(labels.of(old, name), figure.forks(), now.valuesIn(name, figure.unit()), figure.unitText(),
-                none, Verdict.UNDECIDED);
+        Comparison comparison = comparison(old.quantity(name), figure.forks(), new ForkValues());
+        return new Change(old.key(), labels.of(old, name), name, figure.unit(), comparison, counts);
     }
 
-    /** Holm's step-down: the smallest p against 5 % of all, the next against 5 % of the rest, until one fails. */
-    private List<Change> judge(List<Change> pairs) {
-        List<Change> byP = pairs.stream().sorted(Comparator.comparingDouble(change -> change.test.p())).toList();
-        long remaining = pairs.stream().filter(change -> !Double.isNaN(change.test.p())).count();
-        List<Change> judged = new ArrayList<>();
-        boolean significant = true;
-        for (Change change : byP) {
-            significant &= change.test.p() * remaining <= SIGNIFICANCE;
-            remaining--;
-            judged.add(change.judged(verdict(change.gain(), significant)));
-        }
-        judged.sort(Comparator.comparingDouble(change -> change.gain().value()));
-        return List.copyOf(judged);
-    }
-
-    private Verdict verdict(Ratio gain, boolean significant) {
-        if (significant && gain.value() < 1 / threshold) {
-            return Verdict.SLOWER;
-        }
-        if (significant && gain.value() > threshold) {
-            return Verdict.FASTER;
-        }
-        return gain.low() >= 1 / threshold ? Verdict.NOT_SLOWER : Verdict.UNDECIDED;
+    private static Comparison comparison(Quantity quantity, ForkValues before, ForkValues now) {
+        return new Comparison(quantity, Phase.UNNAMED, new Comparison.Side("new", now.withoutRounds()),
+                new Comparison.Side("old", before));
     }
 
     private void remark(Environment before, Environment now) {
@@ -181,34 +152,11 @@ public final class Regressions {
         now.disturbances().forEach(reason -> remarks.add("New run: " + reason));
     }
 
-    /** All changes, the largest slowdown first. */
-    public List<Change> changes() {
-        return changes;
-    }
-
-    public List<Change> changes(Verdict verdict) {
-        return changes.stream().filter(change -> change.verdict() == verdict).toList();
-    }
-
-    public boolean isSlower() {
-        return !changes(Verdict.SLOWER).isEmpty();
+    public Verdicts verdicts() {
+        return verdicts;
     }
 
     public boolean haveBenchmarksInCommon() {
         return shared > 0;
-    }
-
-    /** Whether each benchmark of the old run has a verdict. */
-    public boolean isDecided() {
-        return changes(Verdict.UNDECIDED).isEmpty();
-    }
-
-    /** Notes on missing benchmarks, units and machines. */
-    public List<String> remarks() {
-        return List.copyOf(remarks);
-    }
-
-    public double percent() {
-        return percent;
     }
 }

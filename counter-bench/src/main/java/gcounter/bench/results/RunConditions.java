@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The circumstances of a result: JVM, JDK, options, iterations and processors. Results are pooled only if these are
@@ -21,7 +22,7 @@ public record RunConditions(Map<String, String> values) {
 
     /** Any other field is a condition, including those that a later JMH adds. */
     private static final Set<String> KEY_AND_FIGURES = Set.of("benchmark", "mode", "measuredMode", "threads", "params",
-            "forks", "primaryMetric", "secondaryMetrics");
+            "forks", "rounds", "primaryMetric", "secondaryMetrics");
     private static final String ITERATIONS = "measurementIterations";
     private static final String WARM_UPS = "warmupIterations";
     private static final String PROCESSORS = "processors";
@@ -57,6 +58,14 @@ public record RunConditions(Map<String, String> values) {
 
     public String get(String name) {
         return values.getOrDefault(name, "unknown");
+    }
+
+    /** Returns the JVM with its options and JMH's version, as far as the file has them. */
+    public Optional<String> jvm() {
+        String known = Stream.of("jdkVersion", "vmName", "vmVersion", "jvmArgs", "jmhVersion")
+                .filter(values::containsKey).map(name -> name + " " + values.get(name))
+                .collect(Collectors.joining(", "));
+        return Optional.of(known).filter(text -> !text.isEmpty());
     }
 
     /** Returns the names of the conditions that differ. */

@@ -6,12 +6,15 @@ import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.experiment.Quantity;
 import gcounter.bench.stats.ForkValues;
 import gcounter.maelstrom.plot.Numbers;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The result of one benchmark with one set of parameters, reduced to one value for each figure and fork. Immutable.
@@ -21,6 +24,8 @@ import java.util.TreeMap;
 public record Score(ResultKey key, RunConditions conditions, Map<String, Figure> figures) {
     /** Bytes that an operation allocates. */
     public static final String ALLOCATION = "gc.alloc.rate.norm";
+    /** The names under which JMH repeats percentiles among the secondary figures, such as {@code get:p0.99}. */
+    private static final Pattern PERCENTILE = Pattern.compile("(.*\\W)?p\\d+(\\.\\d+)?");
 
     /**
      * Makes a score from a single measurement that did not come from JMH.
@@ -107,16 +112,50 @@ public record Score(ResultKey key, RunConditions conditions, Map<String, Figure>
         return names.stream().filter(this::has).toList();
     }
 
+    /**
+     * Returns the parts of a {@code @Group}: the secondary figures of several threads that have the score's unit. JMH's
+     * file does not tell them from counters of operations.
+     */
+    public List<String> parts() {
+        if (!key.description().isForeign() || key.threads() < 2) {
+            return List.of();
+        }
+        String unit = figure(Description.SCORE).unit();
+        return figures.keySet().stream().filter(name -> figure(name).unit().equals(unit))
+                .filter(name -> !name.equals(Description.SCORE) && !PERCENTILE.matcher(name).matches()).toList();
+    }
+
+    /** Returns the figures whose changes are shown, but count only on request: the parts, and the allocation. */
+    public List<String> watched() {
+        List<String> watched = new ArrayList<>(parts());
+        if (hasAllocation()) {
+            watched.add(ALLOCATION);
+        }
+        return watched;
+    }
+
+    /** Returns all figures that are compared, the decisive one first. */
+    public List<String> compared() {
+        return Stream.concat(described().stream(), watched().stream()).toList();
+    }
+
     /** Returns whether JMH's score is a rate. The unit decides; the mode does if the unit is unknown. */
     boolean isRate() {
         Optional<Unit> unit = Unit.parse(figure(Description.SCORE).unit());
         return unit.map(Unit::isRate).orElse(key.mode().equals(ResultKey.THROUGHPUT));
     }
 
-    /** Returns the meaning of one of the {@link #described()} figures, or of a percentile. */
+    /** Returns the meaning of one of the {@link #described()} or {@link #watched()} figures, or of a percentile. */
     public Quantity quantity(String figure) {
         if (figure.equals(Description.SCORE)) {
             return isRate() ? Quantity.SPEED : cost("time per operation");
+        }
+        if (figure.equals(ALLOCATION)) {
+            return new Quantity("allocation", "allocates", "more", "less", false);
+        }
+        if (parts().contains(figure)) {
+            Quantity rate = new Quantity(figure + " rate", "is", "faster in " + figure, "slower in " + figure, true);
+            return isRate() ? rate : cost("time per " + figure);
         }
         return cost(key.description().counter(figure).map(AuxCounter::meaning).orElse(figure + " latency"));
     }
@@ -126,12 +165,13 @@ public record Score(ResultKey key, RunConditions conditions, Map<String, Figure>
         return new Quantity(name, verb, "more " + name, "less " + name, false);
     }
 
-    /** The bytes that an operation allocates. Empty for a whole node, because JMH sees only the driver's. */
+    /** For a whole node, JMH sees only the driver's allocation. */
+    private boolean hasAllocation() {
+        return has(ALLOCATION) && !key.description().isWholeNode();
+    }
+
+    /** The whole bytes that an operation allocates; empty if they are unknown. */
     public String allocation() {
-        if (!has(ALLOCATION) || key.description().isWholeNode()) {
-            return "";
-        }
-        // Fractions of a byte are JMH's own allocations, spread over the operations.
-        return Numbers.format(Math.rint(figure(ALLOCATION).score()));
+        return hasAllocation() ? Numbers.format(Math.rint(figure(ALLOCATION).score())) : "";
     }
 }

@@ -2,43 +2,50 @@ package gcounter.bench.runner;
 
 import gcounter.bench.catalog.Catalog;
 import gcounter.bench.catalog.ResultKey;
+import gcounter.bench.experiment.ExperimentException;
 import gcounter.bench.results.Score;
 import gcounter.bench.results.ScoreGroup;
 import gcounter.bench.wholenode.NodeSettings;
-import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.Threads;
-import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.options.Options;
 
 /** One benchmark with one set of parameters, and one variant of the node. Immutable. */
 record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, BuiltVariant variant) {
-    /**
-     * Returns the cases that JMH's options select, in JMH's order, each with every variant.
-     *
-     * @param log takes JMH's remarks on the patterns
-     */
-    static List<BenchmarkCase> of(Options jmh, List<BuiltVariant> variants, OutputFormat log) {
+    /** Returns the cases that JMH's options select, in JMH's order, each with every variant. */
+    static List<BenchmarkCase> of(Options jmh, List<BuiltVariant> variants) throws ExperimentException {
         List<BenchmarkCase> cases = new ArrayList<>();
-        for (BenchmarkListEntry entry : BenchmarkList.defaultList().find(log, jmh.getIncludes(), jmh.getExcludes())) {
+        for (BenchmarkListEntry entry : Declarations.matching(jmh.getIncludes(), jmh.getExcludes())) {
             for (Mode mode : modes(jmh.getBenchModes().isEmpty() ? List.of(entry.getMode()) : jmh.getBenchModes())) {
                 for (Map<String, String> params : combinations(entry, jmh)) {
-                    variants.forEach(variant ->
-                            cases.add(new BenchmarkCase(entry.getUsername(), mode, params, variant)));
+                    for (BuiltVariant variant : variants) {
+                        cases.add(new BenchmarkCase(entry.getUsername(), mode, params, variant).withTrueOptions());
+                    }
                 }
             }
         }
         return cases;
+    }
+
+    /** Returns scores without figures, so that cases can be grouped as their results will be. */
+    static List<Score> unmeasured(List<BenchmarkCase> cases) {
+        return cases.stream().map(BenchmarkCase::resultKey).map(Score::unmeasured).toList();
+    }
+
+    /** Only our node gets options, so a baseline must not be labelled with them. */
+    private BenchmarkCase withTrueOptions() {
+        if (!resultKey().isBaselineNode()) {
+            return this;
+        }
+        Map<String, String> own = new LinkedHashMap<>(params);
+        own.replace(ResultKey.OPTIONS, "");
+        return new BenchmarkCase(benchmark, mode, own, variant);
     }
 
     private static Collection<Mode> modes(Collection<Mode> modes) {
@@ -46,10 +53,15 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
                 : Arrays.stream(Mode.values()).filter(mode -> mode != Mode.All).toList();
     }
 
-    private static List<Map<String, String>> combinations(BenchmarkListEntry entry, Options jmh) {
+    private static List<Map<String, String>> combinations(BenchmarkListEntry entry, Options jmh)
+            throws ExperimentException {
         List<Map<String, String>> combinations = List.of(Map.of());
         for (Map.Entry<String, String[]> param : entry.getParams().orElse(Map.of()).entrySet()) {
             Collection<String> values = jmh.getParameter(param.getKey()).orElse(List.of(param.getValue()));
+            if (values.isEmpty()) {
+                throw new ExperimentException("the parameter " + param.getKey() + " of " + entry.getUsername()
+                        + " has no default value; give one with -p " + param.getKey() + "=VALUE");
+            }
             combinations = combinations.stream().flatMap(known -> values.stream().map(value -> {
                 Map<String, String> more = new LinkedHashMap<>(known);
                 more.put(param.getKey(), value);
@@ -64,36 +76,31 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
         return Catalog.describe(benchmark).isWholeNode();
     }
 
-    /** Whether it can share a fork with other cases, which requires a node that uses no CPU while idle. */
+    /** Whether cases can share a fork. The fork's own parameters must then be the same for all. */
+    static boolean canShareAFork(List<BenchmarkCase> cases) {
+        long setups = cases.stream().map(one -> one.resultKey().apartFrom(ResultKey.NODE).without(ScoreGroup.VARIANT))
+                .distinct().count();
+        return setups == 1 && cases.stream().allMatch(BenchmarkCase::canTakeTurns);
+    }
+
+    /** Whether it can take turns with other cases, which requires a node that uses no CPU while idle. */
     boolean canTakeTurns() {
-        return isWholeNode() && params.containsKey("node")
-                && !params.getOrDefault("options", "").contains("--idle");
+        return isWholeNode() && params.containsKey(ResultKey.NODE)
+                && !params.getOrDefault(ResultKey.OPTIONS, "").contains("--idle");
     }
 
     NodeSettings node() {
         return new NodeSettings(params, variant.counter(), variant.jvm());
     }
 
-    /** Returns an annotation of the benchmark's method, or else of its class. */
-    <A extends Annotation> Optional<A> annotation(Class<A> type) {
-        String method = benchmark.substring(benchmark.lastIndexOf('.') + 1);
-        return Arrays.stream(owner().getMethods()).filter(each -> each.getName().equals(method))
-                .map(each -> each.getAnnotation(type)).filter(Objects::nonNull).findFirst()
-                .or(() -> Optional.ofNullable(owner().getAnnotation(type)));
-    }
-
-    /** Returns the benchmark's class. */
-    Class<?> owner() {
-        try {
-            return Class.forName(benchmark.substring(0, benchmark.lastIndexOf('.')));
-        } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("a benchmark without its class: " + benchmark, e);
-        }
+    /** Returns what its annotations say. */
+    BenchmarkListEntry declaration() {
+        return Declarations.of(benchmark).orElseThrow();
     }
 
     /** Identifies this case in the file of results. */
     ResultKey resultKey() {
-        return resultKey(annotation(Threads.class).map(Threads::value).orElse(1));
+        return resultKey(Declarations.of(benchmark).map(entry -> entry.getThreads().orElse(1)).orElse(1));
     }
 
     private ResultKey resultKey(int threads) {
@@ -113,7 +120,11 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
 
     /** Whether a score belongs to this case. JMH's {@code -t} may have changed the threads of the whole run. */
     boolean isOf(Score score) {
-        return score.key().equals(resultKey(score.key().threads()));
+        return hasKey(score.key());
+    }
+
+    boolean hasKey(ResultKey key) {
+        return key.equals(resultKey(key.threads()));
     }
 
     @Override

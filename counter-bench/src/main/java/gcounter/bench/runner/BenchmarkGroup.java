@@ -6,10 +6,14 @@ import gcounter.bench.catalog.Questions;
 import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.experiment.Group;
 import gcounter.bench.experiment.Rounds;
+import gcounter.bench.experiment.Standard;
+import gcounter.bench.results.Criteria;
 import gcounter.bench.results.Score;
 import gcounter.bench.results.ScoreGroup;
 import gcounter.bench.stats.ForkValues;
+import gcounter.bench.stats.Holm;
 import gcounter.bench.stats.StoppingRule;
+import gcounter.bench.stats.Verdict;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +26,8 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
     private final ScoreGroup group;
     private final List<BenchmarkCase> cases;
     private final Instrument instrument;
+    private final Criteria criteria;
+    private final Standard standard;
     /** The questions that have a headline about these cases. */
     private final List<Question> headlines;
 
@@ -32,18 +38,24 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         void measure(List<BenchmarkCase> cases, int round) throws IOException, InterruptedException;
     }
 
-    private BenchmarkGroup(ScoreGroup group, List<BenchmarkCase> all, Instrument instrument) {
+    private BenchmarkGroup(ScoreGroup group, List<BenchmarkCase> all, Instrument instrument, Criteria criteria,
+            Standard standard) {
         this.group = group;
         this.cases = group.scores().stream()
                 .flatMap(key -> all.stream().filter(one -> one.isOf(key)).limit(1)).toList();
         this.instrument = instrument;
+        this.criteria = criteria;
+        this.standard = standard;
         this.headlines = Questions.ALL.stream().filter(question -> question.isHeadline(group.key())).toList();
     }
 
     /** Sorts the cases of a run into groups. */
-    static List<BenchmarkGroup> of(List<BenchmarkCase> cases, Instrument instrument) {
-        return ScoreGroup.of(cases.stream().map(BenchmarkCase::resultKey).map(Score::unmeasured).toList()).stream()
-                .map(group -> new BenchmarkGroup(group, cases, instrument)).toList();
+    static List<BenchmarkGroup> of(List<BenchmarkCase> cases, Instrument instrument, Criteria criteria) {
+        List<ScoreGroup> groups = ScoreGroup.of(BenchmarkCase.unmeasured(cases), criteria.by());
+        int comparisons = groups.stream().filter(ScoreGroup::hasVariants).mapToInt(one -> one.others().size()).sum();
+        // The strictest level that Holm's correction can ask for.
+        Standard standard = new Standard(criteria.threshold(), Holm.SIGNIFICANCE / Math.max(1, comparisons));
+        return groups.stream().map(group -> new BenchmarkGroup(group, cases, instrument, criteria, standard)).toList();
     }
 
     @Override
@@ -64,7 +76,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     @Override
     public void measure(List<BenchmarkCase> variants, int round) throws IOException, InterruptedException {
-        if (cases.stream().allMatch(BenchmarkCase::canTakeTurns)) {
+        if (BenchmarkCase.canShareAFork(cases)) {
             instrument.measure(variants, round);
             return;
         }
@@ -94,10 +106,22 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         }
         Score score = score(one).orElseThrow();
         Score theirs = score(reference(one)).orElseThrow();
+        if (group.hasVariants() && lacksAVerdict(score, theirs)) {
+            return false;
+        }
         int shared = Math.min(score.rounds(), theirs.rounds());
         return figures(score).stream().allMatch(figure -> group.compare(score, theirs, figure).isDecided(rule)
                 && !isVague(score.values(figure).resized(shared), rule)
                 && !isVague(theirs.values(figure).resized(shared), rule));
+    }
+
+    /** A precise ratio may still straddle the threshold, or be one of many. More rounds settle both. */
+    private boolean lacksAVerdict(Score score, Score reference) {
+        return score.compared().stream()
+                .filter(figure -> figure.equals(score.decisive()) || criteria.failsOn(score, figure))
+                .map(figure -> group.compare(score, reference, figure).judgedBy(standard))
+                .filter(comparison -> comparison.isMeasured() && !comparison.samples().isOneTickApart())
+                .anyMatch(comparison -> comparison.againstThreshold() == Verdict.UNDECIDED);
     }
 
     /** Returns the figures that the rounds have to decide: those of all headlines, or the decisive one. */

@@ -1,10 +1,10 @@
 package gcounter.bench.runner;
 
 import gcounter.bench.experiment.ExperimentException;
-import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Interruption;
 import gcounter.bench.report.BenchReport;
 import gcounter.bench.results.Environment;
+import gcounter.bench.results.JmhTables;
 import gcounter.bench.results.Results;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.Options;
@@ -32,7 +31,7 @@ public final class BenchmarkRun {
     private final Environment known;
     /** The time that the run took before it was resumed. */
     private final Duration earlier;
-    private ExperimentResult answers;
+    private BenchReport report;
 
     /** @param home the repository */
     public BenchmarkRun(Experiment experiment, Path home, RunDirectory directory, PrintStream err) {
@@ -46,10 +45,11 @@ public final class BenchmarkRun {
     }
 
     /** @throws IOException if a benchmark fails; earlier results are kept */
-    public ExperimentResult measure() throws IOException, InterruptedException {
+    public BenchReport measure() throws IOException, InterruptedException {
         List<BenchmarkCase> cases = experiment.cases();
         requireSameProgram();
-        ResultsFile results = new ResultsFile(file, cases, directory.isResumed(), this::replaceEarlierRun);
+        ResultsFile results = new ResultsFile(file, cases, experiment.criteria().by(), directory.isResumed(),
+                this::replaceEarlierRun);
         MachineLock lock = new MachineLock();
         try (lock; JmhLog log = new JmhLog(experiment.jmh(), directory);
                 Interruption interruption = new Interruption(BenchmarkRun::stopForks, () -> sayHowToGoOn(results))) {
@@ -67,10 +67,10 @@ public final class BenchmarkRun {
             throw new IOException("the run can't be stored in " + directory.path() + ": " + FileErrors.describe(e)
                     + ". Check the free space and the permissions there. " + howToGoOn(results), e);
         }
-        if (answers == null) {
+        if (report == null) {
             throw new ExperimentException("the time was over before the first round; --budget gives more");
         }
-        return answers;
+        return report;
     }
 
     private void requireSameProgram() throws ExperimentException {
@@ -91,7 +91,7 @@ public final class BenchmarkRun {
     }
 
     private void run(List<BenchmarkCase> cases, Forks forks) throws IOException, InterruptedException {
-        List<BenchmarkGroup> groups = BenchmarkGroup.of(cases, forks);
+        List<BenchmarkGroup> groups = BenchmarkGroup.of(cases, forks, experiment.criteria());
         long start = System.nanoTime();
         experiment.rounds(groups.size()).run(groups, () -> earlier.plusNanos(System.nanoTime() - start),
                 line -> err.println("bench: " + line));
@@ -137,10 +137,10 @@ public final class BenchmarkRun {
         if (results.scores().isEmpty()) {
             return;
         }
-        if (!results.measured().isEmpty()) {
+        if (results.hasGrown()) {
             writeEnvironment(results.sharedJvmOptions());
         }
-        answers = BenchReport.write(Results.read(file), directory.path());
+        report = BenchReport.write(Results.read(file), experiment.criteria(), directory.path());
         Options jmh = experiment.jmh();
         if (jmh.getResult().hasValue() || jmh.getResultFormat().hasValue()) {
             ResultFormatType type = jmh.getResultFormat().orElse(Defaults.RESULT_FORMAT);
@@ -150,7 +150,7 @@ public final class BenchmarkRun {
             if (type == ResultFormatType.JSON) {
                 Files.write(Path.of(name), Files.readAllBytes(file));
             } else {
-                ResultFormatFactory.getInstance(type, name).writeOut(results.measured());
+                JmhTables.write(file, type, Path.of(name));
             }
         }
     }

@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.openjdk.jmh.util.Version;
 
 /** Records the machine of a run, and the load that other programs put on it meanwhile. Main thread. */
@@ -61,7 +63,16 @@ public final class EnvironmentProbe {
                 .orElse("");
         // The directory of a build is named after the hash of its files.
         List<Path> builds = variants.stream().map(BuiltVariant::counter).toList();
-        sources = Hashing.farmHashFingerprint64().hashString(changes + builds, StandardCharsets.UTF_8).toString();
+        sources = Hashing.farmHashFingerprint64()
+                .hashString(changes + untrackedSources(home) + builds, StandardCharsets.UTF_8).toString();
+    }
+
+    /** Returns the names and texts of the sources that git does not track, such as a new benchmark. */
+    private static String untrackedSources(Path home) {
+        String names = git(home, "ls-files", "-z", "--others", "--", "counter-*/src/main/*.java",
+                "maelstrom/*/src/main/*.java").orElse("");
+        return Stream.of(names.split("\0")).filter(name -> !name.isEmpty())
+                .map(name -> name + lines(home.resolve(name).toString())).collect(Collectors.joining());
     }
 
     /**
@@ -120,7 +131,7 @@ public final class EnvironmentProbe {
 
     private static List<String> lines(String file) {
         try {
-            return Files.readAllLines(Path.of(file));
+            return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return List.of();
         }

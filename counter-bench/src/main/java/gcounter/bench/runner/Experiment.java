@@ -1,8 +1,11 @@
 package gcounter.bench.runner;
 
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.experiment.ExperimentException;
 import gcounter.bench.experiment.Rounds;
 import gcounter.bench.experiment.Variant;
+import gcounter.bench.results.Criteria;
+import gcounter.bench.results.ScoreGroup;
 import gcounter.bench.stats.StoppingRule;
 import gcounter.maelstrom.profile.Profile;
 import gcounter.maelstrom.program.Revision;
@@ -10,14 +13,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
-import org.openjdk.jmh.runner.format.OutputFormat;
-import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
-import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
  * The plan of a run: the benchmarks, the variants and the stopping rule. Immutable.
@@ -27,14 +29,15 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * @param variants   the variants of the node; each benchmark runs with all of them
  * @param profile    the kind of flame graph; null for none
  * @param rule       null for the usual one, with a minute for each comparison, and at least five minutes
+ * @param criteria   what is compared, and what fails
  */
 public record Experiment(List<String> arguments, List<? extends Options> selections, List<BuiltVariant> variants,
-        Profile profile, StoppingRule rule) {
+        Profile profile, StoppingRule rule, Criteria criteria) {
     private static final int LEAST_MINUTES = 5;
 
     /** Plans a run without variants or flame graphs. */
     public Experiment(List<String> arguments, List<? extends Options> selections, StoppingRule rule) {
-        this(arguments, selections, List.of(BuiltVariant.NONE), null, rule);
+        this(arguments, selections, List.of(BuiltVariant.NONE), null, rule, Criteria.USUAL);
     }
 
     /** Parses selections of benchmarks. Each line has arguments of JMH, separated by spaces. */
@@ -61,6 +64,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         for (BenchmarkCase one : cases) {
             ParameterCheck.check(one);
         }
+        criteria.requireVariantsIn(BenchmarkCase.unmeasured(cases));
         JmhProfilers.check(jmh().getProfilers());
         if (jmh().getForkCount().hasValue() && rule != null) {
             console.accept("-f sets the number of rounds, so --budget has no effect");
@@ -73,33 +77,40 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         }
     }
 
+    /** Returns whether its parameters alone give variants to compare: node options, or the values of {@code --by}. */
+    public boolean hasVariants() throws ExperimentException {
+        return ScoreGroup.of(BenchmarkCase.unmeasured(cases()), criteria.by()).stream()
+                .anyMatch(ScoreGroup::hasVariants);
+    }
+
     /** Builds the variants, and returns the same plan for all of them. */
     public Experiment with(List<Variant> wanted, Path home, Consumer<String> console)
             throws IOException, InterruptedException, Revision.BuildException {
         List<BenchmarkCase> baselines = cases().stream()
-                .filter(one -> isNamed(one) || wanted.size() == 1)
+                .filter(one -> isNamed(one, jmh()) || wanted.size() == 1)
                 .filter(one -> !one.resultKey().isProduct()).toList();
         boolean hasRevisions = wanted.stream().anyMatch(variant -> !variant.revision().isEmpty());
         if (hasRevisions && !baselines.stream().allMatch(BenchmarkCase::isWholeNode)) {
             console.accept("bench: --rev replaces only the node's classes in this benchmark; the code of its baselines"
                     + " is today's on all sides");
         }
-        boolean hasBaselines = baselines.stream().anyMatch(one -> one.params().containsKey("node"));
+        boolean hasBaselines = baselines.stream().anyMatch(one -> one.params().containsKey(ResultKey.NODE));
         List<BuiltVariant> built = BuiltVariant.of(wanted, hasBaselines, home, console);
-        return new Experiment(arguments, selections, built, profile, rule);
+        return new Experiment(arguments, selections, built, profile, rule, criteria);
     }
 
     /** Expands the benchmarks' patterns and parameters. */
     List<BenchmarkCase> cases() throws ExperimentException {
-        OutputFormat silent = OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT);
-        List<BenchmarkCase> cases = selections.stream()
-                .flatMap(selection -> BenchmarkCase.of(selection, variants, silent).stream())
-                .filter(this::isAskedFor).distinct().toList();
+        Set<BenchmarkCase> cases = new LinkedHashSet<>();
+        for (Options selection : selections) {
+            BenchmarkCase.of(selection, variants).stream().filter(one -> isAskedFor(one, selection))
+                    .forEach(cases::add);
+        }
         if (cases.isEmpty()) {
             throw new ExperimentException("no benchmark is called " + String.join(" or ", jmh().getIncludes())
                     + "; bench list shows all");
         }
-        return cases;
+        return List.copyOf(cases);
     }
 
     /** JMH's {@code -f} fixes the number of rounds. With {@code -f 0} there is one, in this JVM. */
@@ -112,11 +123,15 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     }
 
     /** An experiment with variants of the node runs baselines only if the user names them. */
-    private boolean isAskedFor(BenchmarkCase one) {
-        return variants.size() == 1 || one.resultKey().isProduct() || isNamed(one);
+    private boolean isAskedFor(BenchmarkCase one, Options selection) {
+        boolean comparesOptions = one.isWholeNode()
+                && selection.getParameter(ResultKey.OPTIONS).orElse(List.of()).size() > 1;
+        boolean comparesVariants = variants.size() > 1 || comparesOptions;
+        return !comparesVariants || one.resultKey().isProduct() || isNamed(one, selection);
     }
 
-    private boolean isNamed(BenchmarkCase one) {
-        return jmh().getParameter(one.resultKey().description().baselines().param()).hasValue();
+    private boolean isNamed(BenchmarkCase one, Options selection) {
+        String param = one.resultKey().description().baselines().param();
+        return selection.getParameter(param).hasValue() || param.equals(criteria.by());
     }
 }

@@ -7,16 +7,17 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.results.format.ResultFormatType;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
+import org.openjdk.jmh.util.Optional;
 
 /**
  * JMH's options for one fork. They override those of the whole run, whose patterns and profilers JMH would otherwise
@@ -24,12 +25,13 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
  */
 final class ForkOptions extends OptionsBuilder {
     private static final long serialVersionUID = 1;
+    private static final List<String> DEFAULTS = List.of(AbstractBenchmark.class.getAnnotation(Fork.class).jvmArgs());
 
     private final String pattern;
     private final ProfilerConfig[] profilers;
 
     private ForkOptions(String benchmark, List<ProfilerConfig> profilers) {
-        this.pattern = "^" + Pattern.quote(benchmark) + "$";
+        this.pattern = Declarations.exactly(benchmark);
         this.profilers = profilers.toArray(ProfilerConfig[]::new);
     }
 
@@ -46,12 +48,13 @@ final class ForkOptions extends OptionsBuilder {
                 .shouldFailOnError(true); // a case without a result would get its turn forever
         first.params().forEach(fork::param);
         if (turns.size() * stretch > 1) {
-            int warmUps = first.annotation(Warmup.class).map(Warmup::iterations).filter(count -> count >= 0)
-                    .orElse(Defaults.WARMUP_ITERATIONS);
-            int iterations = first.annotation(Measurement.class).map(Measurement::iterations).filter(count -> count > 0)
-                    .orElse(Defaults.MEASUREMENT_ITERATIONS);
-            fork.warmupIterations(turns.size() * run.getWarmupIterations().orElse(warmUps))
-                    .measurementIterations(turns.size() * stretch * run.getMeasurementIterations().orElse(iterations));
+            BenchmarkListEntry declared = first.declaration();
+            boolean isSingleShot = first.mode() == Mode.SingleShotTime;
+            int warmUps = run.getWarmupIterations().orElse(declared.getWarmupIterations()
+                    .orElse(isSingleShot ? Defaults.WARMUP_ITERATIONS_SINGLESHOT : Defaults.WARMUP_ITERATIONS));
+            int iterations = run.getMeasurementIterations().orElse(declared.getMeasurementIterations().orElse(
+                    isSingleShot ? Defaults.MEASUREMENT_ITERATIONS_SINGLESHOT : Defaults.MEASUREMENT_ITERATIONS));
+            fork.warmupIterations(turns.size() * warmUps).measurementIterations(turns.size() * stretch * iterations);
         }
         if (first.isWholeNode()) {
             String nodes = NodeSettings.option(turns.stream().map(BenchmarkCase::node).toList());
@@ -60,26 +63,25 @@ final class ForkOptions extends OptionsBuilder {
         return withJvmOptions(fork, run, first, first.variant().applyTo(fork), List.of());
     }
 
-    /** A variant's options replace those of the run that they conflict with, and both replace the benchmark's. */
+    /**
+     * As in JMH, each of the command line's three lists replaces the annotation's list of the same name. A variant's
+     * options replace those that they conflict with. Our defaults yield to all others.
+     */
     private static ChainedOptionsBuilder withJvmOptions(ChainedOptionsBuilder fork, Options run, BenchmarkCase first,
             List<String> variant, List<String> properties) {
-        List<String> prepended = remaining(run.getJvmArgsPrepend().orElse(List.of()), variant);
-        List<String> appended = new ArrayList<>(remaining(run.getJvmArgsAppend().orElse(List.of()), variant));
+        BenchmarkListEntry declared = first.declaration();
+        Collection<String> before = run.getJvmArgsPrepend().orElse(declared.getJvmArgsPrepend().orElse(List.of()));
+        Collection<String> main = run.getJvmArgs().orElse(declared.getJvmArgs().orElse(DEFAULTS));
+        Collection<String> after = run.getJvmArgsAppend().orElse(declared.getJvmArgsAppend().orElse(List.of()));
+        List<String> prepended = remaining(before, variant);
+        List<String> appended = new ArrayList<>(remaining(after, variant));
         appended.addAll(variant);
         List<String> chosen = Stream.concat(prepended.stream(), appended.stream()).toList();
-        if (run.getJvmArgs().hasValue()) {
-            fork.jvmArgs(remaining(run.getJvmArgs().get(), variant).toArray(String[]::new));
-        } else {
-            List<String> defaults = first.annotation(Fork.class).map(own -> List.of(own.jvmArgs()))
-                    .filter(own -> !own.contains(Fork.BLANK_ARGS))
-                    .orElse(List.of(AbstractBenchmark.class.getAnnotation(Fork.class).jvmArgs()));
-            fork.jvmArgs(JvmOptions.remainingDefaults(defaults, chosen, System.getenv()).toArray(String[]::new));
-        }
-        if (run.getJvmArgsPrepend().hasValue()) {
-            fork.jvmArgsPrepend(prepended.toArray(String[]::new));
-        }
+        List<String> middle = List.copyOf(main).equals(DEFAULTS)
+                ? JvmOptions.remainingDefaults(DEFAULTS, chosen, System.getenv()) : remaining(main, variant);
         appended.addAll(properties);
-        return fork.jvmArgsAppend(appended.toArray(String[]::new));
+        return fork.jvmArgsPrepend(prepended.toArray(String[]::new)).jvmArgs(middle.toArray(String[]::new))
+                .jvmArgsAppend(appended.toArray(String[]::new));
     }
 
     private static List<String> remaining(Collection<String> options, List<String> variant) {
@@ -89,6 +91,17 @@ final class ForkOptions extends OptionsBuilder {
     @Override
     public List<String> getIncludes() {
         return List.of(pattern);
+    }
+
+    /** The run writes the file of {@code -rff}, from all its forks. */
+    @Override
+    public Optional<String> getResult() {
+        return Optional.none();
+    }
+
+    @Override
+    public Optional<ResultFormatType> getResultFormat() {
+        return Optional.none();
     }
 
     @Override

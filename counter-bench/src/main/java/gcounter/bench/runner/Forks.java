@@ -106,7 +106,7 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
 
     /** Puts all cases into one fork if they can take turns, and otherwise each into its own. */
     private List<List<BenchmarkCase>> split(List<BenchmarkCase> cases) {
-        boolean share = jmh.getForkCount().orElse(1) > 0 && cases.stream().allMatch(BenchmarkCase::canTakeTurns);
+        boolean share = jmh.getForkCount().orElse(1) > 0 && BenchmarkCase.canShareAFork(cases);
         return share ? List.of(cases) : cases.stream().map(List::of).toList();
     }
 

@@ -11,11 +11,24 @@ final class ParameterCheck {
     private ParameterCheck() {}
 
     static void check(BenchmarkCase one) throws ExperimentException {
-        for (Field field : one.owner().getFields()) {
+        for (Field field : owner(one.declaration().getUserClassQName()).getFields()) {
             String value = one.params().get(field.getName());
             if (value != null) {
                 check(field, value);
             }
+        }
+    }
+
+    /** JMH names a nested class with dots, as the source does. */
+    private static Class<?> owner(String name) {
+        try {
+            return Class.forName(name, false, ParameterCheck.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            int dot = name.lastIndexOf('.');
+            if (dot < 0) {
+                throw new IllegalStateException("a benchmark without its class: " + name, e);
+            }
+            return owner(name.substring(0, dot) + "$" + name.substring(dot + 1));
         }
     }
 
@@ -25,7 +38,7 @@ final class ParameterCheck {
             throw rejection(field, value, "a whole number up to " + Integer.MAX_VALUE);
         }
         if (type.isEnum()) {
-            List<String> names = Stream.of(type.getEnumConstants()).map(Object::toString).toList();
+            List<String> names = Stream.of(type.getEnumConstants()).map(one -> ((Enum<?>) one).name()).toList();
             if (!names.contains(value)) {
                 throw rejection(field, value, "one of " + String.join(", ", names));
             }

@@ -4,26 +4,27 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterables;
+import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.results.AtomicFile;
+import gcounter.bench.results.Criteria;
 import gcounter.bench.results.JmhCorrections;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Score;
 import gcounter.bench.results.ScoreGroup;
+import gcounter.bench.wholenode.NodeSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
-import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
@@ -34,88 +35,75 @@ import org.openjdk.jmh.results.format.ResultFormatType;
  */
 final class ResultsFile {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String ROUNDS = "rounds";
 
     private final Path file;
     private final Preparation preparation;
     private final List<BenchmarkCase> order;
-    private final List<JsonNode> earlier = new ArrayList<>();
-    private final Map<BenchmarkCase, RunResult> measured = new LinkedHashMap<>();
-    private final Map<BenchmarkCase, JsonNode> lines = new HashMap<>();
-    private List<JsonNode> entries = earlier;
+    private final List<ScoreGroup> groups;
+    private final Map<ResultKey, JsonNode> entries = new LinkedHashMap<>();
+    /** Sets this run's rounds apart from those of other runs, in case their files are joined. */
+    private final String runId;
     private List<Score> scores = List.of();
+    private boolean hasGrown;
 
     /** Runs once, just before the first result is written. */
     interface Preparation {
         void run() throws IOException;
     }
 
-    /** The fields that set the entries of one run apart. */
-    private record Identity(JsonNode benchmark, JsonNode mode, JsonNode measuredMode, JsonNode params) {
-        Identity(JsonNode entry) {
-            this(entry.path("benchmark"), entry.path("mode"), entry.path("measuredMode"), entry.path("params"));
-        }
-    }
-
     /**
      * @param order the order of the cases in the file, which decides their references
+     * @param by    as in {@link Criteria}; it decides which cases share their rounds
      * @param keep  whether to keep the results that are in the file
      */
-    ResultsFile(Path file, List<BenchmarkCase> order, boolean keep, Preparation preparation) throws IOException {
+    ResultsFile(Path file, List<BenchmarkCase> order, String by, boolean keep, Preparation preparation)
+            throws IOException {
         this.file = file;
         this.order = order;
+        this.groups = ScoreGroup.of(BenchmarkCase.unmeasured(order), by);
         this.preparation = preparation;
         if (keep && Files.exists(file)) {
             scores = Results.read(file).scores();
-            JSON.readTree(file.toFile()).forEach(earlier::add);
+            for (JsonNode entry : JSON.readTree(file.toFile())) {
+                append(entry);
+            }
         }
+        this.runId = entries.values().stream().map(entry -> entry.path(ROUNDS).asText().replaceFirst("/.*", ""))
+                .findFirst().orElse(Long.toHexString(ThreadLocalRandom.current().nextLong()));
     }
 
     /** Adds the results of a fork, and writes the file. */
     void add(Map<BenchmarkCase, RunResult> fork) throws IOException {
         for (Map.Entry<BenchmarkCase, RunResult> result : fork.entrySet()) {
-            add(result.getKey(), result.getValue());
+            append(entry(result.getKey(), result.getValue()));
         }
-        // A run that was interrupted in its first round may have stored a later variant, but not its reference.
-        List<String> variants = order.stream().map(one -> one.variant().name()).toList();
-        List<JsonNode> all = new ArrayList<>(earlier);
-        order.stream().filter(lines::containsKey).map(lines::get).forEach(all::add);
-        Map<Identity, JsonNode> joined = new LinkedHashMap<>();
-        for (JsonNode entry : all) {
-            Identity identity = new Identity(entry);
-            JsonNode known = joined.get(identity);
-            joined.put(identity, known == null ? entry : join(known, entry));
-        }
-        entries = joined.values().stream()
-                .sorted(Comparator.comparing(line ->
-                        variants.indexOf(line.at("/params/" + ScoreGroup.VARIANT).asText())))
-                .toList();
         if (scores.isEmpty()) {
             preparation.run();
         }
-        AtomicFile.write(file, entries.stream().map(JsonNode::toString)
-                .collect(Collectors.joining(",\n", "[\n", "\n]\n")));
+        AtomicFile.write(file, entries.keySet().stream().sorted(Comparator.comparingInt(this::position))
+                .map(key -> entries.get(key).toString()).collect(Collectors.joining(",\n", "[\n", "\n]\n")));
         scores = Results.read(file).scores();
+        hasGrown = true;
     }
 
-    private void add(BenchmarkCase one, RunResult fork) throws IOException {
-        List<BenchmarkResult> forks = new ArrayList<>();
-        if (measured.containsKey(one)) {
-            forks.addAll(measured.get(one).getBenchmarkResults());
-        }
-        forks.addAll(fork.getBenchmarkResults());
-        RunResult all = new RunResult(fork.getParams(), forks);
-        measured.put(one, all);
-        lines.put(one, line(one, all));
+    private void append(JsonNode entry) throws IOException {
+        ResultKey key = JmhCorrections.key(entry);
+        entries.put(key, entries.containsKey(key) ? join(entries.get(key), entry) : entry);
     }
 
-    /** Appends the forks of a resumed run to the earlier ones, because other tools expect one entry for each case. */
+    private int position(ResultKey key) {
+        return Iterables.indexOf(order, one -> one.hasKey(key));
+    }
+
+    /** Appends later forks to the earlier ones, because other tools expect one entry for each case. */
     static JsonNode join(JsonNode earlier, JsonNode later) throws IOException {
         int forks = earlier.path("forks").asInt();
         ObjectNode joined = earlier.<ObjectNode>deepCopy().put("forks", forks + later.path("forks").asInt());
         append(joined, "primaryMetric", later.get("primaryMetric"), forks);
         later.path("secondaryMetrics").forEachEntry((name, metric) ->
                 append(joined.withObjectProperty("secondaryMetrics"), name, metric, forks));
-        JmhCorrections.correctScores(joined);
+        JmhCorrections.summarize(joined);
         return joined;
     }
 
@@ -129,19 +117,19 @@ final class ResultsFile {
         later.path(data).forEach(fork -> forks.add(fork.<JsonNode>deepCopy()));
     }
 
-    /** Returns JMH's JSON without the paths of this machine. */
-    private static JsonNode line(BenchmarkCase one, RunResult result) throws IOException {
+    /** Returns JMH's JSON without the paths of this machine, and with the name of the rounds that the case ran in. */
+    private JsonNode entry(BenchmarkCase one, RunResult result) throws IOException {
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(json, false, StandardCharsets.UTF_8)) {
             ResultFormatFactory.getInstance(ResultFormatType.JSON, out).writeOut(List.of(result));
         }
-        JsonNode entries = JSON.readTree(json.toByteArray());
-        ObjectNode entry = ((ObjectNode) entries.get(0)).put("jvm", "java")
-                .put("forks", result.getBenchmarkResults().size());
+        int group = Iterables.indexOf(groups, each -> each.scores().stream().anyMatch(one::isOf));
+        ObjectNode entry = ((ObjectNode) JSON.readTree(json.toByteArray()).get(0)).put("jvm", "java")
+                .put("forks", result.getBenchmarkResults().size()).put(ROUNDS, runId + "/" + group);
         if (!one.variant().name().isEmpty()) {
             entry.withObject("/params").put(ScoreGroup.VARIANT, one.variant().name());
         }
-        entry.withArray("jvmArgs").removeIf(flag -> !flag.asText().startsWith("-X"));
+        entry.withArray("jvmArgs").removeIf(flag -> NodeSettings.isOption(flag.asText()));
         JmhCorrections.correctScores(entry);
         if (one.variant().jvm().jdk() != null) {
             JmhCorrections.correctJdk(entry, one.variant().jvm().jdk());
@@ -149,14 +137,15 @@ final class ResultsFile {
         return entry;
     }
 
-    /** Returns the results since the run was started or resumed. */
-    Collection<RunResult> measured() {
-        return measured.values();
+    /** Returns whether a fork was added since the run was started or resumed. */
+    boolean hasGrown() {
+        return hasGrown;
     }
 
     /** Returns the JVM options that all forks had. */
     List<String> sharedJvmOptions() {
-        return entries.stream().map(entry -> entry.path("jvmArgs").valueStream().map(JsonNode::asText).toList())
+        return entries.values().stream()
+                .map(entry -> entry.path("jvmArgs").valueStream().map(JsonNode::asText).toList())
                 .reduce((shared, next) -> shared.stream().filter(next::contains).toList()).orElse(List.of());
     }
 

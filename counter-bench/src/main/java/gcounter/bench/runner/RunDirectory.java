@@ -1,6 +1,7 @@
 package gcounter.bench.runner;
 
 import gcounter.bench.experiment.Explanation;
+import gcounter.bench.report.BenchReport;
 import gcounter.bench.results.Results;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,8 +51,9 @@ public record RunDirectory(Path path, boolean isResumed) {
                 Files.move(Results.environmentOf(results), Results.environmentOf(previous));
             }
         }
-        Files.deleteIfExists(path.resolve("report.html"));
-        Files.deleteIfExists(path.resolve("report.txt"));
+        for (String file : BenchReport.FILES) {
+            Files.deleteIfExists(path.resolve(file));
+        }
         Path parent = path.resolve(Explanation.DIRECTORY);
         if (Files.isDirectory(parent)) {
             try (var graphs = Files.newDirectoryStream(parent, "*-{cpu,alloc,lock}.html")) {

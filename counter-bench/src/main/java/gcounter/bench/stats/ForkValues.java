@@ -4,38 +4,95 @@ import gcounter.maelstrom.plot.Numbers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.IntFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.openjdk.jmh.util.ListStatistics;
 import org.openjdk.jmh.util.Statistics;
 
 /**
  * The values of one figure, one for each fork. A fork without the figure counts as NaN, so that the n-th value always
- * belongs to the n-th round. Immutable.
+ * belongs to the n-th round. Each round has an id, and forks with the same id ran in turn. Immutable.
  */
 public final class ForkValues {
     /** Explains the mark of {@link #isWide()}. */
     public static final String FOOTNOTE = "† The forks differ by more than 1.5×. Rely on the ratio, not on the mean.";
 
     private static final double WIDE = 1.5;
+    /** The id of a fork that took no turns with others. */
+    private static final String NO_ROUND = "";
 
     private final double[] values;
+    private final List<String> roundIds;
+    private final double tick;
 
+    /** Makes the values of the rounds of one experiment. */
     public ForkValues(double... values) {
-        this.values = values.clone();
+        this(values.clone(), ids(values.length, Integer::toString), 0);
+    }
+
+    private ForkValues(double[] values, List<String> roundIds, double tick) {
+        this.values = values;
+        this.roundIds = roundIds;
+        this.tick = tick;
+    }
+
+    private static List<String> ids(int count, IntFunction<String> id) {
+        return IntStream.range(0, count).mapToObj(id).toList();
+    }
+
+    /** Returns the same values as those of the rounds of a named experiment. */
+    public ForkValues inRoundsOf(String experiment) {
+        return new ForkValues(values, ids(values.length, round -> experiment + "#" + round), tick);
+    }
+
+    /** Returns the same values as those of forks that took no turns with others. */
+    public ForkValues withoutRounds() {
+        return new ForkValues(values, ids(values.length, fork -> NO_ROUND), tick);
+    }
+
+    /** Returns the same values as readings of a timer that advances in steps of this size. */
+    public ForkValues withTick(double size) {
+        return new ForkValues(values, roundIds, size);
     }
 
     /** Returns the values of exactly so many rounds: later ones are cut off, and missing ones are NaN. */
     public ForkValues resized(int rounds) {
-        return new ForkValues(IntStream.range(0, rounds).mapToDouble(this::inRound).toArray());
+        double[] resized = IntStream.range(0, rounds).mapToDouble(this::inRound).toArray();
+        return new ForkValues(resized, ids(rounds, i -> i < values.length ? roundIds.get(i) : NO_ROUND), tick);
     }
 
     public ForkValues followedBy(ForkValues later) {
-        return new ForkValues(DoubleStream.concat(observations(), later.observations()).toArray());
+        return new ForkValues(DoubleStream.concat(observations(), later.observations()).toArray(),
+                Stream.concat(roundIds.stream(), later.roundIds.stream()).toList(), Math.max(tick, later.tick));
     }
 
     public ForkValues map(DoubleUnaryOperator conversion) {
-        return new ForkValues(observations().map(conversion).toArray());
+        return new ForkValues(observations().map(conversion).toArray(), roundIds,
+                tick == 0 ? 0 : conversion.applyAsDouble(tick));
+    }
+
+    /** Returns the ids of the rounds in which both sides ran. */
+    List<String> roundsSharedWith(ForkValues other) {
+        return roundIds.stream().filter(id -> !id.equals(NO_ROUND) && other.roundIds.contains(id)).distinct().toList();
+    }
+
+    /** Returns the values of these rounds, in their order. */
+    ForkValues select(List<String> ids) {
+        return new ForkValues(ids.stream().mapToDouble(id -> values[roundIds.indexOf(id)]).toArray(), ids, tick);
+    }
+
+    /** Returns the same values, with NaN in each round in which the other side has none. */
+    ForkValues whereKnown(ForkValues other) {
+        double[] known = IntStream.range(0, values.length)
+                .mapToDouble(round -> Double.isFinite(other.inRound(round)) ? values[round] : Double.NaN).toArray();
+        return new ForkValues(known, roundIds, tick);
+    }
+
+    /** Returns the step of the timer, if the values are percentiles of its readings; otherwise 0. */
+    public double tick() {
+        return tick;
     }
 
     /** Returns the value of a round, counted from 0, or NaN. */
@@ -71,7 +128,12 @@ public final class ForkValues {
 
     /** Half of the mean's 95 % confidence interval, by Student's t; NaN with fewer than three forks. */
     public double error() {
-        return new ListStatistics(known().toArray()).getMeanErrorAt(Ratio.CONFIDENCE);
+        return statistics().getMeanErrorAt(Ratio.CONFIDENCE);
+    }
+
+    /** Returns the values without the gaps, for JMH's formulas. */
+    public Statistics statistics() {
+        return new ListStatistics(known().toArray());
     }
 
     /** The number of forks that have a value. */

@@ -29,8 +29,13 @@ public record Ratio(double value, double low, double high, int rounds) {
      * hold, the smaller half of the margin counts as equal.
      */
     public Direction direction() {
-        boolean isWithinMargin = low >= 1 / (1 + MARGIN) && high <= 1 + MARGIN;
-        if (isWithinMargin && factor() <= Math.sqrt(1 + MARGIN)) {
+        return direction(MARGIN);
+    }
+
+    /** Returns the same for another margin. */
+    public Direction direction(double margin) {
+        boolean isWithinMargin = isWithin(margin);
+        if (isWithinMargin && factor() <= Math.sqrt(1 + margin)) {
             return Direction.EQUAL;
         }
         if (low > 1) {
@@ -40,6 +45,16 @@ public record Ratio(double value, double low, double high, int rounds) {
             return Direction.LESS;
         }
         return isWithinMargin ? Direction.EQUAL : Direction.UNDECIDED;
+    }
+
+    /** Returns whether the whole interval lies within this distance of 1. */
+    public boolean isWithin(double margin) {
+        return low >= 1 / (1 + margin) && high <= 1 + margin;
+    }
+
+    /** Returns whether a value lies in the interval. */
+    public boolean holds(double other) {
+        return low <= other && other <= high;
     }
 
     /** Returns the ratio with its sides swapped. */

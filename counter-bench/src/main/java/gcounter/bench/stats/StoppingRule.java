@@ -51,8 +51,25 @@ public record StoppingRule(int leastRounds, double widest, Duration budget) {
             // A figure that is always zero, such as the CPU time of an idle node, will never have a ratio.
             return Math.min(reference.size(), variant.size()) >= leastRounds;
         }
-        double difference = Math.abs(Math.log(ratio.value()));
-        return ratio.rounds() >= (difference >= LARGE ? leastRounds : RELIABLE_ROUNDS)
-                && ratio.error() <= Math.max(PRECISION, Math.min(widest, difference / CLEAR));
+        return hasEnoughRounds(ratio) && isPrecise(ratio) && hasVerdict(reference, variant);
+    }
+
+    private boolean hasEnoughRounds(Ratio ratio) {
+        int required = difference(ratio) >= LARGE ? leastRounds : RELIABLE_ROUNDS;
+        return ratio.rounds() >= required;
+    }
+
+    private boolean isPrecise(Ratio ratio) {
+        double errorOfClearDifference = Math.min(widest, difference(ratio) / CLEAR);
+        return ratio.error() <= PRECISION || ratio.error() <= errorOfClearDifference;
+    }
+
+    /** A precise ratio lacks a verdict if the plain means disagree with it. */
+    private static boolean hasVerdict(List<Double> reference, List<Double> variant) {
+        return PairedRounds.ratio(reference, variant).direction() != Ratio.Direction.UNDECIDED;
+    }
+
+    private static double difference(Ratio ratio) {
+        return Math.abs(Math.log(ratio.value()));
     }
 }

@@ -3,12 +3,12 @@ package gcounter.bench.stats;
 /** The judgement of a comparison. */
 public enum Verdict {
     BETTER, EQUAL, WORSE, UNDECIDED,
-    // Two runs are tested for a slowdown, and not for equality.
+    // Against a threshold, the test is for a slowdown, and not for equality.
     FASTER, SLOWER, NOT_SLOWER;
 
-    /** @param gain above 1 is better */
-    public static Verdict of(Ratio gain) {
-        return switch (gain.direction()) {
+    /** @param gain the direction of a ratio for which above 1 is better */
+    public static Verdict of(Ratio.Direction gain) {
+        return switch (gain) {
             case MORE -> BETTER;
             case LESS -> WORSE;
             case EQUAL -> EQUAL;

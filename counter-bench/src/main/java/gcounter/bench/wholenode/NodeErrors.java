@@ -40,7 +40,7 @@ final class NodeErrors {
 
     /** Returns the failure for a node that has closed its input or output, with the node's own message. */
     IllegalStateException ended() {
-        Uninterruptibles.awaitUninterruptibly(closed, PATIENCE_SECONDS, TimeUnit.SECONDS);
+        boolean unused = Uninterruptibles.awaitUninterruptibly(closed, PATIENCE_SECONDS, TimeUnit.SECONDS);
         String message = firstLines.isEmpty() ? " without a message" : ": " + String.join(" ", firstLines);
         return new IllegalStateException("the node has ended" + message);
     }

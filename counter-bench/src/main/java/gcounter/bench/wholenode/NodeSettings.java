@@ -47,6 +47,11 @@ public record NodeSettings(Map<String, String> params, Path counter, NodeJvm jvm
         }
     }
 
+    /** Returns whether a JVM option came from {@link #option}. */
+    public static boolean isOption(String option) {
+        return option.startsWith("-D" + PROPERTY + "=");
+    }
+
     /** The kind of this node, or else the one that JMH has set. */
     NodeKind kind(NodeKind usual) {
         return NodeKind.valueOf(params.getOrDefault(ResultKey.NODE, usual.name()));

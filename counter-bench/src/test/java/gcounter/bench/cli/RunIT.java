@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.bench.SmokeIT;
 import gcounter.bench.results.Environment;
 import gcounter.bench.results.Results;
+import gcounter.bench.results.Score;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,7 +75,12 @@ class RunIT {
     @Test
     void wholeNodesTakeTurnsInOneFork() throws Exception {
         assertThat(bench("run", "NodeBenchmark", "-p", "node=counter,mutex", "-p", "mix=mixed", "-p", "window=64", "-f",
-                "1", "-wi", "0", "-i", "2", "-r", "50ms", "--out", directory.toString())).as(err::toString).isZero();
+                "1", "-wi", "0", "-i", "2", "-r", "50ms", "--out", directory.toString(), "-p", "options=--slots 1",
+                "-rf", "csv", "-rff", directory.resolve("r.csv").toString())).as(err::toString).isZero();
+        List<Score> scores = Results.read(directory).scores();
+        assertThat(scores).extracting(score -> score.param("options")).containsExactly("--slots 1", "");
+        assertThat(directory.resolve("r.csv")).content()
+                .contains(String.format(Locale.ROOT, ",%f,", scores.get(0).values("nodeCpu").mean()));
         assertThat(directory.resolve("jmh.log")).content().containsOnlyOnce("# Fork: 1 of 1")
                 .contains("# Measurement: 4 iterations, 50 ms each");
         assertThat(Results.read(directory).scores()).extracting(score -> score.param("node"))
@@ -137,6 +144,10 @@ class RunIT {
         assertThat(run()).as(err::toString).isZero();
         assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
 
+        Path untracked = Files.createDirectories(directory.resolve("counter-bench/src/main")).resolve("Mine.java");
+        Files.writeString(untracked, "new");
+        assertThat(bench("resume", directory.toString())).isEqualTo(255);
+        Files.delete(untracked);
         Files.writeString(source, "third");
         assertThat(bench("resume", directory.toString())).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("The working tree");

@@ -3,6 +3,8 @@ package gcounter.bench.cli;
 import static gcounter.bench.results.JmhJson.forks;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.bench.results.JmhJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,8 +12,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,6 +138,87 @@ class VerdictsTest {
     void aVariantWithoutAnyCostWins() throws IOException {
         assertThat(report(time("a.B.c", 1).param("variant", "old"), time("a.B.c", 0).param("variant", "new")))
                 .contains("of new is 0, and that of old is", "better (no ratio)");
+    }
+
+    private static JmhJson variant(String name, double... forks) {
+        return new JmhJson("a.B.c", DoubleStream.of(forks).mapToObj(fork -> new double[] {fork})
+                .toArray(double[][]::new)).param("variant", name);
+    }
+
+    @Test
+    void roundsThatAreFarOffInOneDirectionAreCountedAndNamed() throws IOException {
+        assertThat(report(variant("old", 50, 50, 50, 50, 50, 50, 50, 50, 50, 50),
+                variant("new", 50, 50, 150, 50, 50, 50, 150, 50, 50, 50)))
+                .contains("Can't tell", "In rounds 3 and 7, the ratio of new to old is 3.00 times its median.");
+    }
+
+    @Test
+    void onlyForksThatSharedARoundArePaired() throws IOException {
+        JmhJson old = variant("old", 10, 20, 30, 40);
+        JmhJson now = variant("new", 11, 22, 33, 44);
+
+        assertThat(report(old, now)).contains("% more time");
+        assertThat(report(old, now.field("rounds", "others"))).contains("Can't tell", "not run in the same rounds");
+        assertThat(report(old.field("rounds", null), now.field("rounds", null))).contains("Can't tell");
+    }
+
+    private static List<JmhJson> sampled(int fast, int slow) {
+        int[][][] fork = {{{40, fast}, {80, slow}}};
+        return List.of(time("a.B.c", 1).field("mode", "sample").field("primaryMetric",
+                Map.of("scoreUnit", "ns/op", "rawDataHistogram", List.of(fork, fork, fork))));
+    }
+
+    @Test
+    void oneTickOfTheTimerGivesNoVerdict() throws IOException {
+        assertThat(compare(sampled(510, 490), sampled(490, 510))).isZero();
+        assertThat(output()).contains("p50 differs by one tick").doesNotContain("× slower");
+    }
+
+    @Test
+    void allocationAndPartsAreShownAndCountOnRequest() throws IOException {
+        String old = file("old.json", List.of(time("a.B.c", 9).field("threads", 2)
+                .secondary("gc.alloc.rate.norm", "B/op", forks(0)).secondary("offer", "ns/op", forks(1))));
+        String now = file("new.json", List.of(time("a.B.c", 9).field("threads", 2)
+                .secondary("gc.alloc.rate.norm", "B/op", forks(64)).secondary("offer", "ns/op", forks(5))));
+        String out = directory.toString();
+
+        assertThat(bench("compare", old, now, "--out", out)).isZero();
+        assertThat(output()).contains("64 B/op more", "offer 5.00× slower", "--fail-on alloc,offer");
+        assertThat(directory.resolve("comparison.html")).content().contains("largest change is in B.c allocation");
+        assertThat(bench("compare", old, now, "--out", out, "--fail-on", "alloc")).isOne();
+        assertThat(bench("compare", old, now, "--out", out, "--fail-on", "parts")).isOne();
+        assertThat(bench("compare", old, now, "--out", out, "--fail-on", "typo")).isEqualTo(2);
+    }
+
+    @Test
+    void aHundredPairsOfEqualsShowNoDifference() throws IOException {
+        Random random = new Random(1);
+        List<JmhJson> entries = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            entries.add(variant("v" + i % 2, random.doubles(6, 80, 120).toArray()).param("pair", "" + i / 2));
+        }
+
+        assertThat(report(entries.toArray(JmhJson[]::new))).as("seed 1").contains("Among so many comparisons")
+                .doesNotContain("% more", "% less");
+    }
+
+    @Test
+    void comparesAlongAnyParameterAndWritesMarkdownAndJson() throws IOException {
+        String file = file("results.json", List.of(time("a.B.c", 1).param("impl", "cheap"),
+                time("a.B.c", 9).param("impl", "x|<b>@y")));
+
+        assertThat(bench("report", file, "--by", "size")).isEqualTo(254);
+        assertThat(output()).contains("choose from impl");
+        assertThat(bench("report", file, "--by", "impl", "--threshold", "900")).isZero();
+        assertThat(bench("report", file, "--by", "impl", "--threshold", "50")).isOne();
+        assertThat(directory.resolve("report.md")).content().startsWith("### Slower")
+                .contains("`x|<b>@y` has 9.00 times", "| `x\\|<b>@y` | 9 | cheap | 1 |");
+        JsonNode verdicts = new ObjectMapper().readTree(directory.resolve("verdicts.json").toFile());
+        assertThat(verdicts.at("/comparisons/0/verdict").asText()).isEqualTo("slower");
+        String manual = Files.readString(Path.of("doc/reports.md"));
+        for (String object : List.of("", "/comparisons/0", "/comparisons/0/variant")) {
+            verdicts.at(object).fieldNames().forEachRemaining(name -> assertThat(manual).contains("`" + name + "`"));
+        }
     }
 
     @Test

@@ -41,7 +41,7 @@ class SentenceTest {
     @Test
     void leavesOutTheFifthOfTheRoundsAtEitherEnd() {
         Ratio ratio = PairedRounds.ratio(Collections.nCopies(7, 1.0),
-                Stream.of(-2.0, -0.1, -0.1, 0.0, 0.1, 0.1, 3.0).map(Math::exp).toList());
+                Stream.of(-0.3, -0.1, -0.1, 0.0, 0.1, 0.1, 0.4).map(Math::exp).toList());
 
         // The winsorized squares add up to 0.06, five rounds are kept, and t is 2.776 with four degrees of freedom.
         assertThat(ratio.value()).isCloseTo(1, within(1e-4));
@@ -107,6 +107,7 @@ class SentenceTest {
     }
 
     private static String sentence(double value, double low, double high, int rounds) {
-        return new Sentence(new Ratio(value, low, high, rounds)).about("new", "old", Quantity.SPEED, Phase.UNNAMED);
+        Ratio ratio = new Ratio(value, low, high, rounds);
+        return new Sentence(ratio, ratio.direction(), Ratio.MARGIN).about("new", "old", Quantity.SPEED, Phase.UNNAMED);
     }
 }

@@ -3,6 +3,7 @@ package gcounter.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.catalog.Description;
+import gcounter.bench.results.Criteria;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Sample;
 import gcounter.bench.results.Score;
@@ -22,7 +23,7 @@ class BenchReportTest {
     }
 
     private String report(Sample sample) throws Exception {
-        BenchReport.write(sample.results(file()), directory);
+        BenchReport.write(sample.results(file()), Criteria.USUAL, directory);
         return Files.readString(directory.resolve("report.txt"));
     }
 

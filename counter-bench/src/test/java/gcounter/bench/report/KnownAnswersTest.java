@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.bench.results.Criteria;
 import gcounter.bench.results.JmhCorrections;
 import gcounter.bench.results.Regressions;
 import gcounter.bench.results.Results;
+import gcounter.bench.results.Sample;
 import gcounter.bench.results.Score;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +36,7 @@ class KnownAnswersTest {
     private static ObjectNode entry(String benchmark, String params, String mode, String unit, String rawData)
             throws IOException {
         ObjectNode entry = JSON.createObjectNode().put("benchmark", "gcounter.bench." + benchmark).put("mode", mode)
-                .put("threads", 1);
+                .put("threads", 1).put("rounds", "all");
         Pattern.compile("(\\w+)=(\\S+)").matcher(params).results()
                 .forEach(param -> entry.withObject("/params").put(param.group(1), param.group(2)));
         entry.putObject("primaryMetric").put("scoreUnit", unit)
@@ -65,7 +67,7 @@ class KnownAnswersTest {
     }
 
     private String report(ObjectNode... entries) throws IOException {
-        BenchReport.write(read(entries), directory);
+        BenchReport.write(read(entries), Criteria.USUAL, directory);
         return Files.readString(directory.resolve("report.txt")).replaceAll(" +", " ");
     }
 
@@ -84,7 +86,7 @@ class KnownAnswersTest {
     void twoRunsAreComparedInOneUnit(String mode, int old, String oldUnit, int now, String unit, String expected)
             throws Exception {
         Regressions regressions = new Regressions(read(entry("A.b", "", mode, oldUnit, thrice(old))),
-                read(entry("A.b", "", mode, unit, thrice(now))), 5);
+                read(entry("A.b", "", mode, unit, thrice(now))), Sample.FIVE_PERCENT);
         assertThat(new RegressionReport(regressions).text(true).replaceAll(" +", " ")).contains(expected);
     }
 

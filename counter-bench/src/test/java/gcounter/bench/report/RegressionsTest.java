@@ -3,6 +3,9 @@ package gcounter.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.catalog.ResultKey;
+import gcounter.bench.experiment.Outcome;
+import gcounter.bench.results.Change;
+import gcounter.bench.results.Criteria;
 import gcounter.bench.results.Regressions;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Sample;
@@ -17,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RegressionsTest {
-    private static final double THRESHOLD = 5;
+    private static final Criteria THRESHOLD = Sample.FIVE_PERCENT;
 
     @TempDir
     private Path directory;
@@ -53,7 +56,7 @@ class RegressionsTest {
         Regressions regressions = compare(
                 new Sample(1, 0.02).addPath("lock", 1, 40).addPath("lock", 4, 40).cold("counter", 80),
                 new Sample(2, 0.02).addPath("lock", 1, 30).addPath("lock", 4, 40).cold("counter", 60));
-        assertThat(regressions.isSlower()).isTrue();
+        assertThat(regressions.verdicts().outcome()).isEqualTo(Outcome.SLOWER);
         assertThat(text(regressions)).contains("handlers1").doesNotContain("handlers4")
                 .contains("1 slower, 1 faster, 1 not slower by more than 5 %, 0 can't tell.");
     }
@@ -63,7 +66,7 @@ class RegressionsTest {
         Regressions regressions = compare(
                 new Sample(1, 0.01).addPath("lock", 1, 40).cold("counter", 80).oneAdd("counter", 10, 11, 12),
                 new Sample(2, 0.01).addPath("lock", 1, 20).cold("counter", 160).oneAdd("counter", 20, 22, 24));
-        assertThat(regressions.changes()).hasSize(4)
+        assertThat(regressions.verdicts().changes()).hasSize(4)
                 .allMatch(change -> change.verdict() == Verdict.SLOWER)
                 .allMatch(change -> Math.abs(change.gain().inverse().value() - 2) < 0.1);
     }
@@ -72,8 +75,8 @@ class RegressionsTest {
     void whatCountsOfABenchmarkOfCostsIsTheCpuTime() throws Exception {
         Regressions regressions = compare(
                 new Sample(1, 0.01).cold("counter", 50), new Sample(2, 0.01).cold("counter", 100));
-        assertThat(regressions.changes()).hasSize(1);
-        assertThat(regressions.isSlower()).isTrue();
+        assertThat(regressions.verdicts().changes()).hasSize(1);
+        assertThat(regressions.verdicts().outcome()).isEqualTo(Outcome.SLOWER);
         assertThat(text(regressions)).contains("ColdBenchmark.requests node=counter").contains(" µs/op");
     }
 
@@ -87,7 +90,7 @@ class RegressionsTest {
                 before.addPath("lock", handlers, 40);
                 now.addPath("lock", handlers, 40);
             }
-            alarms += compare(before, now).isSlower() ? 1 : 0;
+            alarms += compare(before, now).verdicts().outcome() == Outcome.SLOWER ? 1 : 0;
         }
         assertThat(alarms).as("of 20 pairs of equal runs").isLessThanOrEqualTo(1);
     }
@@ -96,26 +99,27 @@ class RegressionsTest {
     void aCertainButSmallSlowdownPasses() throws Exception {
         Regressions regressions = compare(
                 new Sample(1, 0.001).cold("counter", 100), new Sample(2, 0.001).cold("counter", 103));
-        assertThat(regressions.isSlower()).isFalse();
+        assertThat(regressions.verdicts().outcome()).isEqualTo(Outcome.NOT_SLOWER);
     }
 
     @Test
     void twoNoisyForksDoNotHideACollapse() throws Exception {
         Results before = rates("a", 170_000, 200_000);
         Regressions regressions = new Regressions(before, rates("a", 5_000, 16_000), THRESHOLD);
-        assertThat(regressions.changes()).extracting(Regressions.Change::verdict)
+        assertThat(regressions.verdicts().changes()).extracting(Change::verdict)
                 .containsExactly(Verdict.UNDECIDED);
-        assertThat(regressions.isDecided()).isFalse();
+        assertThat(regressions.verdicts().outcome()).isEqualTo(Outcome.UNDECIDED);
         assertThat(text(regressions)).contains("can't tell").contains("more forks");
-        assertThat(new Regressions(before, rates("a", 10_000, 11_000), THRESHOLD).isSlower()).isTrue();
+        assertThat(new Regressions(before, rates("a", 10_000, 11_000), THRESHOLD).verdicts().outcome())
+                .isEqualTo(Outcome.SLOWER);
     }
 
     @Test
     void equalRunsAreNotSlowerOnlyWhenTheNoiseAllowsToSaySo() throws Exception {
         assertThat(compare(new Sample(1, 0.01).cold("counter", 100), new Sample(2, 0.01).cold("counter", 100))
-                .isDecided()).isTrue();
+                .verdicts().outcome()).isEqualTo(Outcome.NOT_SLOWER);
         assertThat(compare(new Sample(1, 0.2).cold("counter", 100), new Sample(2, 0.2).cold("counter", 100))
-                .isDecided()).isFalse();
+                .verdicts().outcome()).isEqualTo(Outcome.UNDECIDED);
     }
 
     private static Results rates(String name, double... forks) {
@@ -127,7 +131,7 @@ class RegressionsTest {
     void namesBenchmarksThatOneRunLacks() throws Exception {
         Regressions regressions = compare(
                 new Sample(1, 0.1).cold("counter", 100), new Sample(2, 0.1).cold("mutex", 103));
-        assertThat(regressions.isDecided()).isFalse();
+        assertThat(regressions.verdicts().outcome()).isEqualTo(Outcome.UNDECIDED);
         assertThat(text(regressions))
                 .contains("Only in the old run: ColdBenchmark.requests node=counter requests=9000.")
                 .contains("Only in the new run: ColdBenchmark.requests node=mutex requests=9000.")

@@ -2,6 +2,7 @@ package gcounter.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.results.Criteria;
 import gcounter.bench.results.Regressions;
 import gcounter.bench.results.Results;
 import gcounter.bench.results.Sample;
@@ -81,13 +82,13 @@ class ReportBrowserIT {
                 .usingAnyFreePort().build(), options);
         SampleSweep.write(directory.resolve("sweep"));
         Results committed = Results.read(Path.of("results"));
-        BenchReport.write(committed, directory.resolve("full"));
+        BenchReport.write(committed, Criteria.USUAL, directory.resolve("full"));
         BenchReport.write(new Sample(1, 0.05).variant("before", 100_000).variant("now", 630_000)
                 .variant("--read fresh --flusher thread --idle yield", 9_000).results(directory.resolve("a.json")),
-                directory.resolve("experiment"));
+                Criteria.USUAL, directory.resolve("experiment"));
         String json = Files.readString(Path.of("results", Results.FILE)).replace("ops/s", "ops/ms");
         Results faster = Results.read(Files.writeString(directory.resolve("faster.json"), json));
-        new RegressionReport(new Regressions(committed, faster, 5)).page(directory, directory)
+        new RegressionReport(new Regressions(committed, faster, Sample.FIVE_PERCENT)).page(directory, directory)
                 .write(directory.resolve("comparison.html"));
     }
 

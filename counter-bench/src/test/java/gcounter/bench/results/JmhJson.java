@@ -14,7 +14,7 @@ public final class JmhJson {
 
     /** @param forks the iterations of each fork */
     public JmhJson(String benchmark, double[][] forks) {
-        json.put("benchmark", benchmark).put("mode", "avgt").put("threads", 1);
+        json.put("benchmark", benchmark).put("mode", "avgt").put("threads", 1).put("rounds", "all");
         fill(json.putObject("primaryMetric"), "ns/op", forks);
     }
 

@@ -2,6 +2,7 @@ package gcounter.bench.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.experiment.Comparison;
 import gcounter.bench.stats.Ratio;
 import gcounter.bench.stats.Verdict;
 import java.io.IOException;
@@ -88,8 +89,9 @@ class PropertiesTest {
         return Results.read(Files.writeString(directory.resolve(Results.FILE), entries.toList().toString()));
     }
 
-    private Regressions compare(List<Measured> old, List<Measured> fresh) throws IOException {
-        return new Regressions(read(old.stream().map(Measured::json)), read(fresh.stream().map(Measured::json)), 5);
+    private Verdicts compare(List<Measured> old, List<Measured> fresh) throws IOException {
+        return new Regressions(read(old.stream().map(Measured::json)), read(fresh.stream().map(Measured::json)),
+                Sample.FIVE_PERCENT).verdicts();
     }
 
     /** Returns the gains that {@code compare} finds, and those that a report finds with the runs as variants. */
@@ -98,7 +100,8 @@ class PropertiesTest {
         compare(old, fresh).changes().forEach(change -> gains.add(change.gain()));
         Results experiment = read(Stream.concat(old.stream().map(one -> one.json().param("variant", "old")),
                 fresh.stream().map(one -> one.json().param("variant", "new"))));
-        experiment.answers(directory).all().forEach(answer -> gains.add(answer.decisive().gain()));
+        new Findings(experiment, Criteria.USUAL).answers(directory).all()
+                .forEach(answer -> gains.add(answer.decisive().gain()));
         assertThat(gains).as("seed %d", seed).hasSize(2 * old.size());
         return gains;
     }
@@ -129,7 +132,7 @@ class PropertiesTest {
     @Test
     void aRunNeverDiffersFromItself() throws IOException {
         assertThat(gains(now, shuffledInOtherUnits(now))).as("seed %d", seed)
-                .allMatch(gain -> isClose(gain.value(), 1) && Verdict.of(gain) == Verdict.EQUAL);
+                .allMatch(gain -> isClose(gain.value(), 1) && Verdict.of(gain.direction()) == Verdict.EQUAL);
         assertThat(compare(now, now).changes()).as("seed %d", seed)
                 .allMatch(change -> change.verdict() == Verdict.NOT_SLOWER);
     }
@@ -171,6 +174,34 @@ class PropertiesTest {
         double[] larger = fork.clone();
         random.ints(parts, 0, fork.length).forEach(iteration -> larger[iteration] += part);
         return larger;
+    }
+
+    /** Up to a third of the forks have a second speed. */
+    private JmhJson twoSpeeds(String variant, double level, String rounds) {
+        double share = any(List.of(0.0, 0.1, 0.3));
+        double factor = any(List.of(0.5, 1.3, 3.0));
+        double[][] forks = new double[3 + random.nextInt(25)][1];
+        for (double[] fork : forks) {
+            fork[0] = level * random.nextDouble(1, 1.02) * (random.nextDouble() < share ? factor : 1);
+        }
+        return new JmhJson("a.B.c", forks).param("variant", variant).field("rounds", rounds);
+    }
+
+    @Test
+    void aSentenceNeverContradictsTheMeansInItsTable() throws IOException {
+        for (int i = 0; i < 20; i++) {
+            Results results = read(Stream.of(twoSpeeds("old", 100, "one"),
+                    twoSpeeds("new", any(List.of(96.0, 100.0, 104.0)), any(List.of("one", "another")))));
+            Comparison comparison = new Findings(results, Criteria.USUAL).verdicts().changes().get(0).comparison();
+            double means = comparison.samples().variant().mean() / comparison.samples().reference().mean();
+            String sentence = comparison.sentence();
+
+            assertThat(means).as("%s, seed %d", sentence, seed)
+                    .isBetween(comparison.ratio().low() - 1e-9, comparison.ratio().high() + 1e-9)
+                    .matches(ratio -> !sentence.startsWith("No difference") || Math.abs(ratio - 1) <= Ratio.MARGIN)
+                    .matches(ratio -> !sentence.contains("% more") || ratio > 1)
+                    .matches(ratio -> !sentence.contains("% less") || ratio < 1);
+        }
     }
 
     @Test

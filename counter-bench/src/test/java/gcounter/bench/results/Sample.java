@@ -10,11 +10,15 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.stream.Collectors;
 
 /** Made-up results in JMH's format, with given scores and some noise from fork to fork. */
 public final class Sample {
+    /** What {@code compare} uses by default. */
+    public static final Criteria FIVE_PERCENT = new Criteria("", OptionalDouble.of(5), List.of());
+
     private static final int FORKS = 5;
     private static final int ITERATIONS = 2;
 
@@ -73,6 +77,7 @@ public final class Sample {
             String secondary) {
         json.append(json.length() > 1 ? ",\n" : "").append("{\"benchmark\":\"").append(name).append("\",\"mode\":\"")
                 .append(mode).append("\",\"threads\":").append(threads)
+                .append(",\"rounds\":\"all\"")
                 .append(",\"jvm\":\"/opt/somewhere/java\",\"jvmArgs\":[\"-Dhome=/root\",\"-Xmx256m\"],\"params\":{")
                 .append(params).append("},\"primaryMetric\":{\"score\":0,\"scoreUnit\":\"").append(unit).append("\",")
                 .append(raw).append("},\"secondaryMetrics\":").append(secondary).append('}');

@@ -2,6 +2,7 @@ package gcounter.bench.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.results.Criteria;
 import gcounter.bench.wholenode.NodeBenchmark;
 import gcounter.maelstrom.program.NodeJvm;
 import java.io.ByteArrayInputStream;
@@ -96,7 +97,8 @@ class BenchmarkCaseTest {
     void knowsTheHeadlineOfTheAddPathBeforeItIsMeasured(String method, boolean isHeadline) {
         BenchmarkCase one = new BenchmarkCase("gcounter.bench.addpath.AddPathBenchmark." + method, Mode.Throughput,
                 Map.of("path", "node", "burst", "64"), BuiltVariant.NONE);
-        assertThat(BenchmarkGroup.of(List.of(one), null).get(0).isHeadline()).isEqualTo(isHeadline);
+        assertThat(BenchmarkGroup.of(List.of(one), null, Criteria.USUAL).get(0).isHeadline())
+                .isEqualTo(isHeadline);
     }
 
     @Test

@@ -7,6 +7,7 @@ import gcounter.bench.catalog.AuxCounter;
 import gcounter.bench.catalog.Description;
 import gcounter.bench.catalog.ResultKey;
 import gcounter.bench.experiment.Rounds;
+import gcounter.bench.results.Criteria;
 import gcounter.bench.results.Figure;
 import gcounter.bench.results.RunConditions;
 import gcounter.bench.results.Sample;
@@ -69,7 +70,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     private List<BenchmarkGroup> run(int count, StoppingRule rule, Map<BenchmarkCase, Double> shares) throws Exception {
         noise = shares;
         List<BenchmarkGroup> groups = BenchmarkGroup.of(shares.keySet().stream().sorted(Comparator.comparing(
-                one -> one.variant().name() + new TreeMap<>(one.params()))).toList(), this);
+                one -> one.variant().name() + new TreeMap<>(one.params()))).toList(), this, Criteria.USUAL);
         (count > 0 ? Rounds.exactly(count) : Rounds.atLeast(0, rule))
                 .run(groups, () -> Duration.ofSeconds(10L * order.size()), console::add);
         return groups;
@@ -161,7 +162,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     void goesOnUntilEveryHeadlineAboutTheCasesIsDecided() {
         BenchmarkCase counter = cold("counter");
         BenchmarkCase mutex = cold("mutex");
-        BenchmarkGroup group = BenchmarkGroup.of(List.of(counter, mutex), this).get(0);
+        BenchmarkGroup group = BenchmarkGroup.of(List.of(counter, mutex), this, Criteria.USUAL).get(0);
         StoppingRule rule = StoppingRule.forMany(Duration.ofHours(1));
         Score steady = cold(counter, 100, 101, 102, 100, 101, 102);
         stored = List.of(steady, cold(mutex, 100, 101, 102, 100, 101, 102));

@@ -19,7 +19,7 @@ class StatisticsTest {
 
     @Test
     void aRatioLiesInItsInterval() {
-        Welch test = Welch.of(new ForkValues(20, 21, 19), new ForkValues(10, 10.5, 9.5));
+        Estimate test = Welch.of(new ForkValues(20, 21, 19), new ForkValues(10, 10.5, 9.5));
         Ratio ratio = test.ratio();
         assertThat(ratio.value()).isCloseTo(2, within(1e-9));
         assertThat(ratio.low()).isBetween(1.7, 2.0);

@@ -1,0 +1,59 @@
+package gcounter.bench.cli;
+
+import gcounter.bench.report.BenchReport;
+import gcounter.bench.results.Criteria;
+import gcounter.bench.results.Results;
+import gcounter.bench.results.ScoreGroup;
+import gcounter.bench.runner.FileErrors;
+import gcounter.maelstrom.cli.OptionRules;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code bench report}: writes the report on stored results. Main thread. */
+@Command(name = "report", mixinStandardHelpOptions = true, sortOptions = false,
+        description = {"Writes the report on stored results.", CriteriaFlags.STATUS_HELP})
+final class ReportCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "RESULTS",
+            description = "A file of results, by bench or by JMH, or the directory of a run.")
+    private Path results;
+
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "Where the report goes; beside the results when not given.")
+    private Path directory;
+
+    @Mixin
+    private final CriteriaFlags flags = new CriteriaFlags();
+
+    private final BenchContext context;
+
+    ReportCommand(BenchContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        boolean isGate = flags.criteria().isGate();
+        Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
+        Results stored = Results.read(results);
+        flags.criteria().requireVariantsIn(stored.scores());
+        Criteria criteria = flags.criteriaFor(stored);
+        boolean hasVariants = ScoreGroup.of(stored.scores(), criteria.by()).stream().anyMatch(ScoreGroup::hasVariants);
+        OptionRules.require(!isGate || hasVariants,
+                "--threshold and --fail-on need variants to compare; name a parameter with --by");
+        BenchContext.requireDistinct(results, target.resolve(BenchReport.JSON));
+        BenchReport report;
+        try {
+            report = BenchReport.write(stored, criteria, target);
+        } catch (IOException e) {
+            throw new IOException("the report can't be written to " + target + ": " + FileErrors.describe(e)
+                    + "; choose another directory with --out", e);
+        }
+        context.printAnswer(target, report);
+        return isGate ? report.findings().verdicts().outcome().status() : 0;
+    }
+}

@@ -1,0 +1,79 @@
+package gcounter.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.bench.results.Results;
+import gcounter.bench.results.Score;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Plain JMH is the specification: {@code bench run} runs the same cases, with the same JVM options. */
+class PlainJmhIT {
+    private static final String FIXTURES = """
+            package mine;
+            import org.openjdk.jmh.annotations.*;
+            public class Outer {
+                @State(Scope.Benchmark)
+                @Warmup(iterations = 0)
+                @Measurement(iterations = 1, time = 10, timeUnit = java.util.concurrent.TimeUnit.MILLISECONDS)
+                @Fork(jvmArgsPrepend = "-Da=1", jvmArgs = "-Da=2", jvmArgsAppend = "-XX:+UseParallelGC")
+                public abstract static class Base {}
+                @AuxCounters @State(Scope.Thread)
+                public static class Counter { public long hits; }
+                public static class Nested extends Base {
+                    @Param({"a", "b"}) public String impl;
+                    @Benchmark @Fork(jvmArgsAppend = {"--add-modules", "java.sql"})
+                    public void counted(Counter counter) { counter.hits++; }
+                }
+                public static class Others extends Base {
+                    @Benchmark @Group("both") public void put() {}
+                    @Benchmark @Group("both") @GroupThreads(2) public void take() {}
+                    @Benchmark @BenchmarkMode({Mode.SingleShotTime, Mode.SampleTime}) @Measurement(batchSize = 3)
+                    public void batches() {}
+                }
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private void run(String tool, String... arguments) throws Exception {
+        String classPath = directory + File.pathSeparator + System.getProperty("java.class.path");
+        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/" + tool, "-cp",
+                classPath));
+        command.addAll(List.of(arguments));
+        Path log = directory.resolve("log");
+        int status = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(log.toFile()).start().waitFor();
+        assertThat(status).as(Files.readString(log)).isZero();
+    }
+
+    private List<String> cases(String file) throws IOException {
+        return Results.read(directory.resolve(file)).scores().stream().map(PlainJmhIT::describe).toList();
+    }
+
+    private static String describe(Score score) {
+        Map<String, String> conditions = new TreeMap<>(score.conditions().values());
+        conditions.remove("jvm");
+        List<String> figures = score.figures().keySet().stream().filter(name -> !name.startsWith("gc.")).toList();
+        return List.of(score.key(), score.key().mode(), score.key().threads(), conditions, figures).toString();
+    }
+
+    @Test
+    void runsWhatJmhRuns() throws Exception {
+        Files.writeString(directory.resolve("Outer.java"), FIXTURES);
+        run("javac", "-processor", "org.openjdk.jmh.generators.BenchmarkProcessor", "-d", ".", "Outer.java");
+        run("java", "-Djmh.ignoreLock=true", "org.openjdk.jmh.Main", "mine", "-f", "1", "-rf", "json");
+        run("java", "-Djmh.ignoreLock=true", Bench.class.getName(), "run", "mine", "-f", "1", "--out", "ours");
+
+        assertThat(cases("ours")).hasSize(5).containsExactlyInAnyOrderElementsOf(cases("jmh-result.json"));
+    }
+}
