@@ -93,10 +93,10 @@ class BenchmarkCaseTest {
 
     /** Comparisons that the report begins with get more rounds, so they have to be known from the start. */
     @ParameterizedTest
-    @CsvSource({"handlers4, true", "handlers1, false"})
-    void knowsTheHeadlineOfTheAddPathBeforeItIsMeasured(String method, boolean isHeadline) {
-        BenchmarkCase one = new BenchmarkCase("gcounter.bench.addpath.AddPathBenchmark." + method, Mode.Throughput,
-                Map.of("path", "node", "burst", "64"), BuiltVariant.NONE);
+    @CsvSource({"64, true", "8, false"})
+    void knowsTheHeadlineOfTheAddPathBeforeItIsMeasured(String burst, boolean isHeadline) {
+        BenchmarkCase one = new BenchmarkCase("gcounter.bench.addpath.AddPathBenchmark.handlers4", Mode.Throughput,
+                Map.of("path", "node", "burst", burst), BuiltVariant.NONE);
         assertThat(BenchmarkGroup.of(List.of(one), null, Criteria.USUAL).get(0).isHeadline())
                 .isEqualTo(isHeadline);
     }
