@@ -59,6 +59,8 @@ final class TestHelp {
                         + "services do not answer, or read a missing field as null.")
                 + item("A line is not a message if it has no body, a raw control character in a string, or a second "
                         + "JSON value. Maelstrom accepts all three.")
+                + item("With --checks maelstrom, a second init_ok always makes the workbench stop listening to a "
+                        + "node. In Maelstrom that depends on a race.")
                 + item("A byte-order mark before a message is ignored. Maelstrom rejects that line.")
                 + item("The replicas of lww-kv merge, as Maelstrom's documentation says. In Maelstrom itself, each "
                         + "merge is lost at once.")
