@@ -90,7 +90,7 @@ final class LoadCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         LoadOptions options = options();
         PrintWriter out = spec.commandLine().getOut();
         Console console = new Console(spec.commandLine().getErr());
@@ -98,6 +98,7 @@ final class LoadCommand implements Callable<Integer> {
             LoadResults result = run(options, console);
             out.println(ResultsJson.text(result));
             out.println();
+            result.latency().workbench().remark().ifPresent(out::println);
             if (result.warning() != null) {
                 out.println(result.warning());
             }
@@ -111,7 +112,7 @@ final class LoadCommand implements Callable<Integer> {
     }
 
     /** Runs the load, reports its progress, and stores its results. */
-    private LoadResults run(LoadOptions options, Console console) throws IOException {
+    private LoadResults run(LoadOptions options, Console console) throws IOException, InterruptedException {
         LoadRun run = new LoadRun(options, console::line);
         TestDirectory store = store();
         String command = CommandText.of(spec.commandLine().getParseResult().originalArgs());

@@ -12,6 +12,7 @@ import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.workload.History;
+import gcounter.maelstrom.workload.OwnDelays;
 import gcounter.maelstrom.workload.Repeats;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
 import gcounter.node.ProgramVersion;
@@ -28,7 +29,7 @@ final class LoadEvaluation {
      * @param repeats  the adds that were repeated; null without {@code --retry}
      */
     static LoadResults judge(LoadOptions options, long initial, History history, UnsolicitedReplies unsolicited,
-                             double achieved, Repeats repeats) {
+                             OwnDelays ownDelays, double achieved, Repeats repeats) {
         WorkloadResult workload = new WorkloadCheck(options.names(), RuleSet.ALL).check(history, unsolicited);
         StatsResult stats = OutcomeChecks.stats(history);
         CheckResult verdict = workload.orWorse(stats);
@@ -37,7 +38,7 @@ final class LoadEvaluation {
             verdict = verdict.orWorse(CheckResult.of(Verdict.UNKNOWN,
                     "Some adds are still in doubt, though they were repeated for a minute."));
         }
-        LatencyResult latency = LatencyResult.of(new LatencySummary(history, 0));
+        LatencyResult latency = LatencyResult.of(new LatencySummary(history, 0)).withOwnDelays(ownDelays);
         RateResult rate = RateResult.of(options.rate(), Math.round(achieved * 10) / 10.0);
         String warning = WorkloadCheck.warning(workload, true);
         return new LoadResults(verdict.valid(), verdict.reason(), initial, workload, stats, latency, rate,

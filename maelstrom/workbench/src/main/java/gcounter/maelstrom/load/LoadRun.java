@@ -8,6 +8,7 @@ import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import gcounter.maelstrom.console.ProgressSnapshot;
+import gcounter.maelstrom.rehearsal.CompilerLimit;
 import gcounter.maelstrom.remote.ReloadingSslContext;
 import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.workload.ClientRegistry;
@@ -21,6 +22,7 @@ import gcounter.maelstrom.workload.ProgressMeter;
 import gcounter.maelstrom.workload.Repeats;
 import gcounter.maelstrom.workload.RequestWriter;
 import gcounter.maelstrom.workload.Schedule;
+import gcounter.maelstrom.workload.StallMeter;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
@@ -58,6 +60,7 @@ public final class LoadRun {
     private final History history = new History();
     private final UnsolicitedReplies unsolicited = new UnsolicitedReplies(history, (node, time) -> false);
     private final Clients clients;
+    private final StallMeter stalls;
     /** Null without {@code --retry}. */
     private final Repeats repeats;
     private final SplittableRandom seeds;
@@ -98,6 +101,7 @@ public final class LoadRun {
         clients = new Clients(options.clients(), names.size(), history, requests, registry,
                 new OperationMix(seeds.split(), new Deltas(adds, seeds.split())), seeds.split(),
                 ErrorCodes::isDefinite, unsolicited, repeats);
+        stalls = clients.ownDelay().stalls();
     }
 
     /** The buffer for the next request to a node. Its connections take turns. */
@@ -111,28 +115,57 @@ public final class LoadRun {
      *
      * @throws IOException when the nodes could not be asked; the message is a sentence
      */
-    public LoadResults run() throws IOException {
+    public LoadResults run() throws IOException, InterruptedException {
         loop.setOwningThread(Thread.currentThread());
-        try {
-            connections.forEach(NodeConnection::connect);
-            Supplier<String> alone = () -> "There is no connection to " + away() + ".";
-            await(this::allUp, alone);
+        // Only C2 has fast code for TLS.
+        CompilerLimit limit = options.tls() == null ? CompilerLimit.during(options.rate(), options.timeLimit())
+                : CompilerLimit.none();
+        try (limit) {
+            new LoadRehearsal(options).runBefore(options.rate());
+            connect();
             await(this::agreed, () -> allUp() ? "The nodes don't agree on the counter's value: "
-                    + "is there another who adds, or one of them cut off?" : alone.get());
+                    + "is there another who adds, or one of them cut off?" : noConnection());
             offset = initial.value();
             console.accept("The counter stands at " + offset + ".");
             ask();
-            phase = "recovering";
-            await(this::allUp, alone);
-            long rested = System.nanoTime() + (long) (options.recoveryTime() * NANOS);
-            await(() -> allUp() && System.nanoTime() >= rested, alone);
-            phase = "final reads";
-            clients.finalReads(System.nanoTime());
-            await(() -> clients.outstanding() == 0, () -> "The final reads don't end.");
-            return LoadEvaluation.judge(options, offset, history, unsolicited, asked / lasted, repeats);
+            finish();
         } finally {
             end();
         }
+        return LoadEvaluation.judge(options, offset, history, unsolicited, clients.ownDelay().delays(), asked / lasted,
+                repeats);
+    }
+
+    /** Only sends the operations, and returns them. */
+    History runUnchecked() throws IOException {
+        loop.setOwningThread(Thread.currentThread());
+        try {
+            connect();
+            ask();
+            return history;
+        } finally {
+            end();
+        }
+    }
+
+    private void connect() throws IOException {
+        connections.forEach(NodeConnection::connect);
+        await(this::allUp, this::noConnection);
+    }
+
+    /** Gives the nodes time to converge, and takes the final reads. */
+    private void finish() throws IOException {
+        phase = "recovering";
+        await(this::allUp, this::noConnection);
+        long rested = System.nanoTime() + (long) (options.recoveryTime() * NANOS);
+        await(() -> allUp() && System.nanoTime() >= rested, this::noConnection);
+        phase = "final reads";
+        clients.finalReads(System.nanoTime());
+        await(() -> clients.outstanding() == 0, () -> "The final reads don't end.");
+    }
+
+    private String noConnection() {
+        return "There is no connection to " + away() + ".";
     }
 
     private void end() {
@@ -186,9 +219,12 @@ public final class LoadRun {
             loop.runNow();
             Thread.yield();
         } else {
-            loop.run(Math.min(nanos, TICK));
+            long sleep = Math.min(nanos, clients.outstanding() == 0 ? TICK : StallMeter.LONGEST_SLEEP);
+            stalls.sleepUntil(System.nanoTime() + sleep);
+            loop.run(sleep);
         }
         long now = System.nanoTime();
+        stalls.awake(now);
         if (asking) {
             clients.expire(now);
             clients.repeat(now);
@@ -245,7 +281,9 @@ public final class LoadRun {
         if (reply.client() == InitialValue.CLIENT) {
             initial.take(node, reply, System.nanoTime());
         } else {
-            clients.receive(node, relative(reply), System.nanoTime());
+            long now = System.nanoTime();
+            stalls.awake(now);
+            clients.receive(node, relative(reply), now);
         }
     }
 

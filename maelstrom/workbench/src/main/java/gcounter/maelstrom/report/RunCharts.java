@@ -9,18 +9,24 @@ import gcounter.maelstrom.plot.Page;
 import gcounter.maelstrom.results.FaultResult;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.Outcome;
+import gcounter.maelstrom.workload.OwnDelays;
 import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.LongStream;
 
 /** Adds a test's charts to a page, with a bar for each fault in the colour of its {@link FaultKind}. One thread. */
-record RunCharts(Page page, Analysis analysis, List<String> nodes, TestResults results) {
+record RunCharts(Page page, Analysis analysis, OwnDelays ownDelays, List<String> nodes, TestResults results) {
     private static final String[] PERCENTILES = {"green", "orange", "red", "slate"};
     private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
     private static final int MOST_NODES = 8;
+    private static final String OWN_DELAY = "the workbench's own delay";
+    private static final double NANOS_PER_MILLI = 1e6;
 
     void overTime() {
         throughput();
         latency("add", analysis.adds(), " In an interval with few operations, the high percentiles equal the "
-                + "slowest one. Failures and timeouts are shown below, under availability.");
+                + "slowest one. Dashes show the longest delay that the workbench itself caused. Failures and timeouts "
+                + "are shown below, under availability.");
         latency("read", analysis.reads(), "");
         page.chart(overTime("Availability", new Axis("succeeded (%)", Scale.LINEAR))
                 .line("succeeded", "green", times(), analysis.throughput().availability()),
@@ -69,8 +75,20 @@ record RunCharts(Page page, Analysis analysis, List<String> nodes, TestResults r
             chart.line(percentile == 100 ? "slowest" : "p" + Numbers.format(percentile), PERCENTILES[i], times(),
                     latencies.percentile(i));
         }
+        chart.dashes(OWN_DELAY, "purple", times(), longestOwnDelays());
         page.chart(chart, shown + " successful " + operation + "s as points, measured from the scheduled start to the "
                 + "reply. The lines are percentiles " + perInterval() + more);
+    }
+
+    /** The longest own delay in each interval, in milliseconds; NaN where there was none. */
+    private double[] longestOwnDelays() {
+        Intervals intervals = analysis.intervals();
+        long[] nanos = new long[intervals.count()];
+        for (OwnDelays.Period period : ownDelays.periods()) {
+            int interval = intervals.of(period.start());
+            nanos[interval] = Math.max(nanos[interval], period.longestDelay());
+        }
+        return LongStream.of(nanos).mapToDouble(delay -> delay == 0 ? Double.NaN : delay / NANOS_PER_MILLI).toArray();
     }
 
     private void convergence() {
@@ -91,9 +109,15 @@ record RunCharts(Page page, Analysis analysis, List<String> nodes, TestResults r
     void distribution() {
         double[][] adds = analysis.adds().distribution();
         double[][] reads = analysis.reads().distribution();
-        page.chart(distribution("Latency distribution").line("adds", "blue", adds[0], adds[1])
-                .line("reads", "orange", reads[0], reads[1]), "Latency by percentile. The axis stretches the tail: "
-                + "one operation in 100 took longer than the value at 99 %, and one in 1,000 longer than at 99.9 %.");
+        double[][] own = Latencies.distribution(ownDelays.both());
+        double[] ownMillis = DoubleStream.of(own[1]).map(delay -> delay == 0 ? Double.NaN : delay).toArray();
+        Chart chart = distribution("Latency distribution")
+                .line("adds", "blue", adds[0], adds[1])
+                .line("reads", "orange", reads[0], reads[1])
+                .dashes(OWN_DELAY, "purple", own[0], ownMillis);
+        page.chart(chart, "Latency by percentile. The axis stretches the tail: one operation in 100 took longer than "
+                + "the value at 99 %, and one in 1,000 longer than at 99.9 %. Where the dashes come close to the "
+                + "lines, the latency is the workbench's and not the nodes'.");
     }
 
     /** An empty chart with the axes of a latency distribution. */

@@ -11,6 +11,7 @@ import gcounter.maelstrom.report.lamport.Excerpt;
 import gcounter.maelstrom.report.lamport.SpaceTimeDiagram;
 import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.results.CauseResult;
+import gcounter.maelstrom.results.DelayResult;
 import gcounter.maelstrom.results.ErrorCount;
 import gcounter.maelstrom.results.FaultResult;
 import gcounter.maelstrom.results.LatencyResult;
@@ -18,6 +19,7 @@ import gcounter.maelstrom.results.NetResult;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.History;
+import gcounter.maelstrom.workload.OwnDelays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +38,7 @@ public final class TestReport {
     private final Page page;
     private final TestResults results;
     private final History history;
+    private final OwnDelays ownDelays;
     private final List<TimedMessage> messages;
     private final List<String> nodes;
 
@@ -43,10 +46,12 @@ public final class TestReport {
      * @param page     a page that already has the verdict
      * @param messages the messages that were kept
      */
-    public TestReport(Page page, TestResults results, History history, List<TimedMessage> messages) {
+    public TestReport(Page page, TestResults results, History history, OwnDelays ownDelays,
+                      List<TimedMessage> messages) {
         this.page = page;
         this.results = results;
         this.history = history;
+        this.ownDelays = ownDelays;
         this.messages = messages;
         this.nodes = results.test().nodes();
     }
@@ -58,7 +63,7 @@ public final class TestReport {
         figures(analysis.lags().acknowledged());
         new ViolationSection(page, results, messages).write();
         errors();
-        RunCharts charts = new RunCharts(page, analysis, nodes, results);
+        RunCharts charts = new RunCharts(page, analysis, ownDelays, nodes, results);
         page.section("Over time");
         if (!results.faults().isEmpty()) {
             page.paragraph("Bars above a chart show when each fault was active. These times are shaded.");
@@ -95,6 +100,7 @@ public final class TestReport {
         addFigure(rows, Figure.THROUGHPUT, "operations over " + results.test().timeLimit() + " s");
         rows.add(latency("add", results.latency().add()));
         rows.add(latency("read", results.latency().read()));
+        addOwnDelay(rows, results.latency().workbench());
         if (results.nodeCpu() != null) {
             addFigure(rows, Figure.NODE_CPU,
                     Numbers.format(results.nodeCpu().seconds()) + " s from the nodes' start to the final reads");
@@ -104,6 +110,13 @@ public final class TestReport {
         addFigure(rows, Figure.MESSAGES, "between nodes and services");
         rows.add(List.of("sum of the acknowledged adds", Numbers.format(acknowledged), ""));
         page.section("Figures").table(List.of("figure", "#value", ""), rows);
+    }
+
+    private static void addOwnDelay(List<List<String>> rows, DelayResult delay) {
+        if (delay != null && delay.all().count() > 0) {
+            rows.add(List.of("the workbench's own delay, p99", Numbers.format(delay.all().p99()) + " ms",
+                    "included in the latencies: " + Math.round(delay.tailShare() * 100) + " % of the slowest 1 %"));
+        }
     }
 
     private void addFigure(List<List<String>> rows, Figure figure, String note) {

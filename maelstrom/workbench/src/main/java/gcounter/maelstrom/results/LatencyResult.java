@@ -2,6 +2,7 @@ package gcounter.maelstrom.results;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import gcounter.maelstrom.check.LatencySummary;
+import gcounter.maelstrom.workload.OwnDelays;
 import java.util.Objects;
 import org.HdrHistogram.Histogram;
 
@@ -9,9 +10,10 @@ import org.HdrHistogram.Histogram;
  * The latencies of successful operations, from the scheduled start to the reply. The final reads and the warm-up are
  * left out.
  *
- * @param unit always {@code ms}
+ * @param unit      always {@code ms}
+ * @param workbench the part that is the workbench's own delay; null in results from before version 1.2.0
  */
-public record LatencyResult(String unit, Percentiles add, Percentiles read, Percentiles all) {
+public record LatencyResult(String unit, Percentiles add, Percentiles read, Percentiles all, DelayResult workbench) {
     private static final double NANOS_PER_MICRO = 1000;
     private static final double MICROS_PER_MILLI = 1000;
 
@@ -22,8 +24,12 @@ public record LatencyResult(String unit, Percentiles add, Percentiles read, Perc
     }
 
     public static LatencyResult of(LatencySummary summary) {
-        return new LatencyResult("ms", percentiles(summary.adds()), percentiles(summary.reads()),
-                percentiles(summary.all()));
+        return new LatencyResult("ms", Percentiles.of(summary.adds()), Percentiles.of(summary.reads()),
+                Percentiles.of(summary.all()), null);
+    }
+
+    public LatencyResult withOwnDelays(OwnDelays delays) {
+        return new LatencyResult(unit, add, read, all, DelayResult.of(delays));
     }
 
     /** A number of operations, and their latencies in milliseconds. Without operations, the file has zeros. */
@@ -33,19 +39,19 @@ public record LatencyResult(String unit, Percentiles add, Percentiles read, Perc
         public static final Percentiles UNMEASURED =
                 new Percentiles(0, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
 
+        static Percentiles of(Histogram nanos) {
+            return new Percentiles(nanos.getTotalCount(),
+                    millis(nanos.getValueAtPercentile(50)),
+                    millis(nanos.getValueAtPercentile(95)),
+                    millis(nanos.getValueAtPercentile(99)),
+                    millis(nanos.getValueAtPercentile(99.9)),
+                    millis(nanos.getMaxValue()));
+        }
+
         /** Replaces the zeros that stand for no operations with NaN. */
         public Percentiles orNaN() {
             return count == 0 ? UNMEASURED : this;
         }
-    }
-
-    private static Percentiles percentiles(Histogram nanos) {
-        return new Percentiles(nanos.getTotalCount(),
-                millis(nanos.getValueAtPercentile(50)),
-                millis(nanos.getValueAtPercentile(95)),
-                millis(nanos.getValueAtPercentile(99)),
-                millis(nanos.getValueAtPercentile(99.9)),
-                millis(nanos.getMaxValue()));
     }
 
     private static double millis(long nanos) {

@@ -10,6 +10,7 @@ import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Outcome;
 import gcounter.maelstrom.workload.ProgressMeter;
 import gcounter.maelstrom.workload.Schedule;
+import gcounter.maelstrom.workload.StallMeter;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,7 @@ final class Conductor implements AutoCloseable {
     private final CycleClock clock;
     private final TestBed bed;
     private final Clients clients;
+    private final StallMeter stalls;
     private final Saturation saturation;
     private final CpuPhases cpuPhases;
     private final ProgressMeter progress;
@@ -54,6 +56,7 @@ final class Conductor implements AutoCloseable {
         clock = new CycleClock(time);
         bed = new TestBed(options, new SplittableRandom(options.seed()), clock, inbox, cluster, console);
         clients = bed.clients;
+        stalls = clients.ownDelay().stalls();
         saturation = new Saturation(options.nodes().names().size(), cluster::hasBacklog);
         cpuPhases = new CpuPhases(options.nodes().names().size(), cluster::readCpuClocks);
         progress = new ProgressMeter(options.nodes().names().size());
@@ -101,6 +104,7 @@ final class Conductor implements AutoCloseable {
         long end = start + TimeUnit.SECONDS.toNanos(options.load().timeLimit());
         Schedule schedule = new Schedule(options.load().rate(), start, bed.intervals);
         clients.begin(start);
+        clients.ownDelay().delays().setWarmUp((long) (options.load().warmUp() * NANOS));
         bed.nemesis.begin(start);
         cluster.startCpuMeter();
         phase = "";
@@ -151,11 +155,23 @@ final class Conductor implements AutoCloseable {
         }
         idle = work > 0 ? 0 : idle + 1;
         if (idle > SPINS) {
-            inbox.await(Math.min(Math.min(due, bed.nextDue()), progress.nextDue()) - clock.now());
+            sleepUntil(Math.min(due, nextDue()));
         } else if (idle > 0) {
             Thread.onSpinWait();
         }
         clock.update();
+        stalls.awake(clock.now());
+    }
+
+    /** When a message, a timeout, a snapshot or the next look for stalls is due. */
+    private long nextDue() {
+        long due = Math.min(bed.nextDue(), progress.nextDue());
+        return clients.outstanding() == 0 ? due : Math.min(due, clock.now() + StallMeter.LONGEST_SLEEP);
+    }
+
+    private void sleepUntil(long time) {
+        stalls.sleepUntil(time);
+        inbox.await(time - clock.now());
     }
 
     private ProgressSnapshot snapshot() {
@@ -180,7 +196,7 @@ final class Conductor implements AutoCloseable {
         return new TestRecord(
                 new TestRecord.Timing(clock.start(), clock.began(), asked / NANOS, behind / NANOS,
                         interrupted && !done),
-                new TestRecord.Workload(bed.history, bed.unsolicited, errors),
+                new TestRecord.Workload(bed.history, bed.unsolicited, errors, clients.ownDelay().delays()),
                 new TestRecord.Nodes(crash, bed.router.protocolErrors(), bed.router.output()),
                 new TestRecord.Network(bed.counts, bed.messages, bed.nemesis.faults()),
                 new TestRecord.Resources(saturation, cluster.cpuUse(), cluster.cpuSeconds(), cpuPhases));

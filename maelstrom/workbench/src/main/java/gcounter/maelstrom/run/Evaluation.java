@@ -21,7 +21,6 @@ import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
-import gcounter.maelstrom.workload.Outcome;
 import gcounter.node.ProgramVersion;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +37,6 @@ import java.util.stream.Stream;
  */
 final class Evaluation {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final double MILLIS = 1000;
 
     private final TestRecord recorded;
     private final TestOptions options;
@@ -68,8 +66,9 @@ final class Evaluation {
         CheckResult otherwise = interrupted ? interruption() : CheckResult.of(Verdict.VALID, workload.agreement());
         worst = otherwise.orWorse(nodes).orWorse(workload).orWorse(stats).orWorse(availability);
 
+        LatencyResult latency = LatencyResult.of(latencies).withOwnDelays(recorded.workload().ownDelays());
         results = new TestResults(worst.valid(), interrupted, nodes, workload, stats, recorded.workload().errors(),
-                availability, net(), LatencyResult.of(latencies), rate.results(), nodeCpu(), faults(),
+                availability, net(), latency, rate.results(), nodeCpu(), faults(),
                 options.results(), ProgramVersion.number(), conditions.all(), null);
     }
 
@@ -78,7 +77,7 @@ final class Evaluation {
         TestRecord.Resources resources = recorded.resources();
         long began = recorded.nodes().crash() == null ? asked() : -1;
         return new RateReport(options, began, timing.asked(), timing.behind(), resources.saturation(), resources.cpu(),
-                Runtime.getRuntime().availableProcessors(), waits());
+                Runtime.getRuntime().availableProcessors(), Waits.of(recorded.history(), options.nodes().names().size()));
     }
 
     private CpuResult nodeCpu() {
@@ -96,21 +95,6 @@ final class Evaluation {
     private CheckResult interruption() {
         return CheckResult.of(Verdict.UNKNOWN, String.format(Locale.ROOT, "This is a partial report, because the test "
                 + "was interrupted after %.1f of %d s.", recorded.timing().asked(), options.load().timeLimit()));
-    }
-
-    /** Each node's mean response time in milliseconds, timeouts included. */
-    private List<Double> waits() {
-        History history = recorded.history();
-        double[] sums = new double[options.nodes().names().size()];
-        int[] counts = new int[sums.length];
-        for (int row = 0; row < history.size(); row++) {
-            if (history.outcome(row) != Outcome.OPEN && history.operation(row) != Operation.FINAL_READ) {
-                sums[history.node(row)] += history.completed(row) - history.invoked(row);
-                counts[history.node(row)]++;
-            }
-        }
-        return IntStream.range(0, sums.length)
-                .mapToObj(node -> sums[node] / Math.max(1, counts[node]) / NANOS * MILLIS).toList();
     }
 
     private NetResult net() {
@@ -168,6 +152,7 @@ final class Evaluation {
         String partial = results.partial() && results.valid() == Verdict.INVALID ? interruption().reason() : "";
         String shortfall = Objects.requireNonNullElse(results.nodes().flood(), rate.remark());
         String doubt = WorkloadCheck.warning(results.workload(), options.load().largeDeltas());
-        return Stream.of(partial, shortfall, doubt).filter(remark -> !remark.isEmpty()).toList();
+        String ownDelay = results.latency().workbench().remark().orElse("");
+        return Stream.of(partial, shortfall, ownDelay, doubt).filter(remark -> !remark.isEmpty()).toList();
     }
 }

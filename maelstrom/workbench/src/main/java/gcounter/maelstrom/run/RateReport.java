@@ -1,19 +1,23 @@
 package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.cluster.process.CpuUse;
+import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.results.RateResult.Limit;
+import gcounter.maelstrom.workload.Clients;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
  * Compares the achieved rate with the requested one, and names the bottleneck if it fell short. The bottleneck is the
  * first of these that applies:
  * <ol>
+ * <li>the nodes, when clients spent most of their waiting on requests that got no answer;
  * <li>the workbench, when one of its threads kept a core busy;
  * <li>a node, when it kept a core busy, or left messages unread half of the time or more;
  * <li>the machine, when all of its cores were busy, a good part of them with the test;
@@ -25,6 +29,7 @@ final class RateReport {
     private static final double TOLERATED = 0.01;
     private static final double FULL = 0.9;
     private static final double UNREAD = 0.5;
+    private static final double UNANSWERED = 0.5;
     private static final double ALL_CORES = 0.95;
     /** A test that needs processors gets at least this share, even if other programs keep all of them busy. */
     private static final double SHARE = 0.2;
@@ -42,7 +47,7 @@ final class RateReport {
     private final CpuUse cpu;
     /** The cores that the test may use: the machine's, or a CPU quota. */
     private final double cores;
-    private final List<Double> waits;
+    private final Waits waits;
     private final RateResult results;
     private String remark = "";
 
@@ -50,10 +55,9 @@ final class RateReport {
      * @param began   the number of operations without the final reads, or -1 if a node crashed
      * @param seconds how long clients sent operations
      * @param behind  how many seconds the operations were behind their schedule in the end
-     * @param waits   how long each node's answers took on average, in milliseconds
      */
     RateReport(TestOptions options, long began, double seconds, double behind, Saturation saturation, CpuUse cpu,
-               int cores, List<Double> waits) {
+               int cores, Waits waits) {
         this.waits = waits;
         this.options = options;
         this.nodes = options.nodes().names();
@@ -70,19 +74,38 @@ final class RateReport {
      */
     private RateResult compare(double achieved, double missing) {
         Bottleneck limit = missing > TOLERATED ? limit(achieved) : null;
-        if (limit != null) {
-            remark = text("The rate fell short by %.1f %%: %,.0f operations a second of %,.0f. The limit was %s%s.",
-                    missing * 100, achieved, options.load().rate(), limit.reason(),
-                    options.network().nemesis().isEmpty() ? "" : ". Faults may have lowered the rate too");
-            remark += noCoreLeft() ? coreUse() : "";
-            if (limit.kind() != Limit.CONCURRENCY && saturation.starved() >= FULL && Collections.max(waits) <= QUICK
-                    && options.load().concurrency() < FEW_CLIENTS * nodes.size()) {
-                remark += " All clients were waiting, so a higher --concurrency, such as 100n, may reach more.";
-            }
+        // The intervals are random, so a test that ends behind its schedule may still have reached its rate.
+        double shortfall = 1 - achieved / options.load().rate();
+        if (limit != null && shortfall > TOLERATED) {
+            remark = text("The rate fell short by %.1f %%: %s operations a second of %s. ", shortfall * 100,
+                    Numbers.format(achieved), Numbers.format(options.load().rate())) + explanation(limit);
         }
         List<Double> unread = IntStream.range(0, nodes.size()).mapToObj(saturation::backlogged).toList();
         return new RateResult(options.load().rate(), achieved, missing, limit == null ? Limit.NONE : limit.kind(),
                 saturation.starved(), unread, usedCores());
+    }
+
+    private String explanation(Bottleneck limit) {
+        String sentences = "The limit was " + limit.reason() + ".";
+        if (!options.network().nemesis().isEmpty()) {
+            sentences += " Faults may have lowered the rate too.";
+        }
+        if (noCoreLeft() && !wentUnanswered()) {
+            sentences += coreUse();
+        }
+        if (limit.kind() != Limit.CONCURRENCY && wouldMoreClientsHelp()) {
+            sentences += " All clients were waiting, so a higher --concurrency, such as 100n, may reach more.";
+        }
+        return sentences;
+    }
+
+    private boolean wouldMoreClientsHelp() {
+        boolean areFew = options.load().concurrency() < FEW_CLIENTS * nodes.size();
+        return areFew && saturation.starved() >= FULL && Collections.max(waits.meanMillis()) <= QUICK;
+    }
+
+    private boolean wentUnanswered() {
+        return waits.timeoutShare() >= UNANSWERED;
     }
 
     private RateResult.Cores usedCores() {
@@ -105,7 +128,10 @@ final class RateReport {
     private Bottleneck limit(double achieved) {
         int slowest = IntStream.range(0, nodes.size()).boxed().max(Comparator.comparingDouble(this::load))
                 .orElseThrow();
-        if (cpu.thread() >= FULL) {
+        if (wentUnanswered()) {
+            return new Bottleneck(Limit.NODE, text("the wait for %s that got no answer within %d s",
+                    Text.count(waits.timeouts(), "request"), TimeUnit.NANOSECONDS.toSeconds(Clients.TIMEOUT)));
+        } else if (cpu.thread() >= FULL) {
             return new Bottleneck(Limit.WORKBENCH,
                     text("the workbench, one of whose threads kept %.2f of a core busy", cpu.thread()));
         } else if (load(slowest) >= 1) {
@@ -114,10 +140,11 @@ final class RateReport {
         } else if (noCoreLeft() && cpu.workbench() + cpu.ofNodes() >= SHARE * cores) {
             return new Bottleneck(Limit.MACHINE, cpu.quota() == null ? "the machine" : "the CPU quota");
         }
-        int latest = IntStream.range(0, waits.size()).boxed().max(Comparator.comparingDouble(waits::get)).orElseThrow();
-        if (waits.get(latest) > QUICK + HOPS * options.network().latency().mean()) {
+        List<Double> means = waits.meanMillis();
+        int latest = means.indexOf(Collections.max(means));
+        if (means.get(latest) > QUICK + HOPS * options.network().latency().mean()) {
             return new Bottleneck(Limit.NODE, text("node %s, which took %s ms for an answer on average and kept %.1f "
-                    + "cores busy: %s", nodes.get(latest), Numbers.format(waits.get(latest)), cores(latest),
+                    + "cores busy: %s", nodes.get(latest), Numbers.format(means.get(latest)), cores(latest),
                     whySlow()));
         }
         return new Bottleneck(Limit.CONCURRENCY, text("concurrency: all %d clients were waiting for answers %.0f %% "

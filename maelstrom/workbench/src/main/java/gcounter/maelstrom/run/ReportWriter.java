@@ -29,7 +29,8 @@ final class ReportWriter {
                     results.valid().name().toLowerCase(Locale.ROOT), results.valid().headline(), evaluation.reason());
             evaluation.remarks().forEach(page::paragraph);
             page.listing(options.command());
-            new TestReport(page, results, recorded.history(), messages).write(store.directory());
+            new TestReport(page, results, recorded.history(), recorded.workload().ownDelays(), messages)
+                    .write(store.directory());
         } catch (IOException | RuntimeException | Error e) {
             // Errors too: the verdict is already printed, and the exit status has to match it.
             console.line("The report could not be made: " + e + ".");

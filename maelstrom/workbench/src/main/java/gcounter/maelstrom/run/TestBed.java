@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -64,6 +65,9 @@ final class TestBed {
     private final Cluster cluster;
     private final SimulatedNetwork network;
     private final Backend services;
+    private final Consumer<NodeEvent> taker = this::take;
+    /** When the current drain began, by {@link System#nanoTime}. */
+    private long drainStart;
     private NodeCrash crash;
 
     /** @param seeds is split into one generator for each part, so that no part changes the random choices of another */
@@ -127,7 +131,8 @@ final class TestBed {
     /** Takes the nodes' output, delivers due messages and expires timeouts. Returns the amount of work done. */
     int doWork() {
         long now = clock.now();
-        int work = inbox.drain(this::take) + router.deliver(now);
+        drainStart = System.nanoTime();
+        int work = inbox.drain(taker) + router.deliver(now);
         handshake.doWork(now); // after the drain, which may have brought an init_ok
         return work + (now < clock.backlogReadAt() ? 0 : clients.expire(now));
     }
@@ -151,6 +156,7 @@ final class TestBed {
             return;
         }
         if (event instanceof NodeEvent.Sent sent) {
+            clients.ownDelay().repliesWaited(Math.max(0, drainStart - sent.readAt()));
             router.route(sent, clock.now());
         } else if (event instanceof NodeEvent.Started started) {
             supervisor.started(started.node());

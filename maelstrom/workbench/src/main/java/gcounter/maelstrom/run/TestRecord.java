@@ -8,6 +8,7 @@ import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.results.ErrorCount;
 import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.workload.History;
+import gcounter.maelstrom.workload.OwnDelays;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
 import java.time.Instant;
 import java.util.List;
@@ -39,8 +40,9 @@ record TestRecord(Timing timing, Workload workload, Nodes nodes, Network network
      *
      * @param unsolicited the replies that matched no pending request
      * @param errors      the most frequent errors that they received
+     * @param ownDelays   how much of their latencies was the workbench's
      */
-    record Workload(History history, UnsolicitedReplies unsolicited, List<ErrorCount> errors) {
+    record Workload(History history, UnsolicitedReplies unsolicited, List<ErrorCount> errors, OwnDelays ownDelays) {
     }
 
     /**

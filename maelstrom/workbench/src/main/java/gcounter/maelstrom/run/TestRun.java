@@ -9,6 +9,7 @@ import gcounter.maelstrom.console.Progress;
 import gcounter.maelstrom.etcd.EtcdStore;
 import gcounter.maelstrom.profile.Recorder;
 import gcounter.maelstrom.program.Conditions;
+import gcounter.maelstrom.rehearsal.CompilerLimit;
 import gcounter.maelstrom.report.HistoryFile;
 import gcounter.maelstrom.report.JepsenLog;
 import gcounter.maelstrom.report.MaelstromResults;
@@ -119,8 +120,7 @@ public final class TestRun {
                 throw new InterruptedException();
             }
             try {
-                startNodes(store, recorder);
-                conductor.run();
+                conduct(conductor, store, recorder);
             } catch (TestException e) {
                 explain(conductor.recorded(), store);
                 file.failed(e.getMessage());
@@ -145,6 +145,18 @@ public final class TestRun {
             return valid;
         } catch (Recorder.UnsupportedException e) {
             throw new TestException(e.getMessage());
+        }
+    }
+
+    /** Gets the workbench ready, and only then starts the nodes, so that they are cold when the clock starts. */
+    private void conduct(Conductor conductor, TestDirectory store, Recorder recorder)
+            throws TestException, InterruptedException {
+        TestOptions.Load load = options.load();
+        CompilerLimit limit = CompilerLimit.during(load.rate(), load.timeLimit());
+        try (limit) {
+            new TestRehearsal(options).runBefore(load.rate());
+            startNodes(store, recorder);
+            conductor.run();
         }
     }
 

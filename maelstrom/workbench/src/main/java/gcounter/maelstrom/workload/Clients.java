@@ -29,6 +29,7 @@ public final class Clients {
     private final LongPredicate definite;
     private final UnsolicitedReplies unsolicited;
     private final Repeats repeats;
+    private final OwnDelayMeter ownDelay;
     /** The current client of each worker. */
     private final ClientState[] clients;
     private int waiting;
@@ -55,7 +56,13 @@ public final class Clients {
         this.definite = definite;
         this.unsolicited = unsolicited;
         this.repeats = repeats;
+        ownDelay = new OwnDelayMeter(workers);
         clients = new ClientState[workers];
+    }
+
+    /** Measures how much of each latency is the workbench's. */
+    public OwnDelayMeter ownDelay() {
+        return ownDelay;
     }
 
     /** Creates the clients, and sets the origin of the history's times. */
@@ -92,7 +99,7 @@ public final class Clients {
                 ClientState client = clients[pool.take(next.node())];
                 client.repeat = next;
                 history.repeat(next.row(), client.node);
-                ask(client, next.row(), now);
+                ask(client, next.row(), now, now);
             }
             repeats.removeFirst();
         }
@@ -109,6 +116,7 @@ public final class Clients {
             if (clients[worker].deadline != ClientState.NEVER) {
                 end(clients[worker], now - start, Outcome.INFO, History.KILLED);
             }
+            ownDelay.onSuspended(worker);
         }
     }
 
@@ -126,10 +134,12 @@ public final class Clients {
     }
 
     private void invoke(ClientState client, Operation operation, long intended, long now, long delta) {
-        ask(client, history.begin(operation, client.number, client.node, intended - start, now - start, delta), now);
+        int row = history.begin(operation, client.number, client.node, intended - start, now - start, delta);
+        ask(client, row, intended, now);
     }
 
-    private void ask(ClientState client, int row, long now) {
+    private void ask(ClientState client, int row, long due, long now) {
+        ownDelay.onIssued(client.worker, due - start, now - start);
         client.row = row;
         client.deadline = now + TIMEOUT;
         nextTimeout = Math.min(nextTimeout, client.deadline);
@@ -163,7 +173,7 @@ public final class Clients {
             end(client, time, Outcome.OK, History.NO_CODE);
         } else if (!add && reply.type().equals("read_ok") && reply.integral() && reply.extras() == 1) {
             history.complete(client.row, time, reply.value());
-            release(client);
+            release(client, time, Outcome.OK);
         } else {
             end(client, time, Outcome.INFO, History.MALFORMED);
             return false;
@@ -214,10 +224,15 @@ public final class Clients {
             client.gone = true;
             clients[client.worker] = registry.add(client.worker, client.node);
         }
-        release(client);
+        release(client, time, known);
     }
 
-    private void release(ClientState client) {
+    private void release(ClientState client, long time, Outcome outcome) {
+        if (outcome == Outcome.OK && history.operation(client.row) != Operation.FINAL_READ) {
+            ownDelay.onSuccess(client.worker, history.intended(client.row), time);
+        } else {
+            ownDelay.onFailure(client.worker, time);
+        }
         waiting--;
         client.deadline = ClientState.NEVER;
         pool.release(client.worker);

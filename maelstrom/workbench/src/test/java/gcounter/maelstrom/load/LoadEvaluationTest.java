@@ -8,6 +8,7 @@ import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
+import gcounter.maelstrom.workload.OwnDelays;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class LoadEvaluationTest {
         LoadOptions options = new LoadOptions(Map.of("n0", HostAndPort.fromParts("127.0.0.1", 1)), null, 1, 1, 1, 1, 0,
                 false, 1);
         UnsolicitedReplies unsolicited = new UnsolicitedReplies(history, (node, time) -> false);
-        return LoadEvaluation.judge(options, 0, history, unsolicited, 1, null);
+        return LoadEvaluation.judge(options, 0, history, unsolicited, new OwnDelays(), 1, null);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.load.FlakyNodes.Harm;
 import gcounter.maelstrom.results.LoadResults;
-import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -19,7 +18,7 @@ class RetryIT {
 
     private final long seed = Long.getLong("retry.seed", System.nanoTime());
 
-    private LoadResults load(FlakyNodes nodes) throws IOException {
+    private LoadResults load(FlakyNodes nodes) throws Exception {
         return new LoadRun(new LoadOptions(nodes.addresses(), null, 2, 300, 12, 2, 0, true, seed), line -> { }).run();
     }
 

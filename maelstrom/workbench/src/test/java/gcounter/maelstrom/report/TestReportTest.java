@@ -13,6 +13,7 @@ import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
+import gcounter.maelstrom.workload.OwnDelays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,8 @@ class TestReportTest {
                 Map.of("fault", "partition", "kind", "majority", "begin", 0.3)));
         JsonNode tree = new ObjectMapper().valueToTree(all);
         Page page = new Page("A <test>").paragraph("A <read> went down.");
-        new TestReport(page, ResultsJson.read(tree, TestResults.class), history, messages).write(directory);
+        new TestReport(page, ResultsJson.read(tree, TestResults.class), history, new OwnDelays(), messages)
+                .write(directory);
         return Files.readString(directory.resolve("report.html"));
     }
 

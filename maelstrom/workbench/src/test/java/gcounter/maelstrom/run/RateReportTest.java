@@ -14,8 +14,12 @@ import org.junit.jupiter.api.Test;
 
 class RateReportTest {
     private static final int CORES = 4;
-    private static final List<Double> QUICK = List.of(3.0, 5.0);
+    private static final Waits QUICK = answered(3.0, 5.0);
     private static final CpuUse RESTING = new CpuUse(0.5, 0.2, List.of(0.1, 0.3), 0.1);
+
+    private static Waits answered(Double... meanMillis) {
+        return new Waits(List.of(meanMillis), 0, 0);
+    }
 
     /** Ten seconds at 1000 operations a second, with 20 clients and two nodes. */
     private static TestOptions options(String... more) {
@@ -45,6 +49,23 @@ class RateReportTest {
         assertThat(report.remark()).isEmpty();
         assertThat(report.results()).extracting(RateResult::limit, RateResult::missing, RateResult::achieved)
                 .containsExactly(Limit.NONE, 0.01, 500.0);
+    }
+
+    @Test
+    void aRateThatWasReachedDidNotFallShortThoughTheTestEndedBehind() {
+        assertThat(new RateReport(options(), 10_000, 10, 0.11, saturation(1, 0), RESTING, CORES, QUICK).remark())
+                .isEmpty();
+        assertThat(new RateReport(options(), 9_870, 10, 0.11, saturation(1, 0), RESTING, CORES, QUICK).remark())
+                .startsWith("The rate fell short by 1.3 %: 987 operations a second of 1,000.");
+    }
+
+    @Test
+    void requestsWithoutAnAnswerAreNotBlamedOnABusyMachine() {
+        CpuUse busy = new CpuUse(1.5, 0.98, List.of(0.3, 0.3), 1.9);
+        Waits lost = new Waits(List.of(3.0, 5001.0), 40, 0.99);
+        RateReport report = new RateReport(options(), 500, 10, 9, saturation(1, 0), busy, CORES, lost);
+        assertThat(report.remark()).isEqualTo("The rate fell short by 95.0 %: 50 operations a second of 1,000. "
+                + "The limit was the wait for 40 requests that got no answer within 5 s.");
     }
 
     @Test
@@ -122,7 +143,7 @@ class RateReportTest {
 
     private String remarkOnSlowNode(double others) {
         RateReport report = new RateReport(options(), 500, 10, 9, saturation(0.99, 0),
-                new CpuUse(0.1, 0.1, List.of(0.0, 0.0), others), CORES, List.of(3.0, 250.0));
+                new CpuUse(0.1, 0.1, List.of(0.0, 0.0), others), CORES, answered(3.0, 250.0));
         assertThat(report.results().limit()).isEqualTo(Limit.NODE);
         return report.remark();
     }
@@ -130,7 +151,7 @@ class RateReportTest {
     @Test
     void theNetworksLatencyIsNoFaultOfTheNodes() {
         RateReport report = new RateReport(options("--latency", "50"), 500, 10, 9, saturation(0.99, 0), RESTING, CORES,
-                List.of(200.0, 250.0));
+                answered(200.0, 250.0));
         assertThat(report.results().limit()).isEqualTo(Limit.CONCURRENCY);
     }
 

@@ -64,7 +64,11 @@ public final class Nemesis {
 
     /** When the next fault starts or heals, or {@code Long.MAX_VALUE}. */
     public long nextDue() {
-        return cycles.stream().mapToLong(cycle -> cycle.next).min().orElse(Long.MAX_VALUE);
+        long due = Long.MAX_VALUE;
+        for (int i = 0; i < cycles.size(); i++) { // no stream, because every duty cycle would allocate one
+            due = Math.min(due, cycles.get(i).next);
+        }
+        return due;
     }
 
     /** The active faults in a few words; empty if there are none. */

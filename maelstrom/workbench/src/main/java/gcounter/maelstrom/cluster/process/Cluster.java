@@ -60,10 +60,20 @@ public final class Cluster {
                                    Consumer<String> console) throws IOException {
         if (!killed) {
             NodeProgram program = new NodeProgram(nodes.size(), name, command, environment, logFile, console);
-            NodeProcess process = new NodeProcess(program, 0, 0, inbox);
-            nodes.add(process);
-            process.listen();
+            add(program, program.start());
         }
+    }
+
+    /** Makes a running process the next node. It has no log, and must not be paused or restarted. */
+    public synchronized void adopt(String name, Process process) {
+        Path noLog = ProcessBuilder.Redirect.DISCARD.file().toPath();
+        add(new NodeProgram(nodes.size(), name, List.of(), Map.of(), noLog, null), process);
+    }
+
+    private void add(NodeProgram program, Process started) {
+        NodeProcess process = new NodeProcess(program, started, 0, 0, inbox);
+        nodes.add(process);
+        process.listen();
     }
 
     /**

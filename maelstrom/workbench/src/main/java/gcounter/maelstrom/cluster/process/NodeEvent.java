@@ -11,8 +11,12 @@ public sealed interface NodeEvent {
     /** The number of times that the node had been restarted when its process started. */
     int incarnation();
 
-    /** Messages in the order in which the node sent them. */
-    record Sent(int node, int incarnation, List<Message> messages) implements NodeEvent {
+    /**
+     * Messages in the order in which the node sent them.
+     *
+     * @param readAt when they were read from the pipe, by {@link System#nanoTime}
+     */
+    record Sent(int node, int incarnation, List<Message> messages, long readAt) implements NodeEvent {
     }
 
     /** A line on stdout that is not a message. */

@@ -2,7 +2,6 @@ package gcounter.maelstrom.cluster.process;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -49,25 +48,19 @@ final class NodeProcess {
     private boolean dismissed;
 
     /**
-     * Starts the process as Maelstrom does: in the system's temporary directory, by its canonical path.
-     *
+     * @param process           a process of the program that has just been started
      * @param incarnation       how many processes the node has had before
      * @param earlierCpuSeconds their CPU time; NaN if it is unknown
      */
-    NodeProcess(NodeProgram program, int incarnation, double earlierCpuSeconds, Inbox inbox) throws IOException {
+    NodeProcess(NodeProgram program, Process process, int incarnation, double earlierCpuSeconds, Inbox inbox) {
         this.program = program;
+        this.process = process;
         this.incarnation = incarnation;
         this.earlierCpuSeconds = earlierCpuSeconds;
         this.inbox = inbox;
-        ProcessBuilder builder = new ProcessBuilder(program.command())
-                .directory(new File(System.getProperty("java.io.tmpdir")));
-        builder.environment().putAll(program.environment());
-        if (program.console() == null) {
-            builder.redirectError(ProcessBuilder.Redirect.appendTo(program.logFile().toFile()));
-        } else {
+        if (program.console() != null) {
             readers.add(thread("stderr", this::showStderr));
         }
-        process = builder.start();
         stdin = new StdinWriter(process.getOutputStream());
         stdout = new StdoutReader(program.index(), incarnation, program.name(), process.getInputStream(), inbox);
         readers.add(thread("stdout", stdout));
@@ -75,7 +68,7 @@ final class NodeProcess {
 
     /** Starts the node's next process. */
     NodeProcess next() throws IOException {
-        return new NodeProcess(program, incarnation + 1, cpuSeconds, inbox);
+        return new NodeProcess(program, program.start(), incarnation + 1, cpuSeconds, inbox);
     }
 
     /** Starts the threads that serve the pipes. Call it once. */

@@ -1,5 +1,7 @@
 package gcounter.maelstrom.cluster.process;
 
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,4 +18,13 @@ import java.util.function.Consumer;
  */
 record NodeProgram(int index, String name, List<String> command, Map<String, String> environment, Path logFile,
                    Consumer<String> console) {
+    /** Starts a process as Maelstrom does: in the system's temporary directory, by its canonical path. */
+    Process start() throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir")));
+        builder.environment().putAll(environment);
+        if (console == null) {
+            builder.redirectError(ProcessBuilder.Redirect.appendTo(logFile.toFile()));
+        }
+        return builder.start();
+    }
 }

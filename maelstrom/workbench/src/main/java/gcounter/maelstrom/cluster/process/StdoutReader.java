@@ -28,6 +28,7 @@ public final class StdoutReader implements Runnable {
     private final Inbox inbox;
     private byte[] buffer = new byte[CHUNK];
     private int filled;
+    private long readAt;
     private boolean skipping;
     /** The number of bytes since the last line feed, for other threads; -1 before the first byte. */
     private volatile int unfinished = -1;
@@ -47,6 +48,7 @@ public final class StdoutReader implements Runnable {
     public void run() {
         try {
             for (int read = read(); read >= 0; read = read()) {
+                readAt = System.nanoTime();
                 int searched = filled;
                 filled += read;
                 lines(searched);
@@ -119,7 +121,7 @@ public final class StdoutReader implements Runnable {
 
     private void send(List<Message> messages) {
         if (!messages.isEmpty()) {
-            inbox.put(new NodeEvent.Sent(node, incarnation, messages));
+            inbox.put(new NodeEvent.Sent(node, incarnation, messages, readAt));
         }
     }
 }
