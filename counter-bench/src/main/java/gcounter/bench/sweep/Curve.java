@@ -31,8 +31,8 @@ record Curve(@JsonProperty("series") String label, List<RateStep> steps, @JsonIg
             List<RateStep> steps = new ArrayList<>();
             byRate.forEach((rate, repetitions) -> steps.add(new RateStep(rate, repetitions)));
             int knee = grid.isSearch() ? Knee.of(steps, grid.mostP99()) : Knee.of(steps);
-            curves.add(new Curve(label, steps, knee,
-                    grid.isSearch() ? Knee.sentence(steps, knee, grid.mostP99()) : null));
+            String says = grid.isSearch() ? new KneeInterval(steps, grid.mostP99()).sentence() : null;
+            curves.add(new Curve(label, steps, knee, says));
         });
         return curves;
     }
@@ -42,11 +42,18 @@ record Curve(@JsonProperty("series") String label, List<RateStep> steps, @JsonIg
         return knee == Knee.NONE ? null : steps.get(knee);
     }
 
-    /** Formats the knee's rate. If the last rate is the knee, the true one may be higher. */
+    /** Formats the knee's rate. */
     String kneeText() {
         RateStep step = kneeStep();
-        return step == null ? "less than " + Numbers.format(steps.get(0).rate())
-                : (knee == steps.size() - 1 ? "at least " : "") + Numbers.format(step.achieved());
+        if (step == null) {
+            return "less than " + Numbers.format(steps.get(0).rate());
+        }
+        return (isLowerBound() ? "at least " : "") + Numbers.format(step.achieved());
+    }
+
+    /** Whether the nodes may carry more than the knee: no higher rate was tried, or they were not its limit. */
+    boolean isLowerBound() {
+        return knee == steps.size() - 1 || OutsideLimit.of(steps.get(knee + 1).tests()).isPresent();
     }
 
     @JsonProperty("knee")

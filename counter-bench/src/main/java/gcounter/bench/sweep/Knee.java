@@ -30,21 +30,6 @@ final class Knee {
         return (int) IntStream.range(0, steps.size()).takeWhile(i -> carried(steps.get(i), mostP99)).count() - 1;
     }
 
-    /** Returns the result of a search, as a sentence without its subject. */
-    static String sentence(List<RateStep> steps, int knee, double mostP99) {
-        String bound = " operations/s at p99 ≤ " + Numbers.format(mostP99) + " ms";
-        if (knee == NONE) {
-            return "carries less than " + Numbers.format(steps.get(0).rate()) + bound;
-        } else if (knee == steps.size() - 1) {
-            return "carries at least " + Numbers.format(steps.get(knee).rate()) + bound;
-        }
-        double low = steps.get(knee).rate();
-        double high = steps.get(knee + 1).rate();
-        double digit = Math.pow(10, Math.floor(Math.log10((high - low) / 2)));
-        return "carries " + Numbers.format(Math.round((low + high) / 2 / digit) * digit) + " ± "
-                + Numbers.format(Math.ceil((high - low) / 2 / digit) * digit) + bound;
-    }
-
     /** Returns the index of the knee among steps in rising order of their rates, or {@link #NONE}. */
     static int of(List<RateStep> steps) {
         double best = steps.stream().filter(step -> step.keptUp() && step.hasLatencies()).mapToDouble(RateStep::p99)

@@ -4,10 +4,12 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.DoubleStream;
 
 /**
  * Searches for the highest rate that a cluster carries. It doubles or halves the rate until the knee lies between two
- * rates, and bisects that gap. Then it repeats the tests at both ends, so that no single test decides. The next rate
+ * rates, and bisects that gap. Then it repeats the tests at both ends, so that no single test decides. If they
+ * disagree, it repeats those further out, until it has confirmed both ends of the {@link KneeInterval}. The next rate
  * depends only on the results so far. Immutable.
  *
  * @param start       the first rate to try
@@ -45,8 +47,10 @@ record KneeSearch(double start, double most, double mostP99, int repetitions) {
         if (high > NEAR * low && middle > low && middle < high) {
             return middle;
         }
-        double rate = again(tried, low);
-        return Double.isNaN(rate) ? again(tried, high) : rate;
+        KneeInterval interval = new KneeInterval(steps, mostP99);
+        return DoubleStream.of(low, high, interval.proven(), interval.low(), interval.high())
+                .filter(rate -> !Double.isNaN(rate) && tried.get(rate).size() < repetitions)
+                .findFirst().orElse(Double.NaN);
     }
 
     private double again(SortedMap<Double, List<TestFigures>> tried, double rate) {

@@ -69,7 +69,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
 
     private void differences(Page page) {
         if (!report.comparisons().isEmpty()) {
-            report.answers().sentences().forEach(page::lead);
+            report.sentences().forEach(page::lead);
             report.coldWarning().ifPresent(page::paragraph);
             if (grid.hasOneRate()) {
                 page.drawing(ratios(), RatioLabel.CAPTION);

@@ -1,8 +1,10 @@
 package gcounter.bench.sweep;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import gcounter.bench.experiment.Answer;
 import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
+import gcounter.bench.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.plot.TextTable;
@@ -67,7 +69,7 @@ final class SweepReport {
         results.put("curves", curves);
         if (!comparisons.isEmpty()) {
             results.put("differences", comparisons);
-            results.put("answers", answers.sentences());
+            results.put("answers", sentences());
         }
         Files.writeString(directory.resolve("sweep.json"),
                 SweepJson.MAPPER.valueToTree(results).toPrettyString() + "\n");
@@ -103,7 +105,7 @@ final class SweepReport {
                         Numbers.format(step.achieved()), Numbers.format(step.p50()), Numbers.format(step.p99()),
                         range(step)));
                 costs().forEach(figure -> row.add(Numbers.format(step.median(figure))));
-                String knee = i == curve.steps().size() - 1 ? "knee or more" : "knee";
+                String knee = curve.isLowerBound() ? "knee or more" : "knee";
                 row.addAll(List.of(step.limit(), step.verdict(), i == curve.knee() && !grid.hasOneRate() ? knee : ""));
                 rows.add(row);
             }
@@ -135,7 +137,30 @@ final class SweepReport {
 
     /** Returns the sentences and explanations, or an empty string if nothing was compared. */
     String answer() {
-        return comparisons.isEmpty() ? "" : "\n" + coldWarning().map(line -> line + "\n").orElse("") + answers.text();
+        if (comparisons.isEmpty()) {
+            return "";
+        }
+        Stream<String> sentences = Stream.concat(coldWarning().stream(), sentences().stream());
+        Stream<String> explanations = answers.explanations().stream().map(why -> "\n" + why.text());
+        return Stream.concat(sentences, explanations).collect(Collectors.joining("\n", "\n", "\n"));
+    }
+
+    /** Returns the answers. All comparisons that have only one round share a sentence. */
+    List<String> sentences() {
+        List<String> sentences = new ArrayList<>();
+        boolean lacksRounds = false;
+        for (Answer answer : answers.all()) {
+            if (answer.decisive().ratio().rounds() == 1) {
+                lacksRounds = true;
+            } else {
+                sentences.addAll(answer.sentences());
+            }
+        }
+        if (lacksRounds) {
+            sentences.add("Can't tell from one round whether the series differ: add --repeat "
+                    + StoppingRule.RELIABLE_ROUNDS + ", or --budget 5m.");
+        }
+        return sentences;
     }
 
     /** Returns a warning if the tests were too short to show the cost of warm nodes. */

@@ -74,6 +74,7 @@ class SeriesComparisonTest {
     @Test
     void warnsIfNoNodeGotWarm() {
         round(cpu(100, Double.NaN), cpu(80, Double.NaN));
+        round(cpu(100, Double.NaN), cpu(80, Double.NaN));
         assertThat(answer()).anyMatch(line -> line.startsWith("No node got warm")).last().asString()
                 .contains("over the whole test");
     }
@@ -91,7 +92,14 @@ class SeriesComparisonTest {
     void oneRoundHasNoInterval() {
         round(1, 0);
         assertThat(answer()).element(1).asString().contains("1.20 (?)");
-        assertThat(answer()).last().asString().startsWith("Can't tell: the CPU per operation of now was measured in 1 "
-                + "round.");
+        assertThat(answer()).last()
+                .isEqualTo("Can't tell from one round whether the series differ: add --repeat 6, or --budget 5m.");
+    }
+
+    @Test
+    void allComparisonsOfOneRoundShareASentence() {
+        Grid grid = new Grid(SERIES, List.of(100.0, 200.0, 400.0), 1, Double.NaN, List.of());
+        grid.points().forEach(point -> tests.put(point, cpu(100, 1)));
+        assertThat(new SweepReport(grid, tests, List.of()).sentences()).hasSize(1);
     }
 }

@@ -81,7 +81,7 @@ class SweepIT {
                 "--", "correct")).isZero();
         Path sweep = directory.resolve("store/sweep/variants");
         assertThat(out.toString()).contains("times now", "small against now", "Differential flame graph: ")
-                .containsPattern("Can't tell: the .* of small was measured in 1 round");
+                .containsOnlyOnce("Can't tell from one round whether the series differ: add --repeat 6");
         assertThat(sweep.resolve("002-small-100-1/results.json")).content().contains("-Xmx32m");
         assertThat(sweep.resolve("002-small-100-1/store/latest/profile")).doesNotExist();
         assertThat(sweep.resolve("report.html")).content().contains(" against now",
