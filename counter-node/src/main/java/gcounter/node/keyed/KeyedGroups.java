@@ -3,6 +3,7 @@ package gcounter.node.keyed;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.flusher.Replica;
 import gcounter.node.intake.Event;
+import gcounter.node.reply.WaitingSet.Entry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,20 +93,21 @@ final class KeyedGroups implements KeyedSlot.Listener {
     }
 
     private void join(PendingKey key, Map<String, Long> deltas) {
-        key.sent = key.oldest();
-        key.storedKeys().forEach(stored -> deltas.put(stored, key.sent.delta()));
-        groupSum += key.sent.delta();
+        long delta = key.oldest().delta();
+        key.sent = key.attempts.getFirst();
+        key.storedKeys().forEach(stored -> deltas.put(stored, delta));
+        groupSum += delta;
         group.add(key);
     }
 
     /** Rejects an add for which the counter has no room, unless the store knows its key: a repeat needs no room. */
     private void lookUp(PendingKey key) {
-        Event.KeyedAdd add = key.oldest();
+        Entry<Event.KeyedAdd> oldest = key.attempts.getFirst();
         lookingUp = true;
         slot.lookUp(List.of(key), known -> {
             lookingUp = false;
             pending.onChecked(List.of(key), known);
-            if (pending.isQueued(key) && key.oldest() == add) {
+            if (pending.isQueued(key) && key.attempts.getFirst() == oldest) {
                 pending.rejectOldest(key);
             }
         });

@@ -23,7 +23,7 @@ final class PendingKey {
     final Deque<Entry<Event.KeyedAdd>> attempts = new ArrayDeque<>(1);
     Stage stage = Stage.NEW;
     /** The add that the commit in flight counts; null while the key is in no commit. */
-    Event.KeyedAdd sent;
+    Entry<Event.KeyedAdd> sent;
     /** Null if no attempt has had one. */
     private String alias;
 
@@ -58,6 +58,6 @@ final class PendingKey {
 
     /** Whether a client still waits for the add that was sent. */
     boolean isAwaited() {
-        return attempts.stream().anyMatch(attempt -> attempt.request().delta() == sent.delta());
+        return attempts.stream().anyMatch(attempt -> attempt.request().delta() == sent.request().delta());
     }
 }

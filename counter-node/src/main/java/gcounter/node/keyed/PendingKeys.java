@@ -104,8 +104,8 @@ final class PendingKeys {
 
     /** Answers the adds of a key that this node has committed. */
     void onCommitted(PendingKey key) {
-        for (Entry<Event.KeyedAdd> attempt : settle(key, key.sent.delta())) {
-            acknowledge(attempt, attempt.request() != key.sent);
+        for (Entry<Event.KeyedAdd> attempt : settle(key, key.sent.request().delta())) {
+            acknowledge(attempt, attempt != key.sent);
         }
     }
 
