@@ -19,6 +19,8 @@ final class Login {
     private static final String NOT_ENABLED = "authentication is not enabled";
     /** A login may take far longer than a call, because etcd hashes the password, at a cost that operators choose. */
     private static final int MOST_TIMEOUTS = 30;
+    /** The first login is assumed to be slow, because etcd goes on hashing for each one that is cancelled. */
+    private static final int ASSUMED_TIMEOUTS = 5;
 
     private final EtcdClient client;
     private final EtcdOptions options;
@@ -31,6 +33,7 @@ final class Login {
         this.client = client;
         this.options = options;
         patience = new Patience(options.timeout(), MOST_TIMEOUTS);
+        patience.sample(ASSUMED_TIMEOUTS * options.timeout().toMillis());
         due = options.user() != null;
     }
 
