@@ -1,7 +1,6 @@
 package gcounter.bench.sweep;
 
 import gcounter.maelstrom.check.Verdict;
-import gcounter.maelstrom.plot.Numbers;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -76,8 +76,9 @@ final class Evaluation {
         TestRecord.Timing timing = recorded.timing();
         TestRecord.Resources resources = recorded.resources();
         long began = recorded.nodes().crash() == null ? asked() : -1;
+        Waits waits = Waits.of(recorded.history(), options.nodes().names().size());
         return new RateReport(options, began, timing.asked(), timing.behind(), resources.saturation(), resources.cpu(),
-                Runtime.getRuntime().availableProcessors(), Waits.of(recorded.history(), options.nodes().names().size()));
+                Runtime.getRuntime().availableProcessors(), waits);
     }
 
     private CpuResult nodeCpu() {
