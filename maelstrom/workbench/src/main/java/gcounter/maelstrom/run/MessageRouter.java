@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,6 +47,10 @@ final class MessageRouter {
     private final ErrorReplies errors = new ErrorReplies();
     private final boolean strict;
     private final NodeOutput output;
+    /** Made once, because garbage from every duty cycle would bring the collector's pauses into the latencies. */
+    private final SimulatedNetwork.Receiver receiver = this::receive;
+    private final Consumer<Message> answerSender = this::sendAnswer;
+    private long deliveryTime;
 
     /** The protocol errors that don't end a test. */
     private enum Mistake { UNPARSABLE, UNKNOWN_DESTINATION, FALSE_SOURCE, MALFORMED_REPLY, IGNORED_NODE }
@@ -193,21 +198,23 @@ final class MessageRouter {
 
     /** Delivers the messages that are due, and returns their number. */
     int deliver(long now) {
-        return collect(now) + network.deliver(now, (id, message) -> {
-            Integer place = places.get(message.dest());
-            if (place != null) {
-                message.writeTo(cluster.stdin(place), id);
-            } else if (!Names.isService(message.src())) {
-                // A node may forge a service's name. Two services would then answer each other for ever.
-                services.submit(message);
-                collect(now);
-            }
-        });
+        deliveryTime = now;
+        return services.drain(answerSender) + network.deliver(now, receiver);
     }
 
-    /** Puts the services' replies on the network. */
-    private int collect(long now) {
-        return services.drain(answer -> network.send(answer, now));
+    private void receive(long id, Message message) {
+        Integer place = places.get(message.dest());
+        if (place != null) {
+            message.writeTo(cluster.stdin(place), id);
+        } else if (!Names.isService(message.src())) {
+            // A node may forge a service's name. Two services would then answer each other for ever.
+            services.submit(message);
+            services.drain(answerSender);
+        }
+    }
+
+    private void sendAnswer(Message answer) {
+        network.send(answer, deliveryTime);
     }
 
     /** The errors that clients received. */
