@@ -228,6 +228,17 @@
                   </includedLicenses>
                 </configuration>
               </execution>
+              <execution>
+                <id>test-licences</id>
+                <configuration>
+                  <includedLicenses combine.children="append">
+                    <!-- JMH's annotation processor, which has JMH's licence. -->
+                    <includedLicense>
+                      GNU General Public License (GPL), version 2, with the Classpath exception
+                    </includedLicense>
+                  </includedLicenses>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
