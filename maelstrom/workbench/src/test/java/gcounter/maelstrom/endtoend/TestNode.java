@@ -31,7 +31,6 @@ public final class TestNode {
     private static final Pattern NODE_ID = Pattern.compile("\"node_id\":\"([^\"]*)\"");
     private static final Pattern NODE_IDS = Pattern.compile("\"node_ids\":\\[([^\\]]*)\\]");
     private static final int EVERY = 3;
-    private static final int LATE_MILLIS = 5400;
 
     private final String mode;
     private final Map<String, Long> totals = new HashMap<>();
@@ -41,6 +40,8 @@ public final class TestNode {
     private int reads;
     private long answered;
     private boolean misread;
+    /** A reply that is sent with the next request, which comes only after this node's one client has given up. */
+    private Runnable heldBack;
 
     private TestNode(String mode) {
         this.mode = mode;
@@ -84,6 +85,10 @@ public final class TestNode {
 
     private synchronized void handle(String line) throws IOException {
         String src = find(SRC, line);
+        if (heldBack != null && src.startsWith("c")) {
+            heldBack.run();
+            heldBack = null;
+        }
         switch (find(TYPE, line)) {
             case "init" -> init(src, line);
             case "add" -> add(src, line);
@@ -184,12 +189,7 @@ public final class TestNode {
 
     private void acknowledge(String src, String line, boolean wrong) {
         if (wrong && mode.equals("answers-late")) {
-            new Timer(true).schedule(new TimerTask() {
-                @Override
-                public void run() {
-                    reply(src, line, "\"type\":\"add_ok\"");
-                }
-            }, LATE_MILLIS);
+            heldBack = () -> reply(src, line, "\"type\":\"add_ok\"");
             return;
         }
         reply(src, line, mode.equals("embellishes") ? "\"type\":\"add_ok\",\"total\":1" : "\"type\":\"add_ok\"");
