@@ -1,5 +1,6 @@
 package gcounter.bench.sweep;
 
+import gcounter.bench.experiment.Comparison;
 import gcounter.bench.experiment.Phase;
 import gcounter.bench.report.RatioLabel;
 import gcounter.maelstrom.check.Verdict;
@@ -85,8 +86,9 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         DotPlot plot = DotPlot.ofRatios("The series against their references", Double.POSITIVE_INFINITY);
         report.comparisons().forEach(comparison -> comparison.ratios().forEach((figure, ratio) -> {
             if (ratio.rounds() > 0) {
+                Comparison judged = comparison.in(figure, Phase.UNNAMED).judgedBy(report.standard());
                 plot.add(comparison.label() + " against " + comparison.first(),
-                        RatioLabel.of(comparison.in(figure, Phase.UNNAMED)).row(figure.figure().noun()));
+                        RatioLabel.of(judged).row(figure.figure().noun()));
             }
         }));
         return plot;

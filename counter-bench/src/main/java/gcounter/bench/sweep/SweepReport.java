@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import gcounter.bench.experiment.Answer;
 import gcounter.bench.experiment.ExperimentResult;
 import gcounter.bench.experiment.Explanation;
+import gcounter.bench.experiment.Standard;
+import gcounter.bench.stats.Holm;
 import gcounter.bench.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.plot.Numbers;
@@ -19,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +35,7 @@ final class SweepReport {
     private final Map<Point, TestFigures> tests;
     private final List<Curve> curves;
     private final List<SeriesComparison> comparisons;
+    private final Standard standard;
     private final ExperimentResult answers;
     /** The figures that some test measured. */
     private final List<SweepFigure> columns;
@@ -42,8 +46,11 @@ final class SweepReport {
         this.tests = tests;
         this.curves = Curve.of(grid, tests);
         this.comparisons = SeriesComparison.all(grid, tests);
-        this.answers = new ExperimentResult(
-                comparisons.stream().map(SeriesComparison::answer).toList(), explanations);
+        List<Answer> single = comparisons.stream().map(SeriesComparison::answer).toList();
+        double level = Holm.level(single.stream().mapToDouble(answer -> answer.decisive().p()));
+        this.standard = new Standard(OptionalDouble.empty(), level);
+        this.answers = new ExperimentResult(single.stream().map(answer -> answer.judgedBy(standard)).toList(),
+                explanations);
         this.columns = Stream.of(SweepFigure.values())
                 .filter(figure -> tests.values().stream().anyMatch(test -> !Double.isNaN(test.get(figure)))).toList();
         this.repetitions = tests.keySet().stream().mapToInt(Point::repetition).max().orElse(1);
@@ -168,6 +175,11 @@ final class SweepReport {
         return !columns.contains(SweepFigure.COLD_CPU) || columns.contains(SweepFigure.WARM_CPU) ? Optional.empty()
                 : Optional.of("No node got warm, which takes " + Numbers.format(CpuPhases.WARM_OPERATIONS)
                         + " operations. To compare warm nodes, raise --time-limit, or use " + WARM_FLAGS + ".");
+    }
+
+    /** Returns the standard of the verdicts, which is corrected for their number. */
+    Standard standard() {
+        return standard;
     }
 
     ExperimentResult answers() {

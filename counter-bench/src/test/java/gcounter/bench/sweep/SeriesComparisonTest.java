@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -101,5 +103,18 @@ class SeriesComparisonTest {
         Grid grid = new Grid(SERIES, List.of(100.0, 200.0, 400.0), 1, Double.NaN, List.of());
         grid.points().forEach(point -> tests.put(point, cpu(100, 1)));
         assertThat(new SweepReport(grid, tests, List.of()).sentences()).hasSize(1);
+    }
+
+    @Test
+    void manyComparisonsOfEqualSeriesShowNoDifference() {
+        List<Double> rates = IntStream.rangeClosed(1, 100).mapToObj(step -> 100.0 * step).toList();
+        Grid grid = new Grid(SERIES, rates, 6, Double.NaN, List.of());
+        Random noise = new Random(1);
+        grid.points().forEach(point -> tests.put(point,
+                FakeFigures.of(Verdict.VALID, 0, 1, Map.of("us-per-op", 100 * Math.exp(0.2 * noise.nextGaussian())))));
+        SweepReport report = new SweepReport(grid, tests, List.of());
+        assertThat(report.comparisons()).as("each judged alone")
+                .anyMatch(comparison -> !comparison.answer().sentences().get(0).contains("Can't tell"));
+        assertThat(report.sentences()).hasSize(100).allMatch(sentence -> sentence.contains("Can't tell"));
     }
 }
