@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.maelstrom.check.LatencySummary;
 import gcounter.maelstrom.cluster.net.Reply;
+import gcounter.maelstrom.results.LatencyResult;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -85,12 +88,17 @@ class OwnDelayTest {
         return slowest;
     }
 
+    private Optional<String> remark(OwnDelays delays) {
+        return LatencyResult.of(new LatencySummary(history, warmUp)).withOwnDelays(delays).workbench().remark();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 1000})
     void aStopOfTheWorkbenchIsItsOwnAndSoIsTheBacklog(int workers) {
         OwnDelays delays = run(workers, Stopped.WORKBENCH);
         assertThat(delays.both().getMaxValue()).isCloseTo(200 * MILLI, within(3 * MILLI));
         assertThat(delays.tailShare()).isBetween(0.98, 1.0);
+        assertThat(remark(delays)).get().asString().contains("waiting for the workbench");
         assertThat(delays.periods()).filteredOn(period -> period.longestDelay() > 150 * MILLI).isNotEmpty()
                 .allSatisfy(period -> assertThat(period.start()).isBetween(STOP_BEGIN - 5 * MILLI, STOP_END));
     }
@@ -102,6 +110,7 @@ class OwnDelayTest {
         assertThat(slowest()).isGreaterThan(195 * MILLI);
         assertThat(delays.both().getMaxValue()).isLessThan(MILLI);
         assertThat(delays.tailShare()).isLessThan(0.01);
+        assertThat(remark(delays)).isEmpty();
     }
 
     @Test
