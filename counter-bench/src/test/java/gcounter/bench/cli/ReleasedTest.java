@@ -2,10 +2,15 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,14 +40,24 @@ class ReleasedTest {
         "compare --all old.json new.json", "readme --table speed --table add-path",
         "readme --from a.json --from b.json", "full --budget 30m", "resume dir",
         "calibrate --same 20 --slower 10 --percent 5 --budget 90s --out dir", "calibrate --explained 1",
-        "calibrate --bursts 2", "compare --out dir old.json new.json"})
+        "calibrate --bursts 2", "compare --out dir old.json new.json",
+        "compare --fail-on alloc,parts old.json new.json", "report --by impl results.json",
+        "report --threshold 5 results.json", "report --fail-on alloc,parts results.json"})
     void takesEachFlag(String line) {
         assertThat(bench(line.replaceFirst(" |$", " --unknown ").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("Unknown option: '--unknown'");
     }
 
+    /** {@code run} leaves the flags that it does not know to JMH, which names the first. */
     @ParameterizedTest
-    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2", "e353ec9,2"})
+    @ValueSource(strings = {"--by impl", "--threshold 5", "--fail-on alloc,parts"})
+    void runTakesEachFlag(String flag) {
+        assertThat(bench(("run " + flag + " --unknown").split(" "))).isEqualTo(254);
+        assertThat(text.toString(StandardCharsets.UTF_8)).contains("unknown is not a recognized option");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2", "e353ec9,2", "e64fc9b,2"})
     void comparesResults(String release, int slower) {
         assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
                 directory.toString())).isEqualTo(1);
@@ -51,7 +66,7 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9"})
+    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9", "e64fc9b"})
     void reportsOnResults(String release) {
         assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(text.toString())
                 .isZero();
@@ -59,7 +74,7 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20e1b48,57", "e353ec9,69"})
+    @CsvSource({"20e1b48,57", "e353ec9,69", "e64fc9b,65"})
     void reportsOnAnExperiment(String release, int percent) {
         int status = bench("report", "--out", directory.toString(), results(release, "experiment"));
 
@@ -67,5 +82,29 @@ class ReleasedTest {
         assertThat(directory.resolve("report.txt")).content()
                 .containsIgnoringCase("while cold")
                 .contains("Once warm, c1 takes " + percent + " % more", release);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"e64fc9b,before", "e64fc9b,experiment"})
+    void verdictsHaveEachKey(String release, String run) throws IOException {
+        String results = results(release, run);
+        assertThat(bench("report", "--out", directory.toString(), results)).as(text.toString()).isZero();
+
+        List<String> released = keys(Path.of(results).resolveSibling("verdicts.json"));
+        assertThat(released).contains("/comparisons/variant/name");
+        assertThat(keys(directory.resolve("verdicts.json"))).containsAll(released);
+    }
+
+    private static List<String> keys(Path file) throws IOException {
+        return keys("", new ObjectMapper().readTree(file.toFile())).toList();
+    }
+
+    /** The paths of all keys, without the positions in lists. */
+    private static Stream<String> keys(String at, JsonNode part) {
+        if (part.isArray()) {
+            return part.valueStream().flatMap(element -> keys(at, element));
+        }
+        return part.properties().stream().flatMap(field -> Stream.concat(Stream.of(at + "/" + field.getKey()),
+                keys(at + "/" + field.getKey(), field.getValue())));
     }
 }

@@ -17,11 +17,29 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A failed test and a load of e353ec9 still open. That release was the first to store a cause. */
+/** A failed test and a load of each release from e353ec9 on still open. That one was the first to store a cause. */
+@ParameterizedClass
+@CsvSource({"E353EC9,g-counter/20261225T234511.720Z,load/20261225T234524.436Z,32,34,7,15.5",
+    "E64FC9B,g-counter/20261226T051639.294Z,load/20261226T051828.103Z,35,22,10,17"})
 class StoredFailureTest {
-    private static final String FAILED = "g-counter/20261225T234511.720Z";
-    private static final String LOAD = "load/20261225T234524.436Z";
+    @Parameter(0)
+    private Release release;
+    @Parameter(1)
+    private String failed;
+    @Parameter(2)
+    private String load;
+    @Parameter(3)
+    private int wrongRead;
+    @Parameter(4)
+    private String newest;
+    @Parameter(5)
+    private int staleAnswers;
+    @Parameter(6)
+    private String rate;
 
     @TempDir
     private Path directory;
@@ -32,7 +50,7 @@ class StoredFailureTest {
     @BeforeEach
     void copy() throws IOException {
         store = directory.resolve("store");
-        Release.E353EC9.copyStore(store);
+        release.copyStore(store);
     }
 
     private void run(Object... arguments) {
@@ -44,28 +62,29 @@ class StoredFailureTest {
 
     @Test
     void lamportDrawsTheCause() {
-        run("lamport", store.resolve(FAILED), "--cause");
-        assertThat(store.resolve(FAILED).resolve("lamport.svg")).content()
-                .contains("the write it missed", "stale: the newest value is 34", "read 32 is below 34");
+        run("lamport", store.resolve(failed), "--cause");
+        assertThat(store.resolve(failed).resolve("lamport.svg")).content()
+                .contains("the write it missed", "stale: the newest value is " + newest,
+                        "read " + wrongRead + " is below " + newest);
     }
 
     @Test
     void lamportDrawsTheWrongReadWithItsEvidence() {
-        run("lamport", store.resolve(FAILED), "--operation", 32);
-        assertThat(store.resolve(FAILED).resolve("lamport.svg")).content()
-                .contains("Operation 32: read by c3 at n1, ok", "the write it missed");
+        run("lamport", store.resolve(failed), "--operation", wrongRead);
+        assertThat(store.resolve(failed).resolve("lamport.svg")).content()
+                .contains("Operation " + wrongRead + ": read by c3 at n1, ok", "the write it missed");
     }
 
     @Test
     void staleAnswersKeepTheNewestValue() throws IOException {
-        List<TimedMessage> messages = MessageFile.read(store.resolve(FAILED).resolve("messages.jsonl"));
-        assertThat(messages).extracting(TimedMessage::newest).filteredOn(Objects::nonNull).hasSize(7)
-                .last().hasToString("34");
+        List<TimedMessage> messages = MessageFile.read(store.resolve(failed).resolve("messages.jsonl"));
+        assertThat(messages).extracting(TimedMessage::newest).filteredOn(Objects::nonNull).hasSize(staleAnswers)
+                .last().hasToString(newest);
     }
 
     @Test
     void compareShowsOnlyTheOptionsThatALoadHas() {
-        run("compare", store.resolve(FAILED), store.resolve(LOAD));
+        run("compare", store.resolve(failed), store.resolve(load));
         assertThat(out.toString()).contains("not valid").containsPattern("time-limit +2 +1.5\n")
                 .containsPattern("check-fresh +true +–\n").containsPattern("retry +– +true\n");
     }
@@ -74,9 +93,9 @@ class StoredFailureTest {
     void serveShowsThem() throws IOException {
         try (WebServer server = new WebServer(store, new InetSocketAddress("localhost", 0), null)) {
             server.start();
-            assertThat(StoredTestsTest.page(server, "test/" + FAILED))
-                    .contains("stale.py", "<strong>not valid</strong>", "15.5 of 15 operations/s");
-            assertThat(StoredTestsTest.page(server, "test/" + LOAD)).contains("counterd", "<strong>valid</strong>");
+            assertThat(StoredTestsTest.page(server, "test/" + failed))
+                    .contains("stale.py", "<strong>not valid</strong>", rate + " of 15 operations/s");
+            assertThat(StoredTestsTest.page(server, "test/" + load)).contains("counterd", "<strong>valid</strong>");
         }
     }
 }

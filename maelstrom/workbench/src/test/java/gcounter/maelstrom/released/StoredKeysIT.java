@@ -60,7 +60,7 @@ class StoredKeysIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"B89B819,14", "CA01803,6008", "R20E1B48,4008", "E353EC9,4008"})
+    @CsvSource({"B89B819,14", "CA01803,6008", "R20E1B48,4008", "E353EC9,4008", "E64FC9B,4008"})
     void countOn(Release release, long stored) throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory)) {
             restore(release, members);
