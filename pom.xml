@@ -94,6 +94,23 @@
       </dependency>
       <dependency>
         <groupId>gcounter</groupId>
+        <artifactId>counter-node</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>gcounter</groupId>
+        <artifactId>counter-lab</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gcounter</groupId>
+        <artifactId>counter-lab</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>gcounter</groupId>
         <artifactId>maelstrom-services</artifactId>
         <version>${project.version}</version>
       </dependency>

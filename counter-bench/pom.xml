@@ -11,7 +11,7 @@
 
   <artifactId>counter-bench</artifactId>
   <name>counter-bench</name>
-  <description>Everything that compares: benchmarks, baselines, experiments with whole clusters, reports</description>
+  <description>JMH benchmarks of the node, its mutex baselines, and what runs them</description>
 
   <properties>
     <!-- The tests are too short to profit from the optimising compiler. -->
@@ -23,34 +23,19 @@
       <groupId>gcounter</groupId>
       <artifactId>counter-node</artifactId>
     </dependency>
-    <!-- Runs the tests of a sweep, and draws the plots. -->
+    <!-- Compares variants, and draws the reports. -->
     <dependency>
       <groupId>gcounter</groupId>
-      <artifactId>maelstrom</artifactId>
-      <!-- Only a sweep can reach etcd, and it runs with maelstrom-app.jar on its class path. -->
-      <exclusions>
-        <exclusion>
-          <groupId>io.etcd</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.grpc</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>counter-lab</artifactId>
+    </dependency>
+    <!-- Flags, and the parser for the messages of whole nodes. -->
+    <dependency>
+      <groupId>gcounter</groupId>
+      <artifactId>maelstrom-services</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <!-- Reads flame graphs, and draws the difference between two. -->
-    <dependency>
-      <groupId>tools.profiler</groupId>
-      <artifactId>jfr-converter</artifactId>
     </dependency>
     <!-- Puts the calibration's known slowdown into the node's hot path. -->
     <dependency>
@@ -62,7 +47,7 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-math3</artifactId>
     </dependency>
-    <!-- File utilities; the workbench brings it anyway. -->
+    <!-- File utilities; the laboratory brings it anyway. -->
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
@@ -180,11 +165,30 @@
         </property>
       </activation>
       <dependencies>
-        <!-- The package contains the daemon and its libraries' licences. This module's jar does not. -->
+        <!-- The package contains these programs and their libraries' licences. This module's jar does not. -->
+        <dependency>
+          <groupId>gcounter</groupId>
+          <artifactId>maelstrom</artifactId>
+          <scope>provided</scope>
+        </dependency>
         <dependency>
           <groupId>gcounter</groupId>
           <artifactId>counterd</artifactId>
           <scope>provided</scope>
+        </dependency>
+        <!-- What the tests of all modules share. -->
+        <dependency>
+          <groupId>gcounter</groupId>
+          <artifactId>counter-node</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <!-- Opens pages in a browser. -->
+        <dependency>
+          <groupId>gcounter</groupId>
+          <artifactId>counter-lab</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
         </dependency>
         <!-- Compiles the benchmarks with which a test compares bench and plain JMH. -->
         <dependency>

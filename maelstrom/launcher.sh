@@ -29,7 +29,6 @@ find_jar() {
 # - Java can't run a jar whose path has a colon.
 # - A package may be read-only, and a node's class-data archive lies beside the jar.
 # A process locks its copy until it exits. Adding a copy deletes the unlocked copies of the same program.
-# The optional argument is the file descriptor for the lock: each jar of a process needs its own.
 copy_jar() {
     copies=${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}/gcounter/programs # a service without HOME has no cache
     sum=$(cksum <"$jar")
@@ -46,8 +45,8 @@ copy_jar() {
         done
     fi
     jar=$copy
-    eval "exec ${1:-8}<\"\$jar\""
-    flock -s "${1:-8}" 2>/dev/null || true
+    exec 8<"$jar"
+    flock -s 8 2>/dev/null || true
 }
 
 # run_java DEFAULTS USER-OPTIONS ARGUMENT...: replaces this process by a JVM. The first two are lists of JVM options.

@@ -12,15 +12,16 @@
   <artifactId>maelstrom-modules</artifactId>
   <packaging>pom</packaging>
   <name>maelstrom-modules</name>
-  <description>The workbench, the daemon, and the services that they share</description>
+  <description>The workbench, the daemon, the laboratory, and the services that they share</description>
 
   <modules>
     <module>services</module>
+    <module>lab</module>
     <module>daemon</module>
     <module>workbench</module>
   </modules>
 
-  <!-- With these, "mvn -pl maelstrom -am" builds all three modules. -->
+  <!-- With these, "mvn -pl maelstrom -am" builds all four modules. -->
   <dependencies>
     <dependency>
       <groupId>gcounter</groupId>

@@ -44,6 +44,23 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
     </dependency>
+    <!-- Etcd's own protocol. -->
+    <dependency>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-grpc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-protobuf</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-stub</artifactId>
+    </dependency>
     <!-- The metrics of counterd, and their text format. -->
     <dependency>
       <groupId>io.prometheus</groupId>
@@ -63,7 +80,7 @@
         <configuration>
           <transformers combine.children="append">
             <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-              <mainClass>gcounter.maelstrom.cli.Counterd</mainClass>
+              <mainClass>gcounter.daemon.cli.Counterd</mainClass>
               <manifestEntries>
                 <Implementation-Version>${program.version}</Implementation-Version>
               </manifestEntries>
@@ -101,6 +118,13 @@
         </property>
       </activation>
       <dependencies>
+        <!-- What the tests of all modules share. -->
+        <dependency>
+          <groupId>gcounter</groupId>
+          <artifactId>counter-node</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <!-- Starts etcd, issues certificates, and has JUnit's settings. -->
         <dependency>
           <groupId>gcounter</groupId>

@@ -12,7 +12,7 @@
 
   <artifactId>maelstrom-services</artifactId>
   <name>maelstrom-services</name>
-  <description>What the workbench and the daemon share: messages, key-value services in memory and on etcd, TLS</description>
+  <description>What the programs share: flags, messages, key-value services in memory and on etcd, TLS</description>
 
   <properties>
     <!-- The tests are too short to profit from the optimising compiler. -->
@@ -32,27 +32,33 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <!-- The network's libraries are optional, so that the laboratory and the benchmarks do without them. -->
     <!-- The network code of counterd and load. HTTP/2 depends on all other Netty modules that we use. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
+      <optional>true</optional>
     </dependency>
     <!-- Etcd's own protocol. -->
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-grpc</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
+      <optional>true</optional>
     </dependency>
     <!-- Collections, addresses, and the futures of gRPC's calls. -->
     <dependency>
@@ -88,6 +94,15 @@
           <name>!quick</name>
         </property>
       </activation>
+      <dependencies>
+        <!-- What the tests of all modules share. -->
+        <dependency>
+          <groupId>gcounter</groupId>
+          <artifactId>counter-node</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>gcounter</groupId>
+      <artifactId>counter-lab</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>gcounter</groupId>
       <artifactId>counter-node</artifactId>
     </dependency>
     <dependency>
@@ -53,36 +57,27 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
     </dependency>
-    <!-- Draws flame graphs. The nodes' JVMs load its native library. -->
+    <!-- Etcd's own protocol. -->
     <dependency>
-      <groupId>tools.profiler</groupId>
-      <artifactId>async-profiler</artifactId>
-      <scope>runtime</scope>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-grpc</artifactId>
     </dependency>
-    <!-- The script that draws the charts in the browser. -->
     <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-protobuf</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-stub</artifactId>
     </dependency>
   </dependencies>
 
   <build>
     <finalName>maelstrom</finalName>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>**/uplot.properties</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <includes>
-          <include>**/uplot.properties</include>
-        </includes>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
@@ -127,6 +122,20 @@
         </property>
       </activation>
       <dependencies>
+        <!-- What the tests of all modules share. -->
+        <dependency>
+          <groupId>gcounter</groupId>
+          <artifactId>counter-node</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <!-- Opens pages in a browser. -->
+        <dependency>
+          <groupId>gcounter</groupId>
+          <artifactId>counter-lab</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <!-- Starts etcd, issues certificates, and has JUnit's settings. -->
         <dependency>
           <groupId>gcounter</groupId>

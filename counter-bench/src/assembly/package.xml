@@ -117,7 +117,7 @@
       </unpackOptions>
       <fileMode>0644</fileMode>
     </dependencySet>
-    <!-- The same for the daemon's libraries. -->
+    <!-- The same for the libraries of the workbench and the daemon. -->
     <dependencySet>
       <outputDirectory>licences/${artifact.artifactId}</outputDirectory>
       <scope>provided</scope>

@@ -1,5 +1,5 @@
 /**
- * Everything that compares: benchmarks, baselines, sweeps, their statistics and their reports. This module depends on
- * the node and the workbench, and neither depends on it.
+ * The JMH benchmarks and their mutex baselines, with a package for each question. This package has what they share; any
+ * thread may use it. The packages below {@code jmh} run the benchmarks and read their results.
  */
 package gcounter.bench;

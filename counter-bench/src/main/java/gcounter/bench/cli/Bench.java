@@ -1,14 +1,14 @@
 package gcounter.bench.cli;
 
 import gcounter.bench.Home;
-import gcounter.bench.results.Environment;
-import gcounter.bench.results.Results;
-import gcounter.bench.runner.Experiment;
-import gcounter.bench.runner.FileErrors;
-import gcounter.bench.runner.MachineLock;
-import gcounter.maelstrom.cli.CommandText;
-import gcounter.maelstrom.cli.OptionRules;
+import gcounter.bench.jmh.results.Environment;
+import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.runner.Experiment;
+import gcounter.bench.jmh.runner.FileErrors;
+import gcounter.bench.jmh.runner.MachineLock;
 import gcounter.node.ProgramVersion;
+import gcounter.services.flags.CommandText;
+import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;

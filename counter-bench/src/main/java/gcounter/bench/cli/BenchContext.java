@@ -1,11 +1,11 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.report.BenchReport;
-import gcounter.bench.results.Results;
-import gcounter.bench.runner.BenchmarkRun;
-import gcounter.bench.runner.Experiment;
-import gcounter.bench.runner.RunDirectory;
-import gcounter.maelstrom.cli.OptionRules;
+import gcounter.bench.jmh.report.BenchReport;
+import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.runner.BenchmarkRun;
+import gcounter.bench.jmh.runner.Experiment;
+import gcounter.bench.jmh.runner.RunDirectory;
+import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

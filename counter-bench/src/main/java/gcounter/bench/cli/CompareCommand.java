@@ -1,9 +1,9 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.report.RegressionReport;
-import gcounter.bench.results.Criteria;
-import gcounter.bench.results.Regressions;
-import gcounter.bench.results.Results;
+import gcounter.bench.jmh.report.RegressionReport;
+import gcounter.bench.jmh.results.Criteria;
+import gcounter.bench.jmh.results.Regressions;
+import gcounter.bench.jmh.results.Results;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.results.Criteria;
-import gcounter.bench.results.Results;
+import gcounter.bench.jmh.results.Criteria;
+import gcounter.bench.jmh.results.Results;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

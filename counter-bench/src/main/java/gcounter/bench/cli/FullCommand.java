@@ -1,11 +1,11 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.readme.FigureTable;
-import gcounter.bench.readme.Readmes;
-import gcounter.bench.results.Results;
-import gcounter.bench.runner.RunDirectory;
-import gcounter.bench.stats.StoppingRule;
-import gcounter.maelstrom.cli.TimeSpan;
+import gcounter.bench.jmh.readme.FigureTable;
+import gcounter.bench.jmh.readme.Readmes;
+import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.runner.RunDirectory;
+import gcounter.lab.stats.StoppingRule;
+import gcounter.services.flags.TimeSpan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;

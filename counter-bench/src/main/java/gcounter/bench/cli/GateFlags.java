@@ -1,7 +1,7 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.results.Criteria;
-import gcounter.maelstrom.cli.OptionRules;
+import gcounter.bench.jmh.results.Criteria;
+import gcounter.services.flags.OptionRules;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;

@@ -1,12 +1,12 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.readme.FigureTable;
-import gcounter.bench.readme.Readmes;
-import gcounter.bench.readme.WorkbenchRuns;
-import gcounter.bench.results.Results;
-import gcounter.bench.runner.Experiment;
-import gcounter.bench.runner.RunDirectory;
-import gcounter.bench.stats.StoppingRule;
+import gcounter.bench.jmh.readme.FigureTable;
+import gcounter.bench.jmh.readme.Readmes;
+import gcounter.bench.jmh.readme.WorkbenchRuns;
+import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.runner.Experiment;
+import gcounter.bench.jmh.runner.RunDirectory;
+import gcounter.lab.stats.StoppingRule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

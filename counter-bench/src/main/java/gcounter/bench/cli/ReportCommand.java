@@ -1,11 +1,11 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.report.BenchReport;
-import gcounter.bench.results.Criteria;
-import gcounter.bench.results.Results;
-import gcounter.bench.results.ScoreGroup;
-import gcounter.bench.runner.FileErrors;
-import gcounter.maelstrom.cli.OptionRules;
+import gcounter.bench.jmh.report.BenchReport;
+import gcounter.bench.jmh.results.Criteria;
+import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.results.ScoreGroup;
+import gcounter.bench.jmh.runner.FileErrors;
+import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

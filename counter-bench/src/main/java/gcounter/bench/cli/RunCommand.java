@@ -1,20 +1,20 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.experiment.Answer;
-import gcounter.bench.experiment.ExperimentResult;
-import gcounter.bench.experiment.Outcome;
-import gcounter.bench.experiment.Variant;
-import gcounter.bench.experiment.VariantFlags;
-import gcounter.bench.report.BenchReport;
-import gcounter.bench.results.Criteria;
-import gcounter.bench.runner.BuiltVariant;
-import gcounter.bench.runner.Experiment;
-import gcounter.bench.stats.StoppingRule;
-import gcounter.maelstrom.cli.ExitStatus;
-import gcounter.maelstrom.cli.OptionRules;
-import gcounter.maelstrom.cli.TimeSpan;
-import gcounter.maelstrom.profile.Profile;
-import gcounter.maelstrom.program.Revision;
+import gcounter.bench.jmh.report.BenchReport;
+import gcounter.bench.jmh.results.Criteria;
+import gcounter.bench.jmh.runner.BuiltVariant;
+import gcounter.bench.jmh.runner.Experiment;
+import gcounter.lab.comparison.Answer;
+import gcounter.lab.comparison.OverallVerdict;
+import gcounter.lab.experiment.ExperimentResult;
+import gcounter.lab.experiment.Variant;
+import gcounter.lab.flags.VariantFlags;
+import gcounter.lab.profile.Profile;
+import gcounter.lab.program.Revision;
+import gcounter.lab.stats.StoppingRule;
+import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.OptionRules;
+import gcounter.services.flags.TimeSpan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,7 +147,7 @@ final class RunCommand implements Callable<Integer> {
         if (profile == null) {
             report.answers().profileHint("counter-bench/bench", typed).ifPresent(context.err()::println);
         }
-        Outcome outcome = report.findings().verdicts().outcome();
+        OverallVerdict outcome = report.findings().verdicts().outcome();
         if (bisect) {
             return outcome.bisectStatus();
         }

@@ -1,11 +1,11 @@
 package gcounter.bench.wholenode;
 
 import gcounter.bench.RequestBlock;
-import gcounter.maelstrom.cluster.net.JsonBuffer;
-import gcounter.maelstrom.cluster.net.MalformedMessageException;
-import gcounter.maelstrom.cluster.net.Reply;
-import gcounter.maelstrom.cluster.process.CpuClock;
+import gcounter.lab.program.CpuClock;
 import gcounter.node.intake.Doorbell;
+import gcounter.services.message.JsonBuffer;
+import gcounter.services.message.MalformedMessageException;
+import gcounter.services.message.Reply;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

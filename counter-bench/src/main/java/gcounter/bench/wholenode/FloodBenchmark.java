@@ -2,7 +2,7 @@ package gcounter.bench.wholenode;
 
 import gcounter.bench.Mix;
 import gcounter.bench.RequestBlock;
-import gcounter.maelstrom.cluster.process.CpuClock;
+import gcounter.lab.program.CpuClock;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package gcounter.bench.wholenode;
 
 import gcounter.bench.Mix;
-import gcounter.maelstrom.run.CpuPhases;
+import gcounter.lab.comparison.Phase;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,13 +84,13 @@ public class NodeBenchmark extends DrivenBenchmark {
         for (NodeSettings settings : nodes) {
             cold.add(start(settings).ready());
         }
-        for (int i = 0; i < CpuPhases.COLD_OPERATIONS * cold.size(); i++) {
+        for (int i = 0; i < Phase.COLD_OPERATIONS * cold.size(); i++) {
             Driver current = cold.get(i / COLD_TURN % cold.size());
             current.mixed();
             current.awaitAll();
         }
         for (Driver each : cold) {
-            coldCpu.add(each.cpuNanos() / MICRO / CpuPhases.COLD_OPERATIONS);
+            coldCpu.add(each.cpuNanos() / MICRO / Phase.COLD_OPERATIONS);
             each.finish();
         }
     }

@@ -1,8 +1,8 @@
 package gcounter.bench.wholenode;
 
-import gcounter.maelstrom.cluster.net.MalformedMessageException;
-import gcounter.maelstrom.cluster.net.MessageParser;
-import gcounter.maelstrom.cluster.net.Reply;
+import gcounter.services.message.MalformedMessageException;
+import gcounter.services.message.MessageParser;
+import gcounter.services.message.Reply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

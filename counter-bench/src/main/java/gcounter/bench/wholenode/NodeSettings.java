@@ -3,8 +3,7 @@ package gcounter.bench.wholenode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.bench.catalog.ResultKey;
-import gcounter.maelstrom.program.NodeJvm;
+import gcounter.lab.program.NodeJvm;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,11 @@ import java.util.Map;
  * @param jvm     the JDK and JVM options of the node
  */
 public record NodeSettings(Map<String, String> params, Path counter, NodeJvm jvm) {
+    /** The parameter that names the kind of node. */
+    public static final String NODE = "node";
+    /** The parameter that holds the node's options. */
+    public static final String OPTIONS = "options";
+
     private static final String PROPERTY = "bench.nodes";
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -29,7 +33,7 @@ public record NodeSettings(Map<String, String> params, Path counter, NodeJvm jvm
     static List<NodeSettings> ofThisJvm(String options) {
         String nodes = System.getProperty(PROPERTY);
         if (nodes == null) {
-            return List.of(new NodeSettings(Map.of(ResultKey.OPTIONS, options), null, new NodeJvm(null, "")));
+            return List.of(new NodeSettings(Map.of(OPTIONS, options), null, new NodeJvm(null, "")));
         }
         try {
             return JSON.readValue(nodes, new TypeReference<>() {});
@@ -54,12 +58,12 @@ public record NodeSettings(Map<String, String> params, Path counter, NodeJvm jvm
 
     /** The kind of this node, or else the one that JMH has set. */
     NodeKind kind(NodeKind usual) {
-        return NodeKind.valueOf(params.getOrDefault(ResultKey.NODE, usual.name()));
+        return NodeKind.valueOf(params.getOrDefault(NODE, usual.name()));
     }
 
     /** The words for the command line of {@code counter}. */
     List<String> options() {
-        String options = params.getOrDefault(ResultKey.OPTIONS, "").strip();
+        String options = params.getOrDefault(OPTIONS, "").strip();
         return options.isEmpty() ? List.of() : List.of(options.split("\\s+"));
     }
 }

@@ -2,8 +2,8 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.results.Environment;
-import gcounter.bench.runner.EnvironmentProbe;
+import gcounter.bench.jmh.results.Environment;
+import gcounter.bench.jmh.runner.EnvironmentProbe;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.results.Results;
-import gcounter.bench.results.Score;
+import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.results.Score;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

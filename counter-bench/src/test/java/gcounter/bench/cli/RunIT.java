@@ -3,9 +3,9 @@ package gcounter.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.SmokeIT;
-import gcounter.bench.results.Environment;
-import gcounter.bench.results.Results;
-import gcounter.bench.results.Score;
+import gcounter.bench.jmh.results.Environment;
+import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.results.Score;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package gcounter.bench.cli;
 
-import static gcounter.bench.results.JmhJson.forks;
+import static gcounter.bench.jmh.results.JmhJson.forks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.bench.results.JmhJson;
+import gcounter.bench.jmh.results.JmhJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

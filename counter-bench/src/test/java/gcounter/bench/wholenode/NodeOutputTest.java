@@ -2,13 +2,13 @@ package gcounter.bench.wholenode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.cluster.net.MalformedMessageException;
-import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.node.wire.ByteBuilder;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
+import gcounter.services.message.MalformedMessageException;
+import gcounter.services.message.Reply;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

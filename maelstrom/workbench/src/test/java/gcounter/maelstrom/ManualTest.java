@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.common.base.CaseFormat;
 import gcounter.maelstrom.results.TestResults;
-import java.io.File;
+import gcounter.testkit.SourceFile;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -21,12 +21,9 @@ import org.junit.jupiter.api.Test;
 
 /** The lists in the workbench's manual agree with the code. */
 class ManualTest {
-    private static final List<Path> SOURCES = List.of(Path.of("src/main/java/gcounter/maelstrom"),
-            Path.of("../services/src/main/java/gcounter/maelstrom"));
+    private static final String ROOT = "gcounter.maelstrom.";
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| (`[^|]*`) \\|");
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
-    private static final Pattern IMPORT =
-            Pattern.compile("(?m)^import (?:static )?gcounter\\.maelstrom\\.([a-z.]+)\\.[A-Z]");
 
     /** The names in the first column of the first table below a heading. */
     private static List<String> listed(String page, String heading) throws IOException {
@@ -37,17 +34,13 @@ class ManualTest {
                 .map(name -> name.group(1)).toList();
     }
 
-    /** For each package of the workbench and the services, the packages that it imports. */
+    /** For each package of the workbench, the others that it uses. The names are those below the root. */
     private static Map<String, Set<String>> imports() throws IOException {
         Map<String, Set<String>> imports = new TreeMap<>();
-        for (Path root : SOURCES) {
-            try (Stream<Path> files = Files.walk(root)) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    String name = root.relativize(file.getParent()).toString().replace(File.separatorChar, '.');
-                    Set<String> used = imports.computeIfAbsent(name, added -> new TreeSet<>());
-                    IMPORT.matcher(Files.readString(file)).results().forEach(found -> used.add(found.group(1)));
-                }
-            }
+        for (SourceFile source : SourceFile.of("maelstrom/workbench")) {
+            Set<String> used = imports.computeIfAbsent(source.packageName().replace(ROOT, ""), name -> new TreeSet<>());
+            source.uses().stream().filter(name -> name.startsWith(ROOT))
+                    .forEach(name -> used.add(name.replace(ROOT, "")));
         }
         return imports;
     }

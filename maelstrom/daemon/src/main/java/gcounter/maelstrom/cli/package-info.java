@@ -1,2 +1,2 @@
-/** The daemon's command line. Start reading at {@code Counterd}. It runs on the main thread. */
+/** Keeps a released name of the daemon's main class. Main thread. */
 package gcounter.maelstrom.cli;

@@ -2,7 +2,7 @@ package gcounter.maelstrom.cause;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.PeerField;
 import gcounter.maelstrom.cause.trace.StoreLog;
@@ -35,7 +35,7 @@ final class AppliedTwice {
                 .map(add -> examine(trace, add, read)));
     }
 
-    private static Optional<Cause> examine(Trace trace, Call add, WrongRead read) {
+    private static Optional<Cause> examine(Trace trace, ClientCall add, WrongRead read) {
         List<StoreLog.Write> writes = trace.store().writesOf(trace.sentDuring(add)).stream()
                 .filter(write -> write.growth() == add.value() && write.answer().sent() <= read.call().end()).toList();
         if (writes.size() < 2) {
@@ -66,7 +66,7 @@ final class AppliedTwice {
 
     private static Optional<Cause> examine(Trace trace, PeerField field, WrongRead read) {
         Multiset<Delta> unsent = HashMultiset.create();
-        Queue<Call> calls = new ArrayDeque<>(trace.calls());
+        Queue<ClientCall> calls = new ArrayDeque<>(trace.calls());
         Map<Delta, PeerField.Value> previous = new HashMap<>();
         Map<Packet, PeerField.Value> copies = new HashMap<>();
         List<PeerField.Value> duplicated = null;
@@ -74,7 +74,7 @@ final class AppliedTwice {
         long surplus = 0;
         for (PeerField.Value value : field.values()) {
             while (!calls.isEmpty() && calls.element().begin() <= value.delivery().time()) {
-                Call call = calls.remove();
+                ClientCall call = calls.remove();
                 if (call.operation() == Operation.ADD) {
                     unsent.add(new Delta(call.node(), call.value()));
                 }

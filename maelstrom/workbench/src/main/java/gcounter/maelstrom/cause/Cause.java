@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cause;
 
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.CauseResult.NextTest;
@@ -45,7 +45,7 @@ record Cause(CauseKind kind, String finding, List<Step> steps, String advice, bo
         return new Cause(kind, finding, steps, advice, condition, operation, next);
     }
 
-    Cause about(Call call) {
+    Cause about(ClientCall call) {
         return new Cause(kind, finding, steps, advice, ambiguous, call.row(), next);
     }
 

@@ -1,17 +1,17 @@
 package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Iterables;
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.console.Text;
-import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.TimedMessage;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -126,8 +126,8 @@ public final class Diagnosis {
     }
 
     /** The operations whose failure decided the verdict, the earliest first. */
-    private Stream<Call> decisiveFailures() {
-        Stream<Call> failures = trace.allCalls().filter(call -> call.outcome() != Outcome.OK);
+    private Stream<ClientCall> decisiveFailures() {
+        Stream<ClientCall> failures = trace.allCalls().filter(call -> call.outcome() != Outcome.OK);
         if (results.stats().valid() == Verdict.INVALID) {
             return failures.filter(call -> results.stats().byF().get(call.operation().label()).okCount() == 0);
         }
@@ -143,9 +143,9 @@ public final class Diagnosis {
         return failures.filter(call -> call.operation() == Operation.ADD);
     }
 
-    private Optional<Cause> ofFailures(List<Call> failures) {
-        List<Call> begun = failures.stream().filter(call -> call.request() != null).toList();
-        List<Call> recorded = begun.stream().filter(this::isRecordedToItsEnd).toList();
+    private Optional<Cause> ofFailures(List<ClientCall> failures) {
+        List<ClientCall> begun = failures.stream().filter(call -> call.request() != null).toList();
+        List<ClientCall> recorded = begun.stream().filter(this::isRecordedToItsEnd).toList();
         Stream<Optional<Cause>> waits = recorded.stream()
                 .filter(call -> trace.history().code(call.row()) == History.TIMED_OUT)
                 .map(call -> NoTimeout.find(trace, call));
@@ -158,7 +158,7 @@ public final class Diagnosis {
         return mayShowMore ? found.or(this::ofMissingJournal) : found;
     }
 
-    private boolean isRecordedToItsEnd(Call call) {
+    private boolean isRecordedToItsEnd(ClientCall call) {
         return isJournalWhole() || Iterables.getLast(trace.packets()).sent() > call.end();
     }
 

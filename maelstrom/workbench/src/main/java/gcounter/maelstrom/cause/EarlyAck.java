@@ -1,7 +1,7 @@
 package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Lists;
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.CauseResult.Step;
@@ -40,7 +40,7 @@ final class EarlyAck {
         if (!catchesUp) {
             return Optional.empty();
         }
-        Call add = Lists.reverse(trace.addsAt(node)).stream()
+        ClientCall add = Lists.reverse(trace.addsAt(node)).stream()
                 .filter(each -> each.isAcknowledged() && each.value() > 0 && each.end() <= begin)
                 .findFirst().orElseThrow();
         List<Step> steps = List.of(Steps.of(add.request(), "operation " + add.row()),

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cause;
 
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.CauseResult.Step;
@@ -16,7 +16,7 @@ final class ErrorButApplied {
     }
 
     static Optional<Cause> find(Trace trace, WrongRead read) {
-        List<Call> failed = trace.calls().stream()
+        List<ClientCall> failed = trace.calls().stream()
                 .filter(call -> call.operation() == Operation.ADD && call.outcome() == Outcome.FAIL)
                 .filter(add -> add.value() > 0 && add.begin() <= read.call().end())
                 .filter(add -> !add.request().replies().isEmpty()).toList();
@@ -30,7 +30,7 @@ final class ErrorButApplied {
     }
 
     /** Finds the write that carried the delta, at a node whose writes add more than it acknowledged. */
-    private static Optional<Cause> byWrite(Trace trace, Call add, WrongRead read) {
+    private static Optional<Cause> byWrite(Trace trace, ClientCall add, WrongRead read) {
         Optional<StoreLog.Write> write = trace.store().writesOf(trace.sentDuring(add)).stream()
                 .filter(each -> each.growth() == add.value() && each.answer().sent() <= read.call().end()).findFirst();
         if (write.isEmpty() || trace.store().addedBy(add.node()) <= trace.acknowledgedSum(add.node(), Long.MAX_VALUE)) {
@@ -43,9 +43,9 @@ final class ErrorButApplied {
     }
 
     /** Without a store, the failed adds have to be the whole excess. */
-    private static Optional<Cause> byAmount(List<Call> failed, WrongRead read) {
-        long sum = failed.stream().mapToLong(Call::value).sum();
-        Optional<Call> add = failed.stream()
+    private static Optional<Cause> byAmount(List<ClientCall> failed, WrongRead read) {
+        long sum = failed.stream().mapToLong(ClientCall::value).sum();
+        Optional<ClientCall> add = failed.stream()
                 .filter(each -> read.isOffBy(sum) || read.hasDistinctiveError() && read.isOffBy(each.value()))
                 .findFirst();
         return add.map(each -> {
@@ -55,7 +55,7 @@ final class ErrorButApplied {
         });
     }
 
-    private static Cause cause(String finding, Call add, WrongRead read, Step... more) {
+    private static Cause cause(String finding, ClientCall add, WrongRead read, Step... more) {
         List<Step> steps = new ArrayList<>(List.of(more));
         steps.add(Steps.of(add.request(), "operation " + add.row()));
         steps.add(Steps.of(add.reply(), "says that nothing was added"));

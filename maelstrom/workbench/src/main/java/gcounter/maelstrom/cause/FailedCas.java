@@ -1,7 +1,7 @@
 package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Lists;
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
@@ -29,7 +29,7 @@ final class FailedCas {
                 .map(add -> examine(trace, add, read)));
     }
 
-    private static Optional<Cause> examine(Trace trace, Call add, WrongRead read) {
+    private static Optional<Cause> examine(Trace trace, ClientCall add, WrongRead read) {
         StoreLog store = trace.store();
         List<Packet> attempts = trace.sentDuring(add).stream()
                 .filter(packet -> store.isAboutCounter(packet) && store.attemptedGrowth(packet) == add.value())
@@ -50,8 +50,9 @@ final class FailedCas {
     }
 
     /** The node may carry the delta while it serves a concurrent add. */
-    private static boolean isCarriedLater(Trace trace, Call add) {
-        long end = trace.addsAt(add.node()).stream().filter(add::overlaps).mapToLong(Call::end).max().orElse(add.end());
+    private static boolean isCarriedLater(Trace trace, ClientCall add) {
+        long end = trace.addsAt(add.node()).stream().filter(add::overlaps).mapToLong(ClientCall::end).max()
+                .orElse(add.end());
         return trace.store().writes().stream()
                 .filter(write -> write.growth() == add.value() && write.node().equals(add.node()))
                 .anyMatch(write -> write.request().id() > add.request().id() && write.request().sent() <= end);

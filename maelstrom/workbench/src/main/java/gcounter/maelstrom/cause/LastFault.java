@@ -2,15 +2,15 @@ package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
-import gcounter.maelstrom.cause.trace.Interruption;
+import gcounter.maelstrom.cause.trace.Downtime;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.Trace;
-import gcounter.maelstrom.cluster.net.Names;
 import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.Outcome;
+import gcounter.services.message.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class LastFault {
     static Optional<Cause> beforeCrash(Trace trace, Step crash) {
         String node = crash.who();
         long time = crash.time();
-        long started = trace.lastKill(node, time).map(Interruption::time).orElse(Long.MIN_VALUE);
+        long started = trace.lastKill(node, time).map(Downtime::time).orElse(Long.MIN_VALUE);
         List<Packet> asked = trace.receivedBy(node, time).stream().map(Delivery::packet)
                 .filter(packet -> Names.isClient(packet.src()) && packet.sent() > started).toList();
         List<Packet> sent = trace.sentBy(node).stream().filter(packet -> packet.sent() > started).toList();
@@ -56,7 +56,7 @@ final class LastFault {
         return describe(node, node + " failed", faultBefore(trace, crash), Optional.empty(), List.of(crash));
     }
 
-    private static Optional<Interruption> faultBefore(Trace trace, Step crash) {
+    private static Optional<Downtime> faultBefore(Trace trace, Step crash) {
         return trace.lastInterruption(crash.who(), crash.time()).filter(fault -> !isOvercome(trace, fault));
     }
 
@@ -74,12 +74,12 @@ final class LastFault {
     }
 
     /** @param call an operation that did not succeed, and whose messages are in the journal */
-    static Optional<Cause> beforeFailure(Trace trace, Call call) {
+    static Optional<Cause> beforeFailure(Trace trace, ClientCall call) {
         List<Step> steps = new ArrayList<>(List.of(Steps.of(call.request(), "operation " + call.row())));
         Optional<Packet> reply = call.request().replies().stream().filter(each -> each.sent() <= call.end())
                 .findFirst();
         steps.add(reply.map(Steps::of).orElse(Steps.event(call.end(), call.client(), "gives up")));
-        Optional<Interruption> fault = trace.lastInterruption(call.node(), call.end())
+        Optional<Downtime> fault = trace.lastInterruption(call.node(), call.end())
                 .filter(each -> each.end() >= call.begin() || !isOvercome(trace, each));
         Optional<FailedRequest> request = likeliest(FailedRequest.openAmong(trace, trace.sentDuring(call), call.end()));
         String event = call.node() + (reply.isPresent() ? " failed operation " : " did not answer operation ")
@@ -90,7 +90,7 @@ final class LastFault {
     }
 
     /** Whether the node has served both an add and a read since. The history has that even beyond the journal. */
-    private static boolean isOvercome(Trace trace, Interruption fault) {
+    private static boolean isOvercome(Trace trace, Downtime fault) {
         return trace.allCalls()
                 .filter(call -> call.node().equals(fault.node()) && call.outcome() == Outcome.OK)
                 .filter(call -> call.begin() > fault.end())
@@ -103,7 +103,7 @@ final class LastFault {
         return unanswered.or(() -> Lists.reverse(failures).stream().findFirst());
     }
 
-    private static Optional<Cause> describe(String node, String event, Optional<Interruption> fault,
+    private static Optional<Cause> describe(String node, String event, Optional<Downtime> fault,
                                             Optional<FailedRequest> request, List<Step> shown) {
         List<String> clauses = new ArrayList<>();
         List<Step> steps = new ArrayList<>(shown);

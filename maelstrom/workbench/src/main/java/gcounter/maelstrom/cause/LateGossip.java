@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cause;
 
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.PeerTotals;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.CauseResult.Step;
@@ -34,7 +34,7 @@ final class LateGossip {
     }
 
     private static Optional<Cause> examine(Trace trace, PeerTotals totals, long time, WrongRead read) {
-        Call contradicted = read.contradicted();
+        ClientCall contradicted = read.contradicted();
         List<PeerTotals.Setback> setbacks = totals.setbacksAt(time).stream()
                 .filter(setback -> !read.hasFallen() || setback.late().delivery().time() >= contradicted.begin())
                 .toList();
@@ -48,7 +48,7 @@ final class LateGossip {
         }
         List<Fit> others = trace.readsAt(read.node()).stream()
                 .filter(call -> call.isAcknowledged() && call.end() <= read.call().end())
-                .sorted(Comparator.comparingLong(Call::end).reversed()).limit(SAMPLED_READS)
+                .sorted(Comparator.comparingLong(ClientCall::end).reversed()).limit(SAMPLED_READS)
                 .map(call -> compare(trace, totals, call)).toList();
         if (others.contains(Fit.LARGEST_VALUES)) {
             return Optional.empty();
@@ -58,7 +58,7 @@ final class LateGossip {
         return Optional.of(cause(largest, read).ambiguousIf(!isClear));
     }
 
-    private static Fit compare(Trace trace, PeerTotals totals, Call read) {
+    private static Fit compare(Trace trace, PeerTotals totals, ClientCall read) {
         long lacking = totals.setbacksAt(read.begin()).stream().mapToLong(PeerTotals.Setback::amount).sum();
         if (lacking == 0 || totals.changesBetween(read.begin(), read.end())) {
             return Fit.UNDECIDED;
@@ -72,7 +72,7 @@ final class LateGossip {
     }
 
     /** Whether a read is the sum of its node's own adds and this amount from the peers. */
-    private static boolean fits(Trace trace, Call read, long ofPeers) {
+    private static boolean fits(Trace trace, ClientCall read, long ofPeers) {
         long own = read.value() - ofPeers;
         return own >= trace.acknowledgedSum(read.node(), read.begin())
                 && own <= trace.requestedSum(read.node(), read.end());

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cause;
 
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.CauseResult.Step;
@@ -19,7 +19,7 @@ final class NoTimeout {
     }
 
     /** @param call an operation that timed out */
-    static Optional<Cause> find(Trace trace, Call call) {
+    static Optional<Cause> find(Trace trace, ClientCall call) {
         List<Packet> requests = trace.sentDuring(call).stream()
                 .filter(packet -> packet.request() == null)
                 .filter(packet -> trace.isRequest(packet) || packet.field("msg_id").isNumber())
@@ -31,7 +31,7 @@ final class NoTimeout {
         }
         List<Packet> later = requests.stream()
                 .filter(packet -> packet.id() > lost.id() && packet.dest().equals(lost.dest())).toList();
-        List<Call> others = trace.concurrentWith(call);
+        List<ClientCall> others = trace.concurrentWith(call);
         // Without retries, each further loss costs one more operation.
         long laterLosses = later.stream().filter(Packet::isExchangeLost).count();
         long otherFailures = others.stream().filter(other -> other.outcome() != Outcome.OK).count();

@@ -1,7 +1,7 @@
 package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Lists;
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
@@ -65,7 +65,7 @@ final class Overwrite {
         if (store.writes().stream().noneMatch(write -> write.request().type().equals("write"))) {
             return Optional.empty();
         }
-        for (Call add : trace.calls()) {
+        for (ClientCall add : trace.calls()) {
             if (add.operation() != Operation.ADD || add.end() > read.call().end()) {
                 continue;
             }

@@ -1,14 +1,14 @@
 package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Lists;
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
-import gcounter.maelstrom.cause.trace.Interruption;
+import gcounter.maelstrom.cause.trace.Downtime;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
-import gcounter.maelstrom.cluster.net.Names;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.services.message.Names;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +30,7 @@ final class Restart {
     static Optional<Cause> ofWrite(Trace trace, StoreLog.Write write, List<Step> shown) {
         String node = write.node();
         long sent = write.request().sent();
-        Interruption kill = trace.lastKill(node, sent).orElse(null);
+        Downtime kill = trace.lastKill(node, sent).orElse(null);
         if (kill == null || hasRaisedBetween(trace, kill, write)) {
             return Optional.empty();
         }
@@ -53,7 +53,7 @@ final class Restart {
                 + "missing: cas with create_if_not_exists."));
     }
 
-    private static boolean hasRaisedBetween(Trace trace, Interruption kill, StoreLog.Write write) {
+    private static boolean hasRaisedBetween(Trace trace, Downtime kill, StoreLog.Write write) {
         return trace.store().writes().stream().takeWhile(earlier -> !earlier.equals(write))
                 .filter(earlier -> earlier.node().equals(kill.node()))
                 .anyMatch(earlier -> earlier.request().sent() > kill.time() && earlier.growth() > 0);
@@ -64,14 +64,14 @@ final class Restart {
                 .map(kill -> examine(trace, kill, read)));
     }
 
-    private static Optional<Cause> examine(Trace trace, Interruption kill, WrongRead read) {
+    private static Optional<Cause> examine(Trace trace, Downtime kill, WrongRead read) {
         String node = kill.node();
-        Optional<Call> firstRead = trace.readsAt(node).stream()
+        Optional<ClientCall> firstRead = trace.readsAt(node).stream()
                 .filter(call -> call.isAcknowledged() && call.begin() > kill.time())
-                .min(Comparator.comparingLong(Call::end));
-        Optional<Call> lastRead = lastBefore(trace.readsAt(node), kill);
+                .min(Comparator.comparingLong(ClientCall::end));
+        Optional<ClientCall> lastRead = lastBefore(trace.readsAt(node), kill);
         long acknowledged = trace.acknowledgedSum(node, kill.time());
-        long known = Math.max(acknowledged, lastRead.map(Call::value).orElse(0L));
+        long known = Math.max(acknowledged, lastRead.map(ClientCall::value).orElse(0L));
         boolean fell = firstRead.isPresent() && firstRead.get().value() < known;
         boolean isFirstRead = firstRead.equals(Optional.of(read.call()));
         boolean unstored = isUnstored(trace, kill, acknowledged);
@@ -99,7 +99,7 @@ final class Restart {
      * Whether the node had written less than it acknowledged, and nothing since its last add. False if it uses a
      * service in a way that the store's log does not understand.
      */
-    private static boolean isUnstored(Trace trace, Interruption kill, long acknowledged) {
+    private static boolean isUnstored(Trace trace, Downtime kill, long acknowledged) {
         List<Packet> requests = trace.sentBy(kill.node()).stream()
                 .filter(packet -> packet.sent() <= kill.time() && Names.isService(packet.dest())).toList();
         List<StoreLog.Write> writes = trace.store().writesOf(requests);
@@ -113,8 +113,8 @@ final class Restart {
         return !wroteSince && writes.stream().mapToLong(write -> Math.max(0, write.growth())).sum() < acknowledged;
     }
 
-    private static Optional<Call> lastBefore(List<Call> calls, Interruption kill) {
+    private static Optional<ClientCall> lastBefore(List<ClientCall> calls, Downtime kill) {
         return calls.stream().filter(call -> call.isAcknowledged() && call.end() <= kill.time())
-                .max(Comparator.comparingLong(Call::end));
+                .max(Comparator.comparingLong(ClientCall::end));
     }
 }

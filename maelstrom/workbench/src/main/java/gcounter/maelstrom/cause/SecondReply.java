@@ -2,8 +2,8 @@ package gcounter.maelstrom.cause;
 
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.Trace;
-import gcounter.maelstrom.cluster.net.Names;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.services.message.Names;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Lists;
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
@@ -28,7 +28,7 @@ final class StaleAnswer {
 
     static Optional<Cause> find(Trace trace, WrongRead read) {
         StoreLog store = trace.store();
-        Call call = read.call();
+        ClientCall call = read.call();
         if (store.amountAt(call.begin()) < call.value() + read.minError()) {
             return Optional.empty(); // the newest state was too low as well, so a barrier would not have helped
         }

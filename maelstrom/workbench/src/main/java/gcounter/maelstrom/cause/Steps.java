@@ -1,13 +1,13 @@
 package gcounter.maelstrom.cause;
 
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
-import gcounter.maelstrom.cause.trace.Interruption;
+import gcounter.maelstrom.cause.trace.Downtime;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.report.lamport.MessageLabels;
-import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.maelstrom.store.TimedMessage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -42,7 +42,7 @@ final class Steps {
         return of(new Delivery(write.answer().sent(), write.request()), note);
     }
 
-    static Step of(Interruption fault) {
+    static Step of(Downtime fault) {
         return event(fault.time(), fault.node(), fault.isKill() ? "is killed" : "is paused");
     }
 
@@ -56,7 +56,7 @@ final class Steps {
     }
 
     /** The reply to a successful read. The history supplies it if the journal can't. */
-    static Step ofRead(Call read, String note) {
+    static Step ofRead(ClientCall read, String note) {
         if (read.isAcknowledged()) {
             return of(read.reply(), note);
         }

@@ -3,15 +3,15 @@ package gcounter.maelstrom.cause;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
-import gcounter.maelstrom.cause.trace.Call;
-import gcounter.maelstrom.cause.trace.Interruption;
+import gcounter.maelstrom.cause.trace.ClientCall;
+import gcounter.maelstrom.cause.trace.Downtime;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
-import gcounter.maelstrom.cluster.net.Names;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.report.lamport.MessageLabels;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.services.message.Names;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +31,7 @@ final class StuckKey {
     }
 
     /** @param call an operation that did not succeed, and whose request is in the journal */
-    static Optional<Cause> find(Trace trace, Call call) {
+    static Optional<Cause> find(Trace trace, ClientCall call) {
         Multiset<StoreLog.Key> attempts = trace.sentDuring(call).stream()
                 .filter(request -> request.type().equals("cas") && Names.isService(request.dest()))
                 .map(StoreLog.Key::of).collect(ImmutableMultiset.toImmutableMultiset());
@@ -39,7 +39,7 @@ final class StuckKey {
                 .map(key -> examine(trace, key, call)));
     }
 
-    private static Optional<Cause> examine(Trace trace, StoreLog.Key key, Call call) {
+    private static Optional<Cause> examine(Trace trace, StoreLog.Key key, ClientCall call) {
         Packet lastWrite = null;
         List<Packet> failures = new ArrayList<>();
         for (Packet answer : trace.sentBy(key.store())) {
@@ -61,7 +61,7 @@ final class StuckKey {
         return Optional.of(cause(trace, lastWrite, failures, call));
     }
 
-    private static Cause cause(Trace trace, Packet write, List<Packet> failures, Call call) {
+    private static Cause cause(Trace trace, Packet write, List<Packet> failures, ClientCall call) {
         String writer = write.src();
         List<Step> steps = new ArrayList<>(List.of(Steps.of(write, "the last change of the key"),
                 Steps.of(Iterables.getLast(failures), "the last of " + Text.count(failures.size(), "failure"))));
@@ -69,10 +69,10 @@ final class StuckKey {
                 + " had set it";
         String advice = Unexplained.whereToLook(writer);
 
-        Optional<Interruption> kill = trace.kills().stream()
+        Optional<Downtime> kill = trace.kills().stream()
                 .filter(each -> each.node().equals(writer) && each.time() >= write.sent() && each.time() <= call.end())
                 .findFirst();
-        long end = kill.map(Interruption::time).orElse(call.end());
+        long end = kill.map(Downtime::time).orElse(call.end());
         Optional<FailedRequest> unconfirmed = FailedRequest.of(trace, write, end);
         Optional<FailedRequest> lostChange = lostChangeAfter(trace, write, end);
         if (unconfirmed.isPresent()) {

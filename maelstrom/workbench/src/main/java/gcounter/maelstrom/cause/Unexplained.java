@@ -1,12 +1,12 @@
 package gcounter.maelstrom.cause;
 
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Trace;
-import gcounter.maelstrom.cluster.net.Names;
 import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
+import gcounter.services.message.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ final class Unexplained {
         if (isolated && read.isFinal() && read.isLow() && trace.nodes().size() > 1) {
             return read.node() + " received nothing from other nodes or a store. Each add has to reach every node.";
         }
-        Call contradicted = read.contradicted();
+        ClientCall contradicted = read.contradicted();
         if (read.isLow() && contradicted != null && !contradicted.node().equals(read.node())) {
             return "--check-fresh demands that a read includes the adds of all nodes at once. Gossip alone can't do "
                     + "that: each read has to ask the store or the peers.";

@@ -3,7 +3,7 @@ package gcounter.maelstrom.cause;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
@@ -26,7 +26,7 @@ final class UnreachablePeer {
     }
 
     static Optional<Cause> find(Trace trace, WrongRead read) {
-        Call call = read.call();
+        ClientCall call = read.call();
         Set<String> types = typesSentInReads(trace, read.node());
         List<Packet> unanswered = trace.sentDuring(call).stream()
                 .filter(packet -> types.contains(packet.type()) && isUnanswered(trace, packet, call))
@@ -45,8 +45,8 @@ final class UnreachablePeer {
     /** The types of request that most reads cause. Gossip on a timer falls into a read only by chance. */
     private static Set<String> typesSentInReads(Trace trace, String node) {
         Multiset<String> types = HashMultiset.create();
-        List<Call> reads = trace.readsAt(node).stream().limit(SAMPLED_READS).toList();
-        for (Call read : reads) {
+        List<ClientCall> reads = trace.readsAt(node).stream().limit(SAMPLED_READS).toList();
+        for (ClientCall read : reads) {
             trace.sentDuring(read).stream().filter(packet -> packet.request() == null).map(Packet::type).distinct()
                     .forEach(types::add);
         }
@@ -54,7 +54,7 @@ final class UnreachablePeer {
         return types.elementSet();
     }
 
-    private static boolean isUnanswered(Trace trace, Packet request, Call read) {
+    private static boolean isUnanswered(Trace trace, Packet request, ClientCall read) {
         if (request.isDelivered() && request.replies().isEmpty()) { // the peer may answer without in_reply_to
             return Lists.reverse(trace.receivedBy(read.node(), read.end())).stream()
                     .takeWhile(delivery -> delivery.time() >= request.sent())
@@ -75,7 +75,7 @@ final class UnreachablePeer {
     }
 
     private static boolean fits(Trace trace, WrongRead read, Set<String> missing) {
-        Call call = read.call();
+        ClientCall call = read.call();
         long leftOut = 0;
         long least = 0;
         long most = 0;

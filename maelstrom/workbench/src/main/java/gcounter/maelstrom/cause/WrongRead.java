@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cause;
 
-import gcounter.maelstrom.cause.trace.Call;
+import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
@@ -18,7 +18,7 @@ import java.util.List;
  * @param contradicted the operation that set the bound, or null
  * @param problem      a few words, such as "below 18"
  */
-record WrongRead(Call call, Check check, boolean isLow, long minError, long maxError, Call contradicted,
+record WrongRead(ClientCall call, Check check, boolean isLow, long minError, long maxError, ClientCall contradicted,
                  String problem) {
     private static final int MAX_FINAL_READS = 5;
     /** Smaller numbers are often equal by chance. */
@@ -51,13 +51,13 @@ record WrongRead(Call call, Check check, boolean isLow, long minError, long maxE
         if (violation.bound() == null) {
             return List.of();
         }
-        Call contradicted = violation.against() == null ? null : trace.call(violation.against().operation());
+        ClientCall contradicted = violation.against() == null ? null : trace.call(violation.against().operation());
         WorkloadResult.Sums bound = new WorkloadResult.Sums(violation.bound(), violation.bound());
         return of(trace.call(violation.operation()), check, bound, contradicted);
     }
 
     /** A value between two acceptable sums may be too low or too high, so it is listed as both. */
-    private static List<WrongRead> of(Call call, Check check, WorkloadResult.Sums span, Call contradicted) {
+    private static List<WrongRead> of(ClientCall call, Check check, WorkloadResult.Sums span, ClientCall contradicted) {
         long belowLowest = span.low() - call.value();
         long belowHighest = span.high() - call.value();
         if (belowLowest > 0) {

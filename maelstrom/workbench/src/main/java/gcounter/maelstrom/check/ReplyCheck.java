@@ -1,10 +1,10 @@
 package gcounter.maelstrom.check;
 
-import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
 import gcounter.maelstrom.workload.UnsolicitedReply;
 import gcounter.maelstrom.workload.UnsolicitedReply.Kind;
+import gcounter.services.message.Reply;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;

@@ -1,8 +1,9 @@
 package gcounter.maelstrom.cli;
 
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.report.NotATestException;
+import gcounter.lab.document.text.Html;
 import gcounter.maelstrom.report.TestComparison;
+import gcounter.maelstrom.store.NotATestException;
+import gcounter.services.flags.ExitStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -3,10 +3,11 @@ package gcounter.maelstrom.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 
 import gcounter.maelstrom.run.TestException;
+import gcounter.services.flags.CommandLines;
+import gcounter.services.flags.OptionRules;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -53,8 +54,7 @@ public final class Main implements Runnable {
         CommandLine test = CommandLines.inSections(new TestCommand(directory), TestFlags.SECTIONS);
         test.getHelpSectionMap().put(SECTION_KEY_FOOTER, TestHelp::render);
         commandLine.addSubcommand(test);
-        commandLine.addSubcommand(ServiceLoader.load(SweepProvider.class).findFirst()
-                .map(provider -> provider.command(directory)).orElseGet(SweepPlaceholder::new));
+        commandLine.addSubcommand(new SweepCommand(directory));
         commandLine.addSubcommand(new CompareTestsCommand(directory));
         commandLine.addSubcommand(new LamportCommand());
         commandLine.addSubcommand(new WebCommand(directory));
@@ -70,7 +70,7 @@ public final class Main implements Runnable {
             if (command instanceof TestCommand test) {
                 test.options();
             } else {
-                ((SweepProvider.Checkable) command).check();
+                ((SweepCommand) command).check();
             }
             return "";
         } catch (ParameterException | OptionRules.InvalidOptionException e) {

@@ -1,7 +1,7 @@
 package gcounter.maelstrom.cli;
 
+import gcounter.lab.flags.JvmFlags;
 import gcounter.maelstrom.check.RuleSet;
-import gcounter.maelstrom.cli.OptionSections.Section;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.net.MessageLog;
@@ -11,6 +11,9 @@ import gcounter.maelstrom.run.TestOptions.Load;
 import gcounter.maelstrom.run.TestOptions.Network;
 import gcounter.maelstrom.run.TestOptions.Nodes;
 import gcounter.maelstrom.run.TestOptions.Output;
+import gcounter.services.flags.NetworkFlags;
+import gcounter.services.flags.OptionRules;
+import gcounter.services.flags.OptionSections.Section;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -6,10 +6,11 @@ import gcounter.maelstrom.web.RunForm;
 import gcounter.maelstrom.web.RunPage;
 import gcounter.maelstrom.web.RunQueue;
 import gcounter.maelstrom.web.WebServer;
+import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -83,11 +84,8 @@ final class WebCommand implements Callable<Integer> {
 
     private RunPage runPage(Path store) {
         Map<String, CommandLine> commands = Main.commandLine(directory).getSubcommands();
-        List<RunForm> forms = new ArrayList<>(List.of(new RunForm(commands.get("test").getCommandSpec(), TEST)));
-        CommandSpec sweep = commands.get("sweep").getCommandSpec();
-        if (!(sweep.userObject() instanceof SweepPlaceholder)) {
-            forms.add(new RunForm(sweep, SWEEP));
-        }
+        List<RunForm> forms = List.of(new RunForm(commands.get("test").getCommandSpec(), TEST),
+                new RunForm(commands.get("sweep").getCommandSpec(), SWEEP));
         return new RunPage(forms, arguments -> Main.complaint(directory, arguments),
                 new RunQueue(directory.toAbsolutePath(), store.toAbsolutePath().resolve(".started-from-page.txt"),
                         () -> new TestProcess(Main.class.getName())));

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.load;
 
-import gcounter.maelstrom.cluster.net.Reply;
+import gcounter.services.message.Reply;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 

@@ -1,8 +1,8 @@
 package gcounter.maelstrom.load;
 
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.remote.Credentials;
 import gcounter.maelstrom.results.LoadResults;
+import gcounter.services.tls.Credentials;
 import java.util.List;
 import java.util.Map;
 

@@ -1,15 +1,12 @@
 package gcounter.maelstrom.load;
 
-import gcounter.maelstrom.cluster.net.JsonBuffer;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.net.MessageCounts;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
-import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import gcounter.maelstrom.console.ProgressSnapshot;
 import gcounter.maelstrom.rehearsal.CompilerLimit;
-import gcounter.maelstrom.remote.ReloadingSslContext;
 import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
@@ -24,6 +21,9 @@ import gcounter.maelstrom.workload.RequestWriter;
 import gcounter.maelstrom.workload.Schedule;
 import gcounter.maelstrom.workload.StallMeter;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
+import gcounter.services.message.JsonBuffer;
+import gcounter.services.message.Reply;
+import gcounter.services.tls.ReloadingSslContext;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.handler.ssl.SslContext;

@@ -1,11 +1,11 @@
 package gcounter.maelstrom.load;
 
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.cluster.net.JsonBuffer;
-import gcounter.maelstrom.cluster.net.MalformedMessageException;
-import gcounter.maelstrom.cluster.net.Message;
-import gcounter.maelstrom.cluster.net.MessageParser;
-import gcounter.maelstrom.remote.NodeLink;
+import gcounter.services.lines.NodeLink;
+import gcounter.services.message.JsonBuffer;
+import gcounter.services.message.MalformedMessageException;
+import gcounter.services.message.Message;
+import gcounter.services.message.MessageParser;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;

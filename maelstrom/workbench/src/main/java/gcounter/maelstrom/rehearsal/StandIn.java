@@ -1,6 +1,6 @@
 package gcounter.maelstrom.rehearsal;
 
-import gcounter.maelstrom.cluster.net.JsonBuffer;
+import gcounter.services.message.JsonBuffer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

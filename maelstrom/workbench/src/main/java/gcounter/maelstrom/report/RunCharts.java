@@ -1,11 +1,11 @@
 package gcounter.maelstrom.report;
 
+import gcounter.lab.document.Page;
+import gcounter.lab.document.plot.Chart;
+import gcounter.lab.document.plot.Chart.Axis;
+import gcounter.lab.document.plot.Chart.Scale;
+import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.cluster.fault.FaultKind;
-import gcounter.maelstrom.plot.Chart;
-import gcounter.maelstrom.plot.Chart.Axis;
-import gcounter.maelstrom.plot.Chart.Scale;
-import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.plot.Page;
 import gcounter.maelstrom.results.FaultResult;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.Outcome;

@@ -1,6 +1,8 @@
 package gcounter.maelstrom.report;
 
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.NotATestException;
+import gcounter.maelstrom.store.StoredResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +17,9 @@ import org.HdrHistogram.HistogramLogReader;
  *
  * @param latencies by operation, in nanoseconds
  */
-record StoredTest(Path directory, StoredResults stored, Map<String, Histogram> latencies) {
+public record StoredTest(Path directory, StoredResults stored, Map<String, Histogram> latencies) {
     /** @throws NotATestException when the directory is missing or is not a test's */
-    static StoredTest load(Path directory) throws NotATestException {
+    public static StoredTest load(Path directory) throws NotATestException {
         Path file = StoredResults.file(directory);
         if (!Files.isDirectory(directory)) {
             throw new NotATestException("There is no directory '" + directory + "'");

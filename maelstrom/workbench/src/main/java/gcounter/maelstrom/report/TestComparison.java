@@ -1,12 +1,14 @@
 package gcounter.maelstrom.report;
 
-import gcounter.maelstrom.plot.Chart;
-import gcounter.maelstrom.plot.Chart.Axis;
-import gcounter.maelstrom.plot.Chart.Scale;
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.plot.Page;
-import gcounter.maelstrom.plot.TextTable;
+import gcounter.lab.document.Page;
+import gcounter.lab.document.plot.Chart;
+import gcounter.lab.document.plot.Chart.Axis;
+import gcounter.lab.document.plot.Chart.Scale;
+import gcounter.lab.document.text.Html;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.document.text.TextTable;
+import gcounter.maelstrom.store.LiveLog;
+import gcounter.maelstrom.store.NotATestException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +85,7 @@ public final class TestComparison {
         Page page = new Page("Two tests side by side").table(List.of("", "test", "verdict"),
                 List.of(row("A", a, link), row("B", b, link)));
         page.section("Ratios").table(List.of("figure", "#B / A", "#A", "#B"),
-                Stream.of(Figure.values()).flatMap(figure -> ratio(figure).stream()).toList());
+                Stream.of(ResultFigure.values()).flatMap(figure -> ratio(figure).stream()).toList());
         List<List<String>> options = options();
         page.section("Options that differ");
         if (options.isEmpty()) {
@@ -112,7 +114,7 @@ public final class TestComparison {
     }
 
     /** A row of the table of ratios. Empty if neither test measured the figure. */
-    private Optional<List<String>> ratio(Figure figure) {
+    private Optional<List<String>> ratio(ResultFigure figure) {
         double left = figure.of(a.results());
         double right = figure.of(b.results());
         return Double.isNaN(left) && Double.isNaN(right) ? Optional.empty() : Optional.of(

@@ -1,15 +1,15 @@
 package gcounter.maelstrom.report;
 
+import gcounter.lab.document.Page;
+import gcounter.lab.document.plot.DotPlot;
+import gcounter.lab.document.text.Html;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.profile.Profile;
+import gcounter.lab.program.Machine;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.cluster.fault.Fault;
-import gcounter.maelstrom.plot.DotPlot;
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.plot.Page;
-import gcounter.maelstrom.profile.Profile;
 import gcounter.maelstrom.report.lamport.Excerpt;
 import gcounter.maelstrom.report.lamport.SpaceTimeDiagram;
-import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.DelayResult;
 import gcounter.maelstrom.results.ErrorCount;
@@ -18,6 +18,8 @@ import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.results.NetResult;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.StoredResults;
+import gcounter.maelstrom.store.TimedMessage;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.OwnDelays;
 import java.io.IOException;
@@ -97,17 +99,17 @@ public final class TestReport {
         rows.add(List.of("ok", Numbers.format(stats.okCount()), ""));
         rows.add(List.of("fail", Numbers.format(stats.failCount()), "certainly did not happen"));
         rows.add(List.of("info", Numbers.format(stats.infoCount()), "in doubt: may have happened"));
-        addFigure(rows, Figure.THROUGHPUT, "operations over " + results.test().timeLimit() + " s");
+        addFigure(rows, ResultFigure.THROUGHPUT, "operations over " + results.test().timeLimit() + " s");
         rows.add(latency("add", results.latency().add()));
         rows.add(latency("read", results.latency().read()));
         addOwnDelay(rows, results.latency().workbench());
         if (results.nodeCpu() != null) {
-            addFigure(rows, Figure.NODE_CPU,
+            addFigure(rows, ResultFigure.NODE_CPU,
                     Numbers.format(results.nodeCpu().seconds()) + " s from the nodes' start to the final reads");
         }
-        addFigure(rows, Figure.COLD_CPU, "while the nodes were new");
-        addFigure(rows, Figure.WARM_CPU, "once their code was compiled");
-        addFigure(rows, Figure.MESSAGES, "between nodes and services");
+        addFigure(rows, ResultFigure.COLD_CPU, "while the nodes were new");
+        addFigure(rows, ResultFigure.WARM_CPU, "once their code was compiled");
+        addFigure(rows, ResultFigure.MESSAGES, "between nodes and services");
         rows.add(List.of("sum of the acknowledged adds", Numbers.format(acknowledged), ""));
         page.section("Figures").table(List.of("figure", "#value", ""), rows);
     }
@@ -119,7 +121,7 @@ public final class TestReport {
         }
     }
 
-    private void addFigure(List<List<String>> rows, Figure figure, String note) {
+    private void addFigure(List<List<String>> rows, ResultFigure figure, String note) {
         double value = figure.of(results);
         if (!Double.isNaN(value)) {
             rows.add(List.of(figure.noun(), figure.text(value), note));

@@ -1,14 +1,14 @@
 package gcounter.maelstrom.report;
 
+import gcounter.lab.document.Page;
 import gcounter.maelstrom.check.Violation;
 import gcounter.maelstrom.check.ViolationsResult;
 import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.console.Text;
-import gcounter.maelstrom.plot.Page;
 import gcounter.maelstrom.report.lamport.Excerpt;
 import gcounter.maelstrom.report.lamport.SpaceTimeDiagram;
-import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.TimedMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.results;
 
-import gcounter.maelstrom.plot.Numbers;
+import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.results.LatencyResult.Percentiles;
 import gcounter.maelstrom.workload.OwnDelayMeter;
 import gcounter.maelstrom.workload.OwnDelays;

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.run;
 
-import gcounter.maelstrom.cluster.process.CpuClock;
+import gcounter.lab.comparison.Phase;
+import gcounter.lab.program.CpuClock;
 import java.util.function.Consumer;
 
 /**
@@ -8,11 +9,6 @@ import java.util.function.Consumer;
  * in one phase can double the cost in the other. Conductor's thread; the readings arrive on the CPU meter's thread.
  */
 public final class CpuPhases {
-    /** A node is cold from its start until it has served this many operations: a whole life under Maelstrom. */
-    public static final int COLD_OPERATIONS = 10_000;
-    /** A node is warm after this many operations, when its hot path is compiled: see {@code maelstrom/node.sh}. */
-    public static final int WARM_OPERATIONS = 2_000_000;
-
     private static final double NANOS_PER_MICRO = 1000;
 
     private record Mark(long operations, CpuClock.Reading cpu) {
@@ -37,10 +33,10 @@ public final class CpuPhases {
 
     /** Takes the number of operations that all nodes together have served so far. */
     void update(long operations) {
-        if (crosses(COLD_OPERATIONS, operations)) {
+        if (crosses(Phase.COLD_OPERATIONS, operations)) {
             clock.accept(cpu -> coldEnd = new Mark(operations, cpu));
         }
-        if (crosses(WARM_OPERATIONS, operations)) {
+        if (crosses(Phase.WARM_OPERATIONS, operations)) {
             clock.accept(cpu -> warmStart = new Mark(operations, cpu));
         }
         served = operations;
@@ -53,7 +49,7 @@ public final class CpuPhases {
     /** Ends the warm phase. One that is shorter than the cold phase is too short to measure. */
     void stop() {
         long operations = served;
-        if (operations >= (WARM_OPERATIONS + COLD_OPERATIONS) * nodes) {
+        if (operations >= (Phase.WARM_OPERATIONS + Phase.COLD_OPERATIONS) * nodes) {
             clock.accept(cpu -> warmEnd = new Mark(operations, cpu));
         }
     }

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.run;
 
+import gcounter.lab.program.Conditions;
 import gcounter.maelstrom.check.AvailabilityResult;
 import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.check.LatencySummary;
@@ -12,7 +13,6 @@ import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.cluster.fault.Fault;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.net.MessageCounts;
-import gcounter.maelstrom.program.Conditions;
 import gcounter.maelstrom.results.CpuResult;
 import gcounter.maelstrom.results.FaultResult;
 import gcounter.maelstrom.results.LatencyResult;

@@ -1,13 +1,13 @@
 package gcounter.maelstrom.run;
 
-import gcounter.maelstrom.cluster.net.Reply;
-import gcounter.maelstrom.plot.Numbers;
+import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.results.ErrorCount;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.ErrorCodes;
 import gcounter.maelstrom.workload.ErrorReplies;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Outcome;
+import gcounter.services.message.Reply;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

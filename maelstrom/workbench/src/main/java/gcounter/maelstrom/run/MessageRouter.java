@@ -1,19 +1,19 @@
 package gcounter.maelstrom.run;
 
-import gcounter.maelstrom.cluster.net.Message;
-import gcounter.maelstrom.cluster.net.Names;
-import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.NodeEvent;
-import gcounter.maelstrom.cluster.service.Backend;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.results.NodesResult;
-import gcounter.maelstrom.run.NodeOutput.Reason;
+import gcounter.maelstrom.run.NodeActivity.Reason;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.ErrorReplies;
+import gcounter.services.kv.Backend;
+import gcounter.services.message.Message;
+import gcounter.services.message.Names;
+import gcounter.services.message.Reply;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +46,7 @@ final class MessageRouter {
     private final Map<Mistake, Long> protocolErrors = new EnumMap<>(Mistake.class);
     private final ErrorReplies errors = new ErrorReplies();
     private final boolean strict;
-    private final NodeOutput output;
+    private final NodeActivity output;
     /** Made once, because garbage from every duty cycle would bring the collector's pauses into the latencies. */
     private final SimulatedNetwork.Receiver receiver = this::receive;
     private final Consumer<Message> answerSender = this::sendAnswer;
@@ -68,7 +68,7 @@ final class MessageRouter {
         this.clients = clients;
         this.console = console;
         this.strict = strict;
-        output = new NodeOutput(nodes);
+        output = new NodeActivity(nodes);
         nodes.forEach(node -> places.put(node, places.size()));
     }
 
@@ -170,7 +170,7 @@ final class MessageRouter {
         }
     }
 
-    NodeOutput output() {
+    NodeActivity output() {
         return output;
     }
 

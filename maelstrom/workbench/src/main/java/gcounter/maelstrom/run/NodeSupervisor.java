@@ -1,11 +1,11 @@
 package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.cluster.fault.NodeControl;
-import gcounter.maelstrom.cluster.net.Message;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.InitHandshake;
+import gcounter.services.message.Message;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

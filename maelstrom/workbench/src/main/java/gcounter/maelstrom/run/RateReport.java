@@ -1,8 +1,8 @@
 package gcounter.maelstrom.run;
 
+import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.cluster.process.CpuUse;
 import gcounter.maelstrom.console.Text;
-import gcounter.maelstrom.plot.Numbers;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.results.RateResult.Limit;
 import gcounter.maelstrom.workload.Clients;

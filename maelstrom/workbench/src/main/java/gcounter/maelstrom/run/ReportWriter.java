@@ -1,12 +1,12 @@
 package gcounter.maelstrom.run;
 
+import gcounter.lab.document.Page;
 import gcounter.maelstrom.console.Console;
-import gcounter.maelstrom.plot.Page;
-import gcounter.maelstrom.report.TestDirectory;
 import gcounter.maelstrom.report.TestReport;
-import gcounter.maelstrom.report.lamport.MessageFile;
-import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.MessageFile;
+import gcounter.maelstrom.store.TestDirectory;
+import gcounter.maelstrom.store.TimedMessage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

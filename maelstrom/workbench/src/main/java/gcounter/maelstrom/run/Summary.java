@@ -1,18 +1,18 @@
 package gcounter.maelstrom.run;
 
+import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.Violation;
 import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.console.Text;
-import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.report.Figure;
-import gcounter.maelstrom.report.HistoryFile;
-import gcounter.maelstrom.report.TestDirectory;
+import gcounter.maelstrom.report.ResultFigure;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.ErrorCount;
 import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.HistoryFile;
+import gcounter.maelstrom.store.TestDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,15 +79,15 @@ final class Summary {
         StatsResult stats = results.stats();
         line("operations", Numbers.format(stats.count()) + ": " + Numbers.format(stats.okCount()) + " ok, "
                 + Numbers.format(stats.failCount()) + " failed, " + Numbers.format(stats.infoCount()) + " in doubt");
-        if (has(Figure.THROUGHPUT)) {
-            line("rate", text(Figure.THROUGHPUT) + " of " + text(Figure.ASKED_RATE) + " asked for");
+        if (has(ResultFigure.THROUGHPUT)) {
+            line("rate", text(ResultFigure.THROUGHPUT) + " of " + text(ResultFigure.ASKED_RATE) + " asked for");
         }
         latency("adds", results.latency().add());
         latency("reads", results.latency().read());
-        line("messages", text(Figure.MESSAGES) + " between servers for each operation");
+        line("messages", text(ResultFigure.MESSAGES) + " between servers for each operation");
         line("faults", results.faults().isEmpty() ? "none" : results.faultCounts());
-        if (has(Figure.NODE_CPU)) {
-            line("node CPU", text(Figure.NODE_CPU) + " for each operation, "
+        if (has(ResultFigure.NODE_CPU)) {
+            line("node CPU", text(ResultFigure.NODE_CPU) + " for each operation, "
                     + Numbers.format(results.nodeCpu().seconds()) + " s in all, start included");
         }
     }
@@ -163,11 +163,11 @@ final class Summary {
         lines.add(label + " ".repeat(LABEL - label.length()) + text);
     }
 
-    private boolean has(Figure figure) {
+    private boolean has(ResultFigure figure) {
         return !Double.isNaN(figure.of(results));
     }
 
-    private String text(Figure figure) {
+    private String text(ResultFigure figure) {
         return figure.text(figure.of(results));
     }
 }

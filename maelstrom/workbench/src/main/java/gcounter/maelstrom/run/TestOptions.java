@@ -1,12 +1,12 @@
 package gcounter.maelstrom.run;
 
+import gcounter.lab.profile.Profile;
+import gcounter.lab.program.NodeJvm;
 import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.net.Latency;
-import gcounter.maelstrom.etcd.EtcdOptions;
-import gcounter.maelstrom.profile.Profile;
-import gcounter.maelstrom.program.NodeJvm;
 import gcounter.maelstrom.results.TestSettings;
+import gcounter.services.etcd.EtcdOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -4,9 +4,9 @@ import gcounter.maelstrom.cluster.fault.Fault;
 import gcounter.maelstrom.cluster.net.MessageCounts;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.process.CpuUse;
-import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.results.ErrorCount;
 import gcounter.maelstrom.results.NodesResult;
+import gcounter.maelstrom.store.TimedMessage;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.OwnDelays;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
@@ -50,7 +50,7 @@ record TestRecord(Timing timing, Workload workload, Nodes nodes, Network network
      *
      * @param crash the failure that ended the test, or null
      */
-    record Nodes(NodeCrash crash, NodesResult.ProtocolErrors protocolErrors, NodeOutput output) {
+    record Nodes(NodeCrash crash, NodesResult.ProtocolErrors protocolErrors, NodeActivity output) {
     }
 
     /** The messages and the faults. */

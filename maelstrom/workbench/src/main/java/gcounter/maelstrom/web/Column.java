@@ -1,8 +1,8 @@
 package gcounter.maelstrom.web;
 
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.report.Figure;
+import gcounter.lab.document.text.Html;
+import gcounter.lab.document.text.Numbers;
+import gcounter.maelstrom.report.ResultFigure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
@@ -24,13 +24,13 @@ record Column(String name, String heading, String css, Function<Row, Object> cel
             new Column("verdict", "verdict", "state", Column::verdict, Comparator.comparing(Entry::state)),
             text("node", Entry::node),
             new Column("options", "unusual options", "options", Row::unusualOptions, null),
-            figure("asked", Figure.ASKED_RATE),
-            figure("achieved", Figure.THROUGHPUT),
+            figure("asked", ResultFigure.ASKED_RATE),
+            figure("achieved", ResultFigure.THROUGHPUT),
             new Column("over-time", "over time", "", Row::sparkline, null),
-            figure("p50", Figure.ADD_P50),
-            figure("p99", Figure.ADD_P99),
+            figure("p50", ResultFigure.ADD_P50),
+            figure("p99", ResultFigure.ADD_P99),
             text("faults", Entry::faults),
-            figure("messages", Figure.MESSAGES),
+            figure("messages", ResultFigure.MESSAGES),
             new Column("files", "files", "files", Row::files, null));
 
     /** A test, with the cells that are computed only for the visible rows. */
@@ -41,7 +41,7 @@ record Column(String name, String heading, String css, Function<Row, Object> cel
         return new Column(name, name, name, row -> text.apply(row.entry), Comparator.comparing(text));
     }
 
-    private static Column figure(String name, Figure figure) {
+    private static Column figure(String name, ResultFigure figure) {
         return new Column(name, figure.withUnit(figure.heading()), NUMBER,
                 row -> Double.isNaN(row.entry.figure(figure)) ? "" : Numbers.format(row.entry.figure(figure)),
                 Comparator.comparingDouble(entry -> entry.figure(figure)));

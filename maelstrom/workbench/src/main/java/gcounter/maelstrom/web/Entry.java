@@ -3,12 +3,12 @@ package gcounter.maelstrom.web;
 import com.google.common.collect.Maps;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.console.LiveFile;
-import gcounter.maelstrom.report.Figure;
-import gcounter.maelstrom.report.LiveLog;
-import gcounter.maelstrom.report.NotATestException;
-import gcounter.maelstrom.report.StoredResults;
-import gcounter.maelstrom.report.TestDirectory;
+import gcounter.maelstrom.report.ResultFigure;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.LiveLog;
+import gcounter.maelstrom.store.NotATestException;
+import gcounter.maelstrom.store.StoredResults;
+import gcounter.maelstrom.store.TestDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param faults   the number of faults of each kind, as text
  */
 record Entry(String path, String time, State state, String remark, String node, Map<String, String> options,
-             Map<Figure, Double> figures, String faults) {
+             Map<ResultFigure, Double> figures, String faults) {
     /** The verdict of a test, or the reason why it has none. */
     enum State {
         RUNNING("running"),
@@ -79,11 +79,11 @@ record Entry(String path, String time, State state, String remark, String node, 
         TestResults results = stored.results();
         String time = TestDirectory.time(path.substring(path.lastIndexOf('/') + 1));
         String node = results.test() == null ? "" : results.test().program();
-        Map<Figure, Double> figures = Maps.toMap(List.of(Figure.values()), figure -> figure.of(results));
+        Map<ResultFigure, Double> figures = Maps.toMap(List.of(ResultFigure.values()), figure -> figure.of(results));
         return new Entry(path, time, state, remark, node, stored.options(), figures, results.faultCounts());
     }
 
-    double figure(Figure figure) {
+    double figure(ResultFigure figure) {
         return figures.get(figure);
     }
 

@@ -1,7 +1,7 @@
 package gcounter.maelstrom.web;
 
 import com.sun.net.httpserver.HttpExchange;
-import gcounter.maelstrom.report.LiveLog;
+import gcounter.maelstrom.store.LiveLog;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package gcounter.maelstrom.web;
 
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.report.LiveLog;
+import gcounter.lab.document.text.Html;
+import gcounter.lab.document.text.Numbers;
+import gcounter.maelstrom.store.LiveLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

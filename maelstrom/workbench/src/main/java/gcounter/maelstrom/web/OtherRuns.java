@@ -1,10 +1,10 @@
 package gcounter.maelstrom.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.report.LiveLog;
-import gcounter.maelstrom.report.TestDirectory;
+import gcounter.lab.document.text.Html;
+import gcounter.lab.document.text.Numbers;
+import gcounter.maelstrom.store.LiveLog;
+import gcounter.maelstrom.store.TestDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

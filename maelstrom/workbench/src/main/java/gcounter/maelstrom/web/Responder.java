@@ -2,8 +2,8 @@ package gcounter.maelstrom.web;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.plot.Page;
+import gcounter.lab.document.Page;
+import gcounter.lab.document.text.Html;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -113,7 +113,7 @@ final class Responder {
     /** Sends a script, style sheet or icon from the class path. */
     void asset(String name) throws IOException {
         String type = ASSETS.get(name.substring(name.lastIndexOf('.') + 1));
-        try (InputStream in = type == null || !name.matches("[A-Za-z.]+") ? null : Page.resource(name)) {
+        try (InputStream in = type == null || !name.matches("[A-Za-z.]+") ? null : resource(name)) {
             if (in == null) {
                 failure(404, "There is nothing of that name.");
                 return;
@@ -121,6 +121,12 @@ final class Responder {
             headers.set("Cache-Control", "no-cache");
             send(200, type, in.readAllBytes());
         }
+    }
+
+    /** Opens a file of the server's own pages, or else one that all pages share. Returns null if there is none. */
+    private static InputStream resource(String name) {
+        InputStream own = Responder.class.getResourceAsStream(name);
+        return own != null ? own : Page.resource(name);
     }
 
     private void send(int status, String type, byte[] bytes) throws IOException {

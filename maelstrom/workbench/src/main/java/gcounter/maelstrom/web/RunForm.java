@@ -1,6 +1,6 @@
 package gcounter.maelstrom.web;
 
-import gcounter.maelstrom.plot.Html;
+import gcounter.lab.document.text.Html;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.ArgSpec;

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.web;
 
-import gcounter.maelstrom.plot.Html;
+import gcounter.lab.document.text.Html;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;

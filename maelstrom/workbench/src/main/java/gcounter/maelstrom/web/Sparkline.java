@@ -1,7 +1,7 @@
 package gcounter.maelstrom.web;
 
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.plot.Numbers;
+import gcounter.lab.document.text.Html;
+import gcounter.lab.document.text.Numbers;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.web;
 
-import gcounter.maelstrom.plot.Html;
+import gcounter.lab.document.text.Html;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

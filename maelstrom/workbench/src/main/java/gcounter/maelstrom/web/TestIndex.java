@@ -1,7 +1,7 @@
 package gcounter.maelstrom.web;
 
-import gcounter.maelstrom.report.LiveLog;
-import gcounter.maelstrom.report.StoredResults;
+import gcounter.maelstrom.store.LiveLog;
+import gcounter.maelstrom.store.StoredResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package gcounter.maelstrom.web;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.lab.document.text.Html;
+import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.cluster.fault.FaultKind;
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.plot.Numbers;
-import gcounter.maelstrom.report.Figure;
-import gcounter.maelstrom.report.LiveLog;
+import gcounter.maelstrom.report.ResultFigure;
+import gcounter.maelstrom.store.LiveLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -40,9 +40,9 @@ final class TestPage {
     }
 
     private String rate() {
-        double throughput = entry.figure(Figure.THROUGHPUT);
+        double throughput = entry.figure(ResultFigure.THROUGHPUT);
         return Double.isNaN(throughput) ? "" : "; " + Numbers.format(throughput) + " of "
-                + Numbers.format(entry.figure(Figure.ASKED_RATE)) + " operations/s";
+                + Numbers.format(entry.figure(ResultFigure.ASKED_RATE)) + " operations/s";
     }
 
     private static Html report(String path) {

@@ -2,9 +2,9 @@ package gcounter.maelstrom.web;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.report.NotATestException;
+import gcounter.lab.document.text.Html;
 import gcounter.maelstrom.report.TestComparison;
+import gcounter.maelstrom.store.NotATestException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

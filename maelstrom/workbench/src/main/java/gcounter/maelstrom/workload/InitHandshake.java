@@ -1,7 +1,7 @@
 package gcounter.maelstrom.workload;
 
-import gcounter.maelstrom.cluster.net.Message;
-import gcounter.maelstrom.cluster.net.Reply;
+import gcounter.services.message.Message;
+import gcounter.services.message.Reply;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

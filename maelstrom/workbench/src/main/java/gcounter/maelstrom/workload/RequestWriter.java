@@ -1,8 +1,8 @@
 package gcounter.maelstrom.workload;
 
-import gcounter.maelstrom.cluster.net.JsonBuffer;
-import gcounter.maelstrom.cluster.net.Message;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
+import gcounter.services.message.JsonBuffer;
+import gcounter.services.message.Message;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;

@@ -2,8 +2,8 @@ package gcounter.maelstrom.workload;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
-import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.workload.UnsolicitedReply.Kind;
+import gcounter.services.message.Reply;
 import java.util.List;
 import java.util.function.BiPredicate;
 

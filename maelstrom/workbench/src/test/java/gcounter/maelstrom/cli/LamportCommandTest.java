@@ -2,8 +2,8 @@ package gcounter.maelstrom.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.report.lamport.MessageFile;
-import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.store.MessageFile;
+import gcounter.maelstrom.store.TimedMessage;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

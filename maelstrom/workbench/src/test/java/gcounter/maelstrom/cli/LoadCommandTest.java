@@ -3,7 +3,7 @@ package gcounter.maelstrom.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.load.LoadOptions;
-import gcounter.maelstrom.remote.Credentials;
+import gcounter.services.tls.Credentials;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

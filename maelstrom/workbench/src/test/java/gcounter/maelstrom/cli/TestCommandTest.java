@@ -242,9 +242,9 @@ class TestCommandTest {
     }
 
     @Test
-    void aSweepWithoutItsModuleNamesTheLauncher() {
+    void aSweepIsAnOrdinaryCommand() {
         assertThat(run("sweep", "--rate", "1")).isEqualTo(254);
-        assertThat(err.toString()).contains("with the launcher: maelstrom/maelstrom sweep --rate 1");
+        assertThat(err.toString()).contains("--bin", "Try: maelstrom sweep --help");
     }
 
     @Test

@@ -9,7 +9,8 @@ import picocli.CommandLine;
 
 class VersionTest {
     @ParameterizedTest
-    @CsvSource({"maelstrom, gcounter.maelstrom.cli.Main", "counterd, gcounter.maelstrom.cli.Counterd"})
+    @CsvSource({"maelstrom, gcounter.maelstrom.cli.Main", "counterd, gcounter.daemon.cli.Counterd",
+        "counterd, gcounter.maelstrom.cli.Counterd"})
     void hasTheNameOfTheProgram(String name, Class<?> program) {
         assertThat(new CommandLine(program).getCommandSpec().version())
                 .containsExactly(name + " " + ProgramVersion.number());

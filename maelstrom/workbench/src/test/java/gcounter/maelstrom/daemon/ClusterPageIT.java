@@ -2,8 +2,9 @@ package gcounter.maelstrom.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.cli.Counterd;
+import gcounter.daemon.cli.Counterd;
 import gcounter.maelstrom.cli.Main;
+import gcounter.services.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,9 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.lab.document.Browser;
 import gcounter.maelstrom.cli.Main;
-import gcounter.maelstrom.daemon.Fixtures;
+import gcounter.services.Fixtures;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

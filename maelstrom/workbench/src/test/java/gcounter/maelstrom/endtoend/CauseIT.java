@@ -3,10 +3,10 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import gcounter.maelstrom.Programs;
 import gcounter.maelstrom.cause.Mistake;
 import gcounter.maelstrom.cause.ModelNode;
-import gcounter.maelstrom.cli.CommandText;
+import gcounter.services.flags.CommandText;
+import gcounter.testkit.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
-import gcounter.maelstrom.etcd.EtcdMembers;
+import gcounter.services.etcd.EtcdMembers;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

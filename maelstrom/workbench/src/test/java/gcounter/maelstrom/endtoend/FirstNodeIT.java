@@ -3,8 +3,8 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import gcounter.maelstrom.Programs;
 import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;

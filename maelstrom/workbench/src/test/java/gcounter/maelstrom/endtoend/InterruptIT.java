@@ -3,7 +3,7 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.cli.Main;
-import gcounter.maelstrom.report.LiveLog;
+import gcounter.maelstrom.store.LiveLog;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import gcounter.maelstrom.Programs;
+import gcounter.testkit.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +44,8 @@ class LauncherIT {
     /** A checkout with just what the launchers need, in a directory whose name has a space. */
     private Path checkout() throws IOException {
         Path root = directory.resolve("a checkout");
-        for (String module : List.of("counter-node", "maelstrom/services", "maelstrom/workbench", "maelstrom/daemon")) {
+        for (String module : List.of("counter-node", "maelstrom/services", "maelstrom/lab", "maelstrom/workbench",
+                "maelstrom/daemon")) {
             Files.createDirectories(root.resolve(module).resolve("src/main"));
             Files.createDirectories(root.resolve(module).resolve("target"));
             Files.createFile(root.resolve(module).resolve("pom.xml"));

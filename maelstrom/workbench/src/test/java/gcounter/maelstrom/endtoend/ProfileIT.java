@@ -2,7 +2,7 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.Programs;
+import gcounter.testkit.Programs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;

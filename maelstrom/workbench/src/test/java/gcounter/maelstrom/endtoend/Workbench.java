@@ -2,8 +2,8 @@ package gcounter.maelstrom.endtoend;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.maelstrom.Programs;
 import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

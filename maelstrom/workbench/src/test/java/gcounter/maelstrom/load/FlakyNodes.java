@@ -3,7 +3,7 @@ package gcounter.maelstrom.load;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.daemon.Fixtures;
+import gcounter.services.Fixtures;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;

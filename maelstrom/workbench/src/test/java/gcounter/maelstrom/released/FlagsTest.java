@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import gcounter.maelstrom.cli.Counterd;
 import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
- * Each flag of the released commands is still taken, with a value of its kind. {@code ReleasedSweepTest} in
- * counter-bench parses the lines of {@code sweep}, because this module has only a placeholder for that command.
+ * Each flag of the released commands is still taken, with a value of its kind. {@code ReleasedSweepTest} parses
+ * the lines of {@code sweep}.
  */
 class FlagsTest {
     /** A line of a help text that begins with flags: these, and then a description after two spaces. */

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.maelstrom.Programs;
 import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.Programs;
+import gcounter.testkit.Release;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,9 +3,10 @@ package gcounter.maelstrom.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.cli.Main;
-import gcounter.maelstrom.report.lamport.MessageFile;
-import gcounter.maelstrom.report.lamport.TimedMessage;
+import gcounter.maelstrom.store.MessageFile;
+import gcounter.maelstrom.store.TimedMessage;
 import gcounter.maelstrom.web.WebServer;
+import gcounter.testkit.Release;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gcounter.maelstrom.check.LatencySummary;
+import gcounter.maelstrom.store.NotATestException;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import java.nio.file.Files;

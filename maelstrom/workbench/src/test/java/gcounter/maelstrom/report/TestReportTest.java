@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.lab.document.Page;
 import gcounter.maelstrom.cluster.fault.FaultKind;
-import gcounter.maelstrom.plot.Page;
-import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.TimedMessage;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;

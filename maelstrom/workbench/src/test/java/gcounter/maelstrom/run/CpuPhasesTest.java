@@ -2,7 +2,7 @@ package gcounter.maelstrom.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.cluster.process.CpuClock;
+import gcounter.lab.program.CpuClock;
 import org.junit.jupiter.api.Test;
 
 class CpuPhasesTest {

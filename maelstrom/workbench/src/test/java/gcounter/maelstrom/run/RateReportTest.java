@@ -2,9 +2,9 @@ package gcounter.maelstrom.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.lab.program.CpuQuota;
 import gcounter.maelstrom.cli.ParsedOptions;
 import gcounter.maelstrom.cluster.process.CpuUse;
-import gcounter.maelstrom.program.CpuQuota;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.results.RateResult.Limit;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package gcounter.maelstrom.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.report.Figure;
+import gcounter.lab.document.text.Html;
+import gcounter.maelstrom.report.ResultFigure;
 import gcounter.maelstrom.web.Entry.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +44,8 @@ class TestIndexTest {
         test("20260102T030405.678Z", RESULTS.formatted("true"));
         Entry entry = only();
         assertThat(entry).extracting(Entry::path, Entry::time, Entry::state, Entry::node,
-                one -> one.figure(Figure.THROUGHPUT), one -> one.figure(Figure.ADD_P99), Entry::faults,
-                one -> one.figure(Figure.MESSAGES)).containsExactly("g-counter/20260102T030405.678Z",
+                one -> one.figure(ResultFigure.THROUGHPUT), one -> one.figure(ResultFigure.ADD_P99), Entry::faults,
+                one -> one.figure(ResultFigure.MESSAGES)).containsExactly("g-counter/20260102T030405.678Z",
                 "2026-01-02 03:04:05", State.VALID, "node --fast", 9.5, 2.5, "2 kill", 3.0);
         assertThat(entry.options()).containsEntry("nodes", "2");
     }
@@ -55,7 +55,7 @@ class TestIndexTest {
         Path test = Files.createDirectories(root.resolve("g-counter/20260102T030405.678Z"));
         Files.writeString(test.resolve("results.edn"), "{:stats {:count 3}, :net {:servers {:msgs-per-op 0.5}},"
                 + " :workload {:valid? true}, :valid? true}");
-        assertThat(only()).extracting(Entry::state, one -> one.figure(Figure.MESSAGES))
+        assertThat(only()).extracting(Entry::state, one -> one.figure(ResultFigure.MESSAGES))
                 .containsExactly(State.VALID, 0.5);
     }
 

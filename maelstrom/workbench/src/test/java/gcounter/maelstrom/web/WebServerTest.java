@@ -2,7 +2,7 @@ package gcounter.maelstrom.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.plot.Page;
+import gcounter.lab.document.Page;
 import gcounter.maelstrom.run.TestProcess;
 import java.io.BufferedReader;
 import java.io.IOException;

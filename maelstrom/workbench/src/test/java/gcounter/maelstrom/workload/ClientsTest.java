@@ -3,7 +3,7 @@ package gcounter.maelstrom.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import gcounter.maelstrom.cluster.net.Reply;
+import gcounter.services.message.Reply;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

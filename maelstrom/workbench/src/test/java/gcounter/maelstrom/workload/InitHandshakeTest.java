@@ -3,8 +3,8 @@ package gcounter.maelstrom.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import gcounter.maelstrom.cluster.net.Message;
-import gcounter.maelstrom.cluster.net.Reply;
+import gcounter.services.message.Message;
+import gcounter.services.message.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

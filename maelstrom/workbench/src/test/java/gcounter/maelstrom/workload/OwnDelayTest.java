@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.check.LatencySummary;
-import gcounter.maelstrom.cluster.net.Reply;
 import gcounter.maelstrom.results.LatencyResult;
+import gcounter.services.message.Reply;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;

@@ -55,7 +55,7 @@ public final class PeerTotals {
 
     /** Whether each process of a sender only raises a field, except when it repeats a value, as a retry does. */
     private static boolean growsAtSender(Trace trace, String path, Packet sample) {
-        Map<Optional<Interruption>, NavigableSet<Long>> byProcess = new HashMap<>();
+        Map<Optional<Downtime>, NavigableSet<Long>> byProcess = new HashMap<>();
         for (Packet packet : trace.sentBy(sample.src())) {
             boolean isAlike = packet.dest().equals(sample.dest()) && packet.type().equals(sample.type());
             Long number = isAlike ? packet.numbers().get(path) : null;
@@ -70,7 +70,7 @@ public final class PeerTotals {
     }
 
     /** Identifies the process that sent a message by the kill before it. */
-    private static Optional<Interruption> process(Trace trace, Packet packet) {
+    private static Optional<Downtime> process(Trace trace, Packet packet) {
         return trace.lastKill(packet.src(), packet.sent());
     }
 

@@ -63,7 +63,7 @@ public final class StoreLog {
     private record Field(Key key, String path) {
     }
 
-    StoreLog(List<Packet> packets, ListMultimap<String, Call> adds) {
+    StoreLog(List<Packet> packets, ListMultimap<String, ClientCall> adds) {
         List<Change> changes = changes(packets);
         Map<String, List<Change>> byNode = changes.stream()
                 .collect(Collectors.groupingBy(change -> change.answer.dest()));
@@ -103,8 +103,8 @@ public final class StoreLog {
         return changes;
     }
 
-    private void pickCounterField(List<Change> changes, List<Call> adds) {
-        Set<Long> deltas = adds.stream().map(Call::value).collect(Collectors.toSet());
+    private void pickCounterField(List<Change> changes, List<ClientCall> adds) {
+        Set<Long> deltas = adds.stream().map(ClientCall::value).collect(Collectors.toSet());
         Map<Field, Set<Long>> matches = new LinkedHashMap<>();
         for (Change change : changes) {
             Map<String, Long> before = Fields.of(change.before);

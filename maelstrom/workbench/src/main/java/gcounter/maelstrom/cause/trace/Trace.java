@@ -5,13 +5,13 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import gcounter.maelstrom.cluster.fault.FaultKind;
-import gcounter.maelstrom.cluster.net.Names;
-import gcounter.maelstrom.report.lamport.TimedMessage;
 import gcounter.maelstrom.results.FaultResult;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.TimedMessage;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
+import gcounter.services.message.Names;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,10 +38,10 @@ public final class Trace {
     private final List<Packet> packets;
     private final ListMultimap<String, Packet> bySender = ArrayListMultimap.create();
     private final ListMultimap<String, Delivery> byReceiver = ArrayListMultimap.create();
-    private final List<Call> calls = new ArrayList<>();
-    private final ListMultimap<String, Call> adds = ArrayListMultimap.create();
-    private final ListMultimap<String, Call> reads = ArrayListMultimap.create();
-    private final List<Interruption> interruptions = new ArrayList<>();
+    private final List<ClientCall> calls = new ArrayList<>();
+    private final ListMultimap<String, ClientCall> adds = ArrayListMultimap.create();
+    private final ListMultimap<String, ClientCall> reads = ArrayListMultimap.create();
+    private final List<Downtime> interruptions = new ArrayList<>();
     private final Set<String> answeredTypes = new HashSet<>();
     private final boolean hasConcurrentClients;
     private long longestDelay;
@@ -66,7 +66,7 @@ public final class Trace {
         if (fault.fault() == FaultKind.KILL || fault.fault() == FaultKind.PAUSE) {
             long end = fault.end() == null ? Long.MAX_VALUE : micros(fault.end());
             for (String node : fault.target().nodes()) {
-                interruptions.add(new Interruption(fault.fault(), node, micros(fault.begin()), end));
+                interruptions.add(new Downtime(fault.fault(), node, micros(fault.begin()), end));
             }
         }
     }
@@ -121,7 +121,7 @@ public final class Trace {
         for (Packet packet : packets) {
             int row = calls.size();
             if (row < history.size() && packet.src().equals("c" + history.client(row))) {
-                Call call = call(row, packet);
+                ClientCall call = call(row, packet);
                 calls.add(call);
                 if (call.operation() == Operation.ADD) {
                     adds.put(call.node(), call);
@@ -133,16 +133,16 @@ public final class Trace {
     }
 
     /** Any operation of the history, even one beyond the journal. */
-    public Call call(int row) {
+    public ClientCall call(int row) {
         return row < calls.size() ? calls.get(row) : call(row, null);
     }
 
-    private Call call(int row, Packet request) {
+    private ClientCall call(int row, Packet request) {
         Outcome outcome = history.outcome(row);
         long begin = TimeUnit.NANOSECONDS.toMicros(history.invoked(row));
         long end = outcome == Outcome.OPEN ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.toMicros(history.completed(row));
-        return new Call(row, "c" + history.client(row), nodes.get(history.node(row)), history.operation(row), outcome,
-                history.value(row), begin, end, request);
+        return new ClientCall(row, "c" + history.client(row), nodes.get(history.node(row)), history.operation(row),
+                outcome, history.value(row), begin, end, request);
     }
 
     public History history() {
@@ -157,21 +157,21 @@ public final class Trace {
         return store;
     }
 
-    public List<Interruption> kills() {
-        return interruptions.stream().filter(Interruption::isKill).toList();
+    public List<Downtime> kills() {
+        return interruptions.stream().filter(Downtime::isKill).toList();
     }
 
     /** The last kill of a node before a time. */
-    public Optional<Interruption> lastKill(String node, long time) {
+    public Optional<Downtime> lastKill(String node, long time) {
         return interruptionsBefore(node, time).filter(kill -> kill.isKill() && kill.time() < time).findFirst();
     }
 
     /** The last kill or pause of a node that had begun at a time. */
-    public Optional<Interruption> lastInterruption(String node, long time) {
+    public Optional<Downtime> lastInterruption(String node, long time) {
         return interruptionsBefore(node, time).findFirst();
     }
 
-    private Stream<Interruption> interruptionsBefore(String node, long time) {
+    private Stream<Downtime> interruptionsBefore(String node, long time) {
         return Lists.reverse(interruptions).stream().filter(fault -> fault.node().equals(node) && fault.time() <= time);
     }
 
@@ -197,20 +197,20 @@ public final class Trace {
     }
 
     /** All operations of the history. */
-    public Stream<Call> allCalls() {
+    public Stream<ClientCall> allCalls() {
         return IntStream.range(0, history.size()).mapToObj(this::call);
     }
 
     /** The operations whose requests are in the journal. */
-    public List<Call> calls() {
+    public List<ClientCall> calls() {
         return calls;
     }
 
-    public List<Call> addsAt(String node) {
+    public List<ClientCall> addsAt(String node) {
         return adds.get(node);
     }
 
-    public List<Call> readsAt(String node) {
+    public List<ClientCall> readsAt(String node) {
         return reads.get(node);
     }
 
@@ -219,7 +219,7 @@ public final class Trace {
     }
 
     /** The messages that an operation's node sent to nodes and services between the request and its end. */
-    public List<Packet> sentDuring(Call call) {
+    public List<Packet> sentDuring(ClientCall call) {
         List<Packet> sent = sentBy(call.node());
         int first = -1 - Collections.binarySearch(sent, call.request(), Comparator.comparingLong(Packet::id));
         return sent.subList(first, sent.size()).stream()
@@ -236,21 +236,21 @@ public final class Trace {
     /** The sum of the adds that a node had acknowledged at a time. */
     public long acknowledgedSum(String node, long time) {
         return addsAt(node).stream().filter(add -> add.isAcknowledged() && add.end() <= time)
-                .mapToLong(Call::value).sum();
+                .mapToLong(ClientCall::value).sum();
     }
 
     /** The sum of the adds that a node had received at a time. */
     public long requestedSum(String node, long time) {
-        return addsAt(node).stream().filter(add -> add.begin() <= time).mapToLong(Call::value).sum();
+        return addsAt(node).stream().filter(add -> add.begin() <= time).mapToLong(ClientCall::value).sum();
     }
 
     /** The other operations that were open at the same node at the same time. */
-    public List<Call> concurrentWith(Call call) {
+    public List<ClientCall> concurrentWith(ClientCall call) {
         return calls.stream().filter(other -> other.node().equals(call.node()) && other.overlaps(call)).toList();
     }
 
     /** Whether another add with the same delta was open at the same node. Their messages look alike. */
-    public boolean hasTwin(Call add) {
+    public boolean hasTwin(ClientCall add) {
         return addsAt(add.node()).stream().anyMatch(other -> other.value() == add.value() && other.overlaps(add));
     }
 }

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cluster.net;
 
+import gcounter.services.message.Names;
 import java.util.Locale;
 
 /** The direction of a message, by the roles of its sender and its receiver. */

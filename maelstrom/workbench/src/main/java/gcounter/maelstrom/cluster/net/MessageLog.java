@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cluster.net;
 
+import gcounter.services.message.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

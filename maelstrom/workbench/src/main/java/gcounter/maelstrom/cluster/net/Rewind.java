@@ -1,6 +1,8 @@
 package gcounter.maelstrom.cluster.net;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.services.message.Message;
+import gcounter.services.message.Staleness;
 import java.util.stream.IntStream;
 
 /**

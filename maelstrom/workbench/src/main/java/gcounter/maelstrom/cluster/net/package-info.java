@@ -1,5 +1,4 @@
 /**
- * The simulated network: messages, their parser, latency, network faults, and the records of what was sent. Each reader
- * and writer thread has its own parser or buffer. Everything else runs on the conductor's thread.
+ * The simulated network: latency, network faults, and the records of what was sent. It runs on the conductor's thread.
  */
 package gcounter.maelstrom.cluster.net;

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.cluster.process;
 
-import gcounter.maelstrom.cluster.net.JsonBuffer;
+import gcounter.lab.program.CpuClock;
+import gcounter.services.message.JsonBuffer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

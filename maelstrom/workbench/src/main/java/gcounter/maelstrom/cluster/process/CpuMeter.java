@@ -2,7 +2,7 @@ package gcounter.maelstrom.cluster.process;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
-import gcounter.maelstrom.program.CpuQuota;
+import gcounter.lab.program.CpuQuota;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cluster.process;
 
-import gcounter.maelstrom.program.CpuQuota;
+import gcounter.lab.program.CpuQuota;
 import java.util.List;
 
 /**

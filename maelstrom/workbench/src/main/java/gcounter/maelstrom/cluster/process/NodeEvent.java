@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cluster.process;
 
-import gcounter.maelstrom.cluster.net.Message;
+import gcounter.services.message.Message;
 import java.util.List;
 
 /** An event that a node's threads report to the conductor. Immutable. */

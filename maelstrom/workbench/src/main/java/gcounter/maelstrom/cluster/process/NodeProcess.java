@@ -1,6 +1,7 @@
 package gcounter.maelstrom.cluster.process;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import gcounter.lab.program.CpuClock;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

@@ -1,6 +1,6 @@
 package gcounter.maelstrom.cluster.process;
 
-import gcounter.maelstrom.program.CpuQuota;
+import gcounter.lab.program.CpuQuota;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package gcounter.maelstrom.cluster.process;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import gcounter.maelstrom.cluster.net.JsonBuffer;
+import gcounter.services.message.JsonBuffer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.ArrayBlockingQueue;

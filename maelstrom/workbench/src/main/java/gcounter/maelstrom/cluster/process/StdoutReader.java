@@ -1,8 +1,8 @@
 package gcounter.maelstrom.cluster.process;
 
-import gcounter.maelstrom.cluster.net.MalformedMessageException;
-import gcounter.maelstrom.cluster.net.Message;
-import gcounter.maelstrom.cluster.net.MessageParser;
+import gcounter.services.message.MalformedMessageException;
+import gcounter.services.message.Message;
+import gcounter.services.message.MessageParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,9 @@
 package gcounter.maelstrom.report.lamport;
 
-import gcounter.maelstrom.cluster.net.Names;
-import gcounter.maelstrom.plot.Html;
-import gcounter.maelstrom.plot.Svg;
+import gcounter.lab.document.plot.Svg;
+import gcounter.lab.document.text.Html;
+import gcounter.maelstrom.store.TimedMessage;
+import gcounter.services.message.Names;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

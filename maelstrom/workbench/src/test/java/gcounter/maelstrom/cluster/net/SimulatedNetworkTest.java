@@ -2,6 +2,7 @@ package gcounter.maelstrom.cluster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.services.message.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

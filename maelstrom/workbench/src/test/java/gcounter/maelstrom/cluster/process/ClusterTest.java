@@ -2,7 +2,7 @@ package gcounter.maelstrom.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.maelstrom.Programs;
+import gcounter.testkit.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

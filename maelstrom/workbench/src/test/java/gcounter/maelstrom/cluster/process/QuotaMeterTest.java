@@ -3,7 +3,7 @@ package gcounter.maelstrom.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import gcounter.maelstrom.program.CpuQuota;
+import gcounter.lab.program.CpuQuota;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.maelstrom.check.Violation;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.TimedMessage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

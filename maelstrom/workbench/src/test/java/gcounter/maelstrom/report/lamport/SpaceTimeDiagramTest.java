@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.store.TimedMessage;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;

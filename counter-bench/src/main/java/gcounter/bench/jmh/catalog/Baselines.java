@@ -1,0 +1,50 @@
+package gcounter.bench.jmh.catalog;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The baselines with which a benchmark compares the product. Immutable.
+ *
+ * @param param   the parameter that selects a variant
+ * @param ours    the variant that the product uses
+ * @param subject what sentences call ours
+ * @param names   the baselines that ours should beat
+ * @param best    what the overview calls the best of those; empty if it shows each of them
+ */
+public record Baselines(String param, String ours, String subject, List<String> names, String best) {
+    static final Baselines PATHS =
+            new Baselines("path", "node", "the lock-free add path", List.of("lock", "synchronized"), "the best mutex");
+    static final Baselines NODES =
+            new Baselines("node", "counter", "the whole node", List.of("mutex", "locked", "cas_per_add"), "");
+    static final Baselines IDLE_STRATEGIES =
+            new Baselines("idle", "park", "the parked node", List.of("yield", "spin"), "one that yields or spins");
+    static final Baselines PARSERS =
+            new Baselines("parser", "shapes", "the parser for floods", List.of("scanner", "databind"), "");
+    static final Baselines NONE = new Baselines("", "", "", List.of(), "");
+
+    private static final Map<String, String> EXPLANATIONS = Map.of(
+            "mutex-node", "group commit under one lock",
+            "locked-node", "the same flusher with a locked hand-over",
+            "cas-per-add-node", "the usual solution, one CAS for each add",
+            "one-slot-node", "our node with --slots 1",
+            "commit-node", "the least that keeps the promise",
+            "floor-node", "answers from memory and stores nothing",
+            "adder+queue", "lock-free too, with an object for each add",
+            "scanner", "the node's general parser",
+            "databind", "Jackson Databind");
+
+    /** Returns the name of a variant in a picture. A whole node goes by the name of its launcher. */
+    public String nameOf(String variant) {
+        return equals(NODES) ? variant.replace('_', '-') + "-node" : variant;
+    }
+
+    /** Returns the heading over a picture's rows, with a few words on the baseline. */
+    public static String heading(String subject, String baseline) {
+        String heading = subject.replaceFirst("^the ", "The ") + " against " + baseline;
+        if (EXPLANATIONS.containsKey(baseline)) {
+            return heading + " (" + EXPLANATIONS.get(baseline) + ")";
+        }
+        return heading;
+    }
+}

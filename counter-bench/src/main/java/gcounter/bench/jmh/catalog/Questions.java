@@ -1,0 +1,73 @@
+package gcounter.bench.jmh.catalog;
+
+import gcounter.bench.jmh.catalog.Question.Cases;
+import java.util.List;
+import java.util.Map;
+
+/** The list of the report's questions. Stateless. */
+public final class Questions {
+    static final List<String> TAIL = List.of(Description.P50, Description.P99, "p99.9");
+    private static final List<String> SCORE = List.of(Description.SCORE);
+    private static final List<String> NODE_CPU = List.of(AuxCounter.NODE_CPU);
+
+    private static final Cases HANDLERS = Cases.named("{threads} handlers").headline(Map.of("threads", "4"));
+    private static final Cases FLOODS = Cases.named("{mix}, {cores} cores");
+    private static final Cases WINDOWS = Cases.named("{mix}, {window} in flight");
+
+    /** The throughput of the add path over the number of handlers. */
+    public static final Question ADD_PATH = new Question("add-path", "The contended add path", "%s",
+            Catalog.ADD_PATH, SCORE, "ops/us", HANDLERS.where("burst", "1").headline(Map.of()));
+    static final Question BURSTS = new Question("add-path-bursts", "The add path, with 64 adds in each operation",
+            "%s, bursts of 64", Catalog.ADD_PATH, SCORE, "ops/us", HANDLERS.where("burst", "64")
+                    .headline(Map.of("threads", "1"))
+                    .headline(Map.of("threads", "2"))
+                    .headline(Map.of("threads", "16")));
+    /** The rate of a whole node in a flood. */
+    public static final Question FLOOD = new Question("flood", "A flood through a whole node", "Rate in a flood: %s",
+            Catalog.FLOOD, SCORE, "ops/s", FLOODS.headline(Map.of("mix", "mixed", "cores", "all")).headline(Map.of()));
+    static final Question NODE = new Question("node", "Requests through a whole node", "Rate: %s",
+            Catalog.NODE, SCORE, "ops/s", WINDOWS.headline(Map.of("mix", "adds", "window", "4096"))
+                    .headline(Map.of("mix", "adds", "window", "64"))
+                    .headline(Map.of("mix", "mixed", "window", "4096")));
+    static final Question STORE = new Question("group-commit", "128 adds in flight, by the store's round trip",
+            "Rate: store at %s", Catalog.STORE, SCORE, "ops/s",
+            Cases.named("{storeMicros} µs").headline(Map.of("storeMicros", "1000")));
+    static final Question ARRIVAL = new Question("slow-store", "Independent clients and a slow store",
+            "Latency with a slow store, %s", Catalog.ARRIVAL, List.of(Description.P50, Description.P99), "", Cases.ONE);
+    static final Question COLD = cold("cold", "A cold node at 900 requests/s", "CPU while cold", AuxCounter.CPU);
+
+    /** The questions for which the overview shows every baseline. */
+    public static final List<Question> KEY = List.of(ADD_PATH, FLOOD, NODE, COLD);
+
+    /** All questions, in the order of the report. */
+    public static final List<Question> ALL = List.of(
+            ADD_PATH,
+            BURSTS,
+            FLOOD,
+            new Question("flood-cpu", "The node's CPU time in a flood", "CPU in a flood: %s",
+                    Catalog.FLOOD, NODE_CPU, "", FLOODS),
+            NODE,
+            new Question("node-cpu", "The node's CPU time for a request", "CPU: %s",
+                    Catalog.NODE, NODE_CPU, "", WINDOWS),
+            STORE,
+            ARRIVAL,
+            new Question("one-add", "One add at a time", "Latency of one add, %s",
+                    Catalog.ONE_ADD, TAIL, "us/op", Cases.ONE),
+            COLD,
+            cold("cold-started", "A cold node, including its start", "CPU while cold, with the start",
+                    AuxCounter.STARTED),
+            cold("cold-start", "From the start to init_ok", "CPU until init_ok", "start"),
+            cold("cold-latency", "Latency of a cold node", "Latency while cold, p50", Description.P50),
+            new Question("parser", "Parsing a request", "Time for a line",
+                    Catalog.PARSER, SCORE, "ns/op", Cases.ONE),
+            new Question("wake-up", "An add that finds the node idle", "Latency after a pause, %s",
+                    Catalog.WAKE_UP, TAIL, "us/op", Cases.ONE),
+            new Question("idle-cpu", "The cost of an idle node", "CPU while idle",
+                    Catalog.NAP, List.of(AuxCounter.CPU), "", Cases.ONE));
+
+    private Questions() {}
+
+    private static Question cold(String id, String heading, String label, String figure) {
+        return new Question(id, heading, label, Catalog.COLD, List.of(figure), "", Cases.ONE);
+    }
+}

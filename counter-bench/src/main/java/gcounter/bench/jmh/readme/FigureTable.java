@@ -1,0 +1,186 @@
+package gcounter.bench.jmh.readme;
+
+import gcounter.bench.jmh.catalog.PictureRow;
+import gcounter.bench.jmh.catalog.Questions;
+import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.report.ChartData;
+import gcounter.bench.jmh.report.Overview;
+import gcounter.bench.jmh.results.Environment;
+import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.results.Score;
+import gcounter.bench.jmh.results.ScoreGroup;
+import gcounter.bench.jmh.runner.Calibration;
+import gcounter.lab.comparison.Comparison;
+import gcounter.lab.document.DataTable;
+import gcounter.lab.document.text.Html;
+import gcounter.lab.report.RatioLabel;
+import gcounter.lab.stats.ForkValues;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The list of the tables that the READMEs quote. Each names the benchmarks it needs and turns them into Markdown. */
+public enum FigureTable {
+    /** A picture in place of a table. */
+    SPEED("gcounter.bench"),
+    ADD_PATH("AddPathBenchmark"),
+    QUESTIONS("gcounter.bench"),
+    WORKBENCH(WorkbenchRuns.TEST),
+    DAEMON(WorkbenchRuns.LOAD),
+    CALIBRATION(Calibration.NAME);
+
+    /** A pattern for the benchmarks that it needs. */
+    private final String benchmarks;
+
+    FigureTable(String benchmarks) {
+        this.benchmarks = benchmarks;
+    }
+
+    /** Its name in a README's marker, and for {@code --table}. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private boolean isIn(Results results) {
+        Pattern pattern = Pattern.compile(benchmarks);
+        return results.scores().stream().anyMatch(score -> pattern.matcher(score.key().benchmark()).find());
+    }
+
+    /** Returns whether these runs are meant for this table. Of the picture's benchmarks, the flood stands for all. */
+    public boolean isIn(List<Results> results) {
+        if (this == SPEED) {
+            return scores(results).stream().map(Score::key).anyMatch(FigureTable::isPicturedFlood);
+        }
+        return results.stream().anyMatch(this::isIn);
+    }
+
+    private static boolean isPicturedFlood(ResultKey key) {
+        return Questions.FLOOD.asks(key) && PictureRow.ALL.stream().anyMatch(row -> row.needs(key));
+    }
+
+    /** The JMH runs that measure it. More combinations would leave too little time for each comparison. */
+    public List<String> selections() {
+        return switch (this) {
+            case ADD_PATH -> List.of("AddPathBenchmark -p burst=1");
+            case SPEED -> List.of("StoreBenchmark -p storeMicros=1000 -p node=mutex,cas_per_add",
+                    "ArrivalBenchmark -p node=counter,one_slot", "FloodBenchmark -p cores=all -p mix=mixed",
+                    "AddPathBenchmark.handlers(1|4)$ -p path=node,lock,synchronized",
+                    "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex",
+                    "ColdBenchmark -p requests=3000 -p node=counter,mutex");
+            case QUESTIONS -> List.of("AddPathBenchmark -p burst=1",
+                    "AddPathBenchmark.handlers1$ -p burst=64",
+                    "AddPathBenchmark.handlers(2|4|16)$ -p burst=64 -p path=node,lock,synchronized",
+                    "FloodBenchmark -p cores=all", "FloodBenchmark -p cores=one -p mix=mixed", "ArrivalBenchmark",
+                    "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex,locked",
+                    "StoreBenchmark -p storeMicros=1000", "OneAddBenchmark -p node=counter,mutex,floor",
+                    "ColdBenchmark -p requests=3000", "ParserBenchmark", "IdleBenchmark");
+            case WORKBENCH, DAEMON, CALIBRATION -> List.of();
+        };
+    }
+
+    /** All scores of the runs that have its benchmarks. */
+    List<Score> scores(List<Results> results) {
+        return results.stream().filter(this::isIn).flatMap(run -> run.scores().stream()).toList();
+    }
+
+    /**
+     * The table, followed by the date, command and machine of its runs.
+     *
+     * @param plots the directory of the pictures, relative to the README
+     * @throws IOException if a figure is missing; says which
+     */
+    String markdown(List<Results> results, Path plots) throws IOException {
+        List<Score> scores = scores(results);
+        String table = switch (this) {
+            case SPEED -> picture(scores, plots);
+            case ADD_PATH -> table(ranges(new ChartData(Questions.ADD_PATH, ScoreGroup.of(scores))));
+            case QUESTIONS -> table(headlines(ChartData.of(scores)));
+            case WORKBENCH -> table(WorkbenchRuns.testRows(scores));
+            case DAEMON -> table(WorkbenchRuns.daemonRows(scores));
+            case CALIBRATION -> table(Calibration.rows(scores));
+        };
+        return table + (table.contains("†") ? "\n" + ForkValues.FOOTNOTE + "\n" : "") + results.stream()
+                .filter(this::isIn).map(run -> "\n" + origin(run.environment()) + "\n").collect(Collectors.joining());
+    }
+
+    /** @param lines the headings, and then the rows; an empty cell is a missing figure */
+    private String table(List<List<String>> lines) throws IOException {
+        List<String> head = lines.get(0);
+        List<List<String>> rows = lines.subList(1, lines.size());
+        if (rows.isEmpty()) {
+            throw new IOException("there are no figures for the table " + this + " in these results");
+        }
+        for (List<String> row : rows) {
+            if (row.contains("")) {
+                throw missing(row.get(0) + ", " + head.get(row.indexOf("")));
+            }
+        }
+        return new DataTable(row(head.get(0), head.stream().skip(1).map(name -> "#" + name)), rows).markdown();
+    }
+
+    private static String picture(List<Score> scores, Path plots) throws IOException {
+        return Html.of("""
+                <picture>
+                <source media="(max-width: 700px)" srcset="%1$s-narrow.svg">
+                <img src="%1$s.svg" alt="%2$s">
+                </picture>
+
+                %3$s
+                """, plots.resolve(Overview.ID), SpeedPicture.alternativeText(scores), Overview.CAPTION).text();
+    }
+
+    IOException missing(String figure) {
+        return new IOException("the table " + this + " lacks a figure: " + figure
+                + "; measure it with 'bench readme --table " + this + "'");
+    }
+
+    private static List<List<String>> ranges(ChartData chart) {
+        List<List<String>> rows = new ArrayList<>(List.of(row("adds/µs", chart.cases().stream())));
+        chart.variants().forEach(variant -> rows.add(row(variant,
+                chart.cases().stream().map(name -> Objects.toString(chart.forks(variant, name), "")))));
+        return rows;
+    }
+
+    private static List<List<String>> headlines(List<ChartData> charts) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("question", "ours is", "against", "ours", "theirs", "unit"));
+        for (ChartData chart : charts) {
+            Optional<Comparison> best = chart.againstBest(chart.headline());
+            if (best.isPresent() && best.get().variant().name().equals(chart.question().baselines().ours())) {
+                rows.add(headlineRow(chart, best.get()));
+            }
+        }
+        return rows;
+    }
+
+    private static List<String> headlineRow(ChartData chart, Comparison comparison) {
+        String question = chart.question().heading();
+        if (!chart.headline().isEmpty()) {
+            question += ": " + chart.headline();
+        }
+        return row(question, Stream.of(RatioLabel.of(comparison), "`" + comparison.reference().name() + "`",
+                comparison.variant().values(), comparison.reference().values(), chart.unit()));
+    }
+
+    private static List<String> row(String first, Stream<?> others) {
+        return Stream.concat(Stream.of(first), others.map(Object::toString)).toList();
+    }
+
+    private static String origin(Environment run) {
+        if (run == null) {
+            return "Nobody has noted when and where this was measured.";
+        }
+        String flags = run.flags().isEmpty() ? "" : ", `" + String.join(" ", run.flags()) + "`";
+        return ("Measured on " + run.date().replaceFirst("T.*", "") + " by `counter-bench/" + run.command()
+                + "` at commit " + run.commit() + ": " + run.machine() + flags + ". "
+                + String.join(" ", run.disturbances())).strip();
+    }
+}

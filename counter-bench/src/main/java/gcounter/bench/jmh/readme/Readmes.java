@@ -1,0 +1,101 @@
+package gcounter.bench.jmh.readme;
+
+import gcounter.bench.jmh.report.Overview;
+import gcounter.bench.jmh.results.Results;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Rewrites the tables of figures in the repository's Markdown files. Each table stands between the lines
+ * {@code <!-- figures: NAME -->} and {@code <!-- end -->}. Main thread.
+ */
+public final class Readmes {
+    /** The directory of the committed results. */
+    public static final String RESULTS = "counter-bench/results";
+
+    private static final int DEPTH = 4;
+    /** These directories may hold copies of the pages. */
+    private static final Pattern NOT_SOURCES = Pattern.compile("(^|/)(target|store|\\.[^/]+)/");
+    private static final Pattern FIGURES =
+            Pattern.compile("(?ms)^<!-- figures: (\\S+) -->$(.*?)(^<!-- end -->$|^<!-- figures: |\\z)");
+
+    private final Path plots;
+    private final Map<Path, List<FigureTable>> quoted = new TreeMap<>();
+
+    /** Finds and checks the markers, so that a mistake shows before anything is measured. */
+    public Readmes(Path home) throws IOException {
+        plots = home.toAbsolutePath().resolve(RESULTS).resolve("plots");
+        if (!Files.exists(home.resolve("README.md"))) {
+            return; // not a repository: a jar that was copied elsewhere must not rewrite the files around it
+        }
+        try (Stream<Path> files = Files.find(home, DEPTH, (file, attributes) -> isPage(home.relativize(file)))) {
+            for (Path file : files.toList()) {
+                for (MatchResult marker : FIGURES.matcher(Files.readString(file)).results().toList()) {
+                    if (!marker.group(3).contains("end")) {
+                        throw new IOException(file + ": the figures \"" + marker.group(1)
+                                + "\" have no end: put a line <!-- end --> behind their table");
+                    }
+                    quoted.computeIfAbsent(file, unseen -> new ArrayList<>())
+                            .add(table(marker.group(1), file + " has figures called"));
+                }
+            }
+        }
+    }
+
+    private static boolean isPage(Path relative) {
+        return relative.toString().endsWith(".md") && !NOT_SOURCES.matcher(relative.toString()).find();
+    }
+
+    private static FigureTable table(String name, String source) throws IOException {
+        List<FigureTable> all = List.of(FigureTable.values());
+        return all.stream().filter(table -> table.toString().equals(name)).findFirst()
+                .orElseThrow(() -> new IOException(source + " \"" + name + "\", which is none of " + all));
+    }
+
+    /** The tables with these names, or all that a README quotes if there are no names. */
+    public List<FigureTable> tables(List<String> names) throws IOException {
+        List<FigureTable> all = quoted.values().stream().flatMap(List::stream).distinct().toList();
+        for (String name : names) {
+            if (!all.contains(table(name, "--table is"))) {
+                throw new IOException("no README has a line <!-- figures: " + name + " --> to put the table behind");
+            }
+        }
+        if (all.isEmpty()) {
+            throw new IOException("no README has a line <!-- figures: NAME --> to put a table behind");
+        }
+        return all.stream().filter(table -> names.isEmpty() || names.contains(table.toString())).toList();
+    }
+
+    /** Rewrites these tables, and prints the files that changed. Changes nothing if a figure is missing. */
+    public void draw(List<FigureTable> tables, List<Results> results, PrintStream out) throws IOException {
+        Map<Path, String> texts = new TreeMap<>();
+        for (Path file : quoted.keySet()) {
+            String text = Files.readString(file);
+            for (FigureTable table : tables) {
+                String drawn = "<!-- figures: " + table + " -->\n"
+                        + table.markdown(results, file.toAbsolutePath().getParent().relativize(plots)) + "<!-- end -->";
+                text = FIGURES.matcher(text).replaceAll(marker ->
+                        marker.group(1).equals(table.toString()) ? Matcher.quoteReplacement(drawn) : "$0");
+            }
+            texts.put(file, text);
+        }
+        if (tables.contains(FigureTable.SPEED)) {
+            Overview.write(SpeedPicture.of(FigureTable.SPEED.scores(results)), plots);
+        }
+        for (Map.Entry<Path, String> text : texts.entrySet()) {
+            if (!text.getValue().equals(Files.readString(text.getKey()))) {
+                out.println("Drawn anew: " + Files.writeString(text.getKey(), text.getValue()));
+            }
+        }
+    }
+}

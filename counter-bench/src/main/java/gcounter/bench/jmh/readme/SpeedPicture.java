@@ -1,0 +1,51 @@
+package gcounter.bench.jmh.readme;
+
+import gcounter.bench.jmh.catalog.PictureRow;
+import gcounter.bench.jmh.report.ChartData;
+import gcounter.bench.jmh.report.Overview;
+import gcounter.bench.jmh.results.Score;
+import gcounter.bench.jmh.results.ScoreGroup;
+import gcounter.lab.document.plot.DotPlot;
+import gcounter.lab.document.plot.Drawing;
+import gcounter.lab.report.RatioLabel;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Draws the README's picture: one ratio for each {@link PictureRow}, whether it is a win or a loss. Stateless. */
+final class SpeedPicture {
+    private SpeedPicture() {}
+
+    /** @throws IOException if a row was not measured */
+    static Drawing of(List<Score> scores) throws IOException {
+        DotPlot plot = Overview.emptyPlot();
+        for (PictureRow row : PictureRow.ALL) {
+            plot.add(row.step().heading(), ratio(row, scores).row(row.label()));
+        }
+        return plot;
+    }
+
+    /** Returns the same figures in words, for readers who can't see the picture. */
+    static String alternativeText(List<Score> scores) throws IOException {
+        List<String> sentences = new ArrayList<>();
+        for (PictureRow row : PictureRow.ALL) {
+            String heading = row.step().heading() + ".";
+            if (!sentences.contains(heading)) {
+                sentences.add(heading);
+            }
+            sentences.add(row.label() + ": " + ratio(row, scores) + ".");
+        }
+        return String.join(" ", sentences);
+    }
+
+    private static RatioLabel ratio(PictureRow row, List<Score> scores) throws IOException {
+        List<Score> sides = scores.stream().filter(score -> row.needs(score.key())).toList();
+        ChartData chart = new ChartData(row.question(), ScoreGroup.of(sides));
+        PictureRow.Step step = row.step();
+        if (chart.variants().size() <= step.rivals().size()) {
+            throw FigureTable.SPEED.missing(row.label() + ", " + step.subject() + " against "
+                    + String.join(" and ", step.rivals()));
+        }
+        return RatioLabel.of(chart.againstBest(step.subject(), step.rivals(), chart.headline()).orElseThrow());
+    }
+}

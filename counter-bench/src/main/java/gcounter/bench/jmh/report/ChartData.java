@@ -1,0 +1,199 @@
+package gcounter.bench.jmh.report;
+
+import gcounter.bench.jmh.catalog.Question;
+import gcounter.bench.jmh.catalog.Questions;
+import gcounter.bench.jmh.results.Figure;
+import gcounter.bench.jmh.results.Labels;
+import gcounter.bench.jmh.results.Score;
+import gcounter.bench.jmh.results.ScoreGroup;
+import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Phase;
+import gcounter.lab.comparison.Quantity;
+import gcounter.lab.stats.ForkValues;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The data that answers one {@link Question}: a score for each variant and case. Immutable. */
+public final class ChartData {
+    private static final Pattern NUMBERED = Pattern.compile("\\d{1,18} .*");
+    private static final double CLOSE = 1.25;
+
+    private final Question question;
+    /** By case. */
+    private final Map<String, ScoreGroup> cells = new LinkedHashMap<>();
+    private final List<Score> scores = new ArrayList<>();
+    /** As JMH spells it. */
+    private String unit;
+
+    /** Takes the groups that belong to the question: the first one for each case. */
+    public ChartData(Question question, List<ScoreGroup> groups) {
+        this.question = question;
+        this.unit = question.unit();
+        for (ScoreGroup group : groups) {
+            if (hasBaselines(group) && question.asks(group.key())) {
+                question.figures().forEach(figure -> add(group, figure));
+            }
+        }
+    }
+
+    /** The data of all questions that these scores answer. */
+    public static List<ChartData> of(List<Score> scores) {
+        List<ScoreGroup> groups = ScoreGroup.of(scores).stream().filter(ChartData::hasBaselines).toList();
+        Labels labels = new Labels(scores);
+        List<ChartData> charts = new ArrayList<>();
+        Questions.ALL.forEach(question -> charts.add(new ChartData(question, groups)));
+        for (ScoreGroup group : groups) {
+            Score first = group.first();
+            for (String figure : first.judged()) {
+                if (charts.stream().noneMatch(chart -> chart.shows(first, figure))) {
+                    charts.add(new ChartData(Question.about(group.key(), figure, labels.of(group)), List.of(group)));
+                }
+            }
+        }
+        return charts.stream().filter(chart -> !chart.scores.isEmpty()).toList();
+    }
+
+    private static boolean hasBaselines(ScoreGroup group) {
+        return !group.param().isEmpty() && group.param().equals(group.key().description().baselines().param());
+    }
+
+    private void add(ScoreGroup group, String figure) {
+        if (unit.isEmpty()) {
+            unit = group.first().figure(figure).unit();
+        }
+        List<Score> measured = group.scores().stream().filter(one -> one.valuesIn(figure, unit).forks() > 0).toList();
+        String caseName = question.caseOf(group.key(), figure);
+        if (!measured.isEmpty() && !cells.containsKey(caseName)) {
+            cells.put(caseName, new ScoreGroup(group.param(), measured, false));
+            scores.addAll(measured);
+        }
+    }
+
+    public Question question() {
+        return question;
+    }
+
+    List<Score> scores() {
+        return scores;
+    }
+
+    boolean shows(Score score, String figure) {
+        return question.figures().contains(figure) && scores.contains(score);
+    }
+
+    /** The measured variants: ours, its usual baselines, and then the rest. */
+    public List<String> variants() {
+        List<String> measured = scores.stream().map(this::variantOf).toList();
+        List<String> ours = scores.stream().filter(score -> score.key().isProduct()).map(this::variantOf).toList();
+        return Stream.of(ours, question.baselines().names(), measured)
+                .flatMap(List::stream).distinct().filter(measured::contains).toList();
+    }
+
+    private String variantOf(Score score) {
+        return score.key().nameAlong(question.baselines().param());
+    }
+
+    /** The variant that is compared with the others: ours, or the first one in a run without ours. */
+    String subject() {
+        return variants().get(0);
+    }
+
+    /** The measured cases. Numbered ones are sorted, because JMH runs 16 handlers before 2. */
+    public List<String> cases() {
+        return !isNumbered() ? List.copyOf(cells.keySet()) : cells.keySet().stream()
+                .sorted(Comparator.comparingLong(name -> Long.parseLong(name.replaceFirst(" .*", "")))).toList();
+    }
+
+    private boolean isNumbered() {
+        return cells.keySet().stream().allMatch(NUMBERED.asMatchPredicate());
+    }
+
+    /** Whether the cases are steps on a scale, which a line can connect. */
+    boolean hasSteps() {
+        return cells.size() > 1 && (isNumbered() || question.figures().size() > 1);
+    }
+
+    /** The most important of the measured cases, preferably one with several variants. */
+    public String headline() {
+        List<String> ranked = new ArrayList<>();
+        for (Map<String, String> params : question.cases().headlines()) {
+            cases().stream().filter(name -> cells.get(name).key().has(params)).forEach(ranked::add);
+        }
+        ranked.addAll(cases());
+        return ranked.stream().filter(name -> !comparisons(name).isEmpty()).findFirst().orElse(ranked.get(0));
+    }
+
+    /** Null if this was not measured. */
+    Score score(String variant, String caseName) {
+        return cells.get(caseName).scores().stream().filter(one -> variantOf(one).equals(variant)).findFirst()
+                .orElse(null);
+    }
+
+    /** Null if this was not measured. */
+    public ForkValues forks(String variant, String caseName) {
+        Score score = score(variant, caseName);
+        return score == null ? null : score.valuesIn(figure(caseName), unit);
+    }
+
+    private String figure(String caseName) {
+        return question.figures().size() > 1 ? caseName : question.figures().get(0);
+    }
+
+    public String unit() {
+        return Figure.unitText(unit);
+    }
+
+    Quantity quantity(String caseName) {
+        return scores.get(0).quantity(figure(caseName));
+    }
+
+    /** The subject against each other variant that was measured in a case. */
+    List<Comparison> comparisons(String caseName) {
+        return comparisons(subject(), caseName);
+    }
+
+    private List<Comparison> comparisons(String subject, String caseName) {
+        ForkValues own = forks(subject, caseName);
+        List<Comparison> comparisons = new ArrayList<>();
+        for (String other : variants()) {
+            ForkValues theirs = forks(other, caseName);
+            if (own != null && theirs != null && !other.equals(subject)) {
+                comparisons.add(new Comparison(quantity(caseName), Phase.UNNAMED, new Comparison.Side(subject, own),
+                        new Comparison.Side(other, theirs)));
+            }
+        }
+        return comparisons;
+    }
+
+    /** The subject against the best of its usual baselines, or of any others if the run has none of those. */
+    public Optional<Comparison> againstBest(String caseName) {
+        return againstBest(subject(), question.baselines().names(), caseName)
+                .or(() -> againstBest(subject(), variants(), caseName));
+    }
+
+    /**
+     * One variant against the best of these rivals; empty if none was measured. Ratios decide which is best. Means
+     * would mislead, because the variants have run in different numbers of rounds.
+     */
+    public Optional<Comparison> againstBest(String subject, List<String> rivals, String caseName) {
+        List<Comparison> ranked = comparisons(subject, caseName).stream()
+                .filter(pair -> rivals.contains(pair.reference().name()))
+                .sorted(Comparator.comparingDouble(pair -> pair.gain().value())).toList();
+        if (ranked.isEmpty()) {
+            return Optional.empty();
+        }
+        Comparison best = ranked.get(0);
+        // A close runner-up may really be the best, so a win has to hold against it too.
+        Optional<Comparison> closeRunnerUp = ranked.stream()
+                .filter(pair -> pair.gain().value() <= CLOSE * best.gain().value())
+                .filter(pair -> !pair.verdict().isWin())
+                .findFirst();
+        return Optional.of(closeRunnerUp.orElse(best));
+    }
+}

@@ -1,0 +1,141 @@
+package gcounter.bench.jmh.report;
+
+import gcounter.bench.jmh.catalog.Baselines;
+import gcounter.bench.jmh.catalog.Question;
+import gcounter.bench.jmh.catalog.Questions;
+import gcounter.lab.comparison.Comparison;
+import gcounter.lab.document.plot.DotPlot;
+import gcounter.lab.document.plot.Drawing;
+import gcounter.lab.report.RatioLabel;
+import gcounter.lab.stats.RatioVerdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The first screen of a report: the main ratios of a run, grouped by baseline. It shows every case against the closest
+ * baseline. Against the others, it shows the key figures, and each loss to one that ours should beat.
+ */
+public final class Overview {
+    /** The file name of the plot. */
+    public static final String ID = "overview";
+    public static final String TITLE = "How fast the counter is";
+    public static final String CAPTION = RatioLabel.CAPTION + " Arrows are off scale.";
+
+    /** A larger factor would squeeze the close comparisons together. */
+    private static final double LIMIT = 6;
+    private static final int SENTENCES = 2;
+
+    private final Map<Heading, List<Line>> groups = new LinkedHashMap<>();
+
+    private record Heading(String subject, String baseline) {
+        @Override
+        public String toString() {
+            return Baselines.heading(subject, baseline);
+        }
+    }
+
+    private record Line(String label, RatioLabel ratio, boolean isKey) {
+        String words() {
+            return ratio.words() + " (" + label + ")";
+        }
+    }
+
+    public Overview(List<ChartData> charts) {
+        for (ChartData chart : charts) {
+            (chart.question().figures().size() > 1 ? List.of(chart.headline()) : chart.cases())
+                    .forEach(caseName -> chart.comparisons(caseName).forEach(pair -> add(chart, caseName, pair)));
+        }
+        List<Heading> closest = closest();
+        groups.forEach((heading, lines) -> {
+            if (!closest.contains(heading) && lines.stream().anyMatch(Line::isKey)) {
+                lines.removeIf(line -> !line.isKey);
+            }
+        });
+    }
+
+    private void add(ChartData chart, String caseName, Comparison pair) {
+        Question question = chart.question();
+        Baselines baselines = question.baselines();
+        String rival = pair.reference().name();
+        boolean isOurs = pair.variant().name().equals(baselines.ours());
+        boolean isUsual = baselines.names().contains(rival);
+        boolean isMerged = isUsual && isOurs && !baselines.best().isEmpty()
+                && chart.variants().containsAll(baselines.names());
+        if (isMerged && !chart.againstBest(caseName).orElseThrow().reference().name().equals(rival)) {
+            return;
+        }
+        boolean isKey = (caseName.equals(chart.headline()) && Questions.KEY.contains(question))
+                || (isUsual && pair.verdict().isLoss());
+        String subject = isOurs ? baselines.subject() : pair.variant().name();
+        Heading heading = new Heading(subject, isMerged ? baselines.best() : name(baselines, rival));
+        groups.computeIfAbsent(heading, unseen -> new ArrayList<>())
+                .add(new Line(question.label(caseName), RatioLabel.of(pair), isKey));
+    }
+
+    /** Our node with options goes by these. */
+    private static String name(Baselines baselines, String rival) {
+        return rival.startsWith(baselines.ours() + " ") ? rival : baselines.nameOf(rival);
+    }
+
+    /** The first group of each subject. */
+    private List<Heading> closest() {
+        Map<String, Heading> first = new LinkedHashMap<>();
+        groups.keySet().forEach(heading -> first.putIfAbsent(heading.subject, heading));
+        return List.copyOf(first.values());
+    }
+
+    public boolean isEmpty() {
+        return groups.isEmpty();
+    }
+
+    /** Names the best and the worst case against the closest baselines. */
+    public List<String> sentences() {
+        return closest().stream().limit(SENTENCES).map(heading -> "Compared with " + heading.baseline + ", "
+                + heading.subject + " is " + span(groups.get(heading)) + ".").toList();
+    }
+
+    private static String span(List<Line> lines) {
+        if (lines.size() == 1) {
+            return lines.get(0).ratio.toString().replace("can't tell", "undecided");
+        }
+        List<Line> decided = lines.stream().filter(line -> line.ratio.verdict() != RatioVerdict.UNDECIDED)
+                .sorted(Comparator.comparingDouble(line -> line.ratio.gain().value())).toList();
+        if (decided.isEmpty()) {
+            return "undecided in every case";
+        }
+        Line worst = decided.get(0);
+        Line best = decided.get(decided.size() - 1);
+        String doubt = decided.size() < lines.size() ? ". Other cases are undecided" : "";
+        if (decided.size() == 1) {
+            return best.words() + doubt;
+        }
+        if (worst.ratio.words().equals(best.ratio.words())) {
+            return best.ratio.words() + doubt;
+        }
+        return "between " + worst.words() + " and " + best.words() + doubt;
+    }
+
+    public static DotPlot emptyPlot() {
+        return DotPlot.ofRatios(TITLE, LIMIT);
+    }
+
+    public Drawing plot() {
+        DotPlot plot = emptyPlot();
+        groups.forEach((heading, lines) ->
+                lines.forEach(line -> plot.add(heading.toString(), line.ratio.row(line.label))));
+        return plot;
+    }
+
+    /** Writes an overview for wide and for narrow screens. */
+    public static void write(Drawing plot, Path directory) throws IOException {
+        Files.createDirectories(directory);
+        Files.writeString(directory.resolve(ID + ".svg"), plot.svg(Drawing.Screen.WIDE).text());
+        Files.writeString(directory.resolve(ID + "-narrow.svg"), plot.svg(Drawing.Screen.NARROW).text());
+    }
+}

@@ -1,0 +1,121 @@
+package gcounter.bench.jmh.report;
+
+import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.results.Score;
+import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Quantity;
+import gcounter.lab.document.DataTable;
+import gcounter.lab.document.plot.DotPlot;
+import gcounter.lab.document.plot.Drawing;
+import gcounter.lab.document.plot.LinePlot;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.report.RatioLabel;
+import gcounter.lab.stats.ForkValues;
+import gcounter.lab.stats.Samples;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Presents the answer to one question as a sentence, a plot, a table and the command that measures it again. */
+record QuestionSection(ChartData data) {
+    /** The heading over {@link #sharedMeans}. */
+    static final String SHARED_MEANS = "#means in shared rounds";
+
+    private static final List<String> COLORS = List.of("blue", "orange", "purple", "teal", "ochre", "slate");
+
+    String sentence() {
+        String headline = data.headline();
+        boolean needsCase = !headline.isEmpty() && data.question().figures().size() == 1;
+        return data.againstBest(headline).map(pair -> (needsCase ? headline + " – " : "") + pair.sentence())
+                .orElse("There is nothing to compare " + data.subject() + " with in these results.");
+    }
+
+    Drawing plot() {
+        Quantity quantity = data.quantity(data.headline());
+        String title = (data.question().figures().size() > 1 ? "latency" : quantity.name()) + " in " + data.unit()
+                + (quantity.moreIsBetter() ? ", more is better" : ", less is better");
+        return data.hasSteps() ? lines(title) : dots(title);
+    }
+
+    private Drawing lines(String title) {
+        LinePlot plot = new LinePlot(title, data.cases());
+        for (String variant : data.variants()) {
+            plot.add(variant, color(variant), data.cases().stream().map(name -> data.forks(variant, name))
+                    .map(forks -> forks == null ? List.<Double>of() : forks.points()).toList());
+        }
+        return plot;
+    }
+
+    private Drawing dots(String title) {
+        DotPlot plot = DotPlot.ofValues(title);
+        forEachCell((variant, caseName) -> plot.add(data.cases().size() > 1 ? caseName : "",
+                row(data.forks(variant, caseName), variant, color(variant))));
+        return plot;
+    }
+
+    /** The forks as points around their mean. */
+    static DotPlot.Row row(ForkValues forks, String label, String color) {
+        double mean = forks.mean();
+        return new DotPlot.Row(label, color, Double.NaN, mean, Double.NaN, forks.points(), Numbers.brief(mean), "");
+    }
+
+    /** A usual baseline keeps its colour in every plot, whichever others were measured. */
+    private String color(String variant) {
+        List<String> order = Stream.of(List.of(data.subject()), data.question().baselines().names(), data.variants())
+                .flatMap(List::stream).distinct().toList();
+        return COLORS.get(order.indexOf(variant) % COLORS.size());
+    }
+
+    DataTable table() {
+        List<List<?>> rows = new ArrayList<>();
+        forEachCell((variant, caseName) -> {
+            ForkValues forks = data.forks(variant, caseName);
+            Optional<Comparison> comparison = data.comparisons(caseName).stream()
+                    .filter(pair -> pair.reference().name().equals(variant)).findFirst();
+            Object verdict = comparison.<Object>map(pair -> RatioLabel.of(pair).cell()).orElse("");
+            rows.add(List.of(caseName, variant, verdict, Numbers.format(forks.mean()), forks, forks.forks(),
+                    data.score(variant, caseName).allocation(),
+                    comparison.map(QuestionSection::sharedMeans).orElse("")));
+        });
+        return new DataTable(List.of("case", "variant", "against it, " + data.subject() + " is",
+                "#mean " + data.unit(), "#range", "#forks", "#bytes/op", SHARED_MEANS), rows).withoutEmptyColumns();
+    }
+
+    /** Returns the means behind a verdict, if a side has further forks. The machine may have drifted during those. */
+    static String sharedMeans(Comparison comparison) {
+        Samples shared = comparison.samples();
+        boolean areAllShared = shared.variant().forks() == comparison.variant().values().forks()
+                && shared.reference().forks() == comparison.reference().values().forks();
+        return areAllShared ? ""
+                : Numbers.brief(shared.variant().mean()) + " against " + Numbers.brief(shared.reference().mean());
+    }
+
+    private void forEachCell(BiConsumer<String, String> action) {
+        for (String caseName : data.cases()) {
+            data.variants().stream().filter(variant -> data.score(variant, caseName) != null)
+                    .forEach(variant -> action.accept(variant, caseName));
+        }
+    }
+
+    /** The arguments of {@code bench} that select these benchmarks and parameters. */
+    List<String> arguments() {
+        List<String> names = data.scores().stream().map(score -> score.key().name()).distinct().toList();
+        List<String> arguments = new ArrayList<>(List.of("run", names.size() > 1 ? data.question().benchmark().name()
+                : names.get(0).replaceFirst("1$", "1\\$"))); // handlers1 would also match handlers16
+        List<String> params = data.scores().stream().flatMap(score -> score.key().params().keySet().stream())
+                .distinct().toList();
+        for (String param : params) {
+            Stream<Score> having = data.scores().stream()
+                    .filter(score -> !param.equals(ResultKey.OPTIONS) || !score.key().isBaselineNode());
+            arguments.addAll(List.of("-p", having.map(score -> score.param(param)).distinct()
+                    .collect(Collectors.joining(",", param + "=", ""))));
+        }
+        if (data.question().cases().only().containsKey("mode")) {
+            arguments.addAll(List.of("-bm", data.question().cases().only().get("mode")));
+        }
+        return arguments;
+    }
+}

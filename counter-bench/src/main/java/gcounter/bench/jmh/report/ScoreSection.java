@@ -1,0 +1,131 @@
+package gcounter.bench.jmh.report;
+
+import gcounter.bench.jmh.results.Figure;
+import gcounter.bench.jmh.results.Labels;
+import gcounter.bench.jmh.results.Score;
+import gcounter.bench.jmh.results.ScoreGroup;
+import gcounter.lab.comparison.Quantity;
+import gcounter.lab.document.DataTable;
+import gcounter.lab.document.plot.DotPlot;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.report.Block;
+import gcounter.lab.stats.ForkValues;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Presents the figures that no comparison shows: those of other people's benchmarks, and the rest of ours. */
+final class ScoreSection {
+    static final String CAPTION = "A score covers all iterations of all forks. Its error is half of a confidence"
+            + " interval: JMH writes 99.9 % over the iterations, and bench 95 % over the forks. The range is that of"
+            + " the forks.";
+
+    private final Labels labels;
+    private final List<Row> rows = new ArrayList<>();
+    private final Set<String> onlyNamed = new TreeSet<>();
+
+    private record Row(Score score, String name) {
+        Figure figure() {
+            return score.figure(name);
+        }
+
+        boolean isMain() {
+            return name.equals(score.decisive());
+        }
+    }
+
+    /** For our benchmarks, it only names the figures that JMH and profilers add. */
+    ScoreSection(List<ScoreGroup> groups, List<ChartData> charts, Labels labels) {
+        this.labels = labels;
+        for (ScoreGroup group : groups) {
+            for (Score score : group.scores()) {
+                for (String figure : remainingFigures(group, score, charts)) {
+                    boolean isKnown = figure.equals(score.decisive()) || score.described().contains(figure);
+                    if (isKnown || score.key().description().isForeign()) {
+                        rows.add(new Row(score, figure));
+                    } else {
+                        onlyNamed.add(figure);
+                    }
+                }
+            }
+        }
+    }
+
+    private static Set<String> remainingFigures(ScoreGroup group, Score score, List<ChartData> charts) {
+        Set<String> figures = new LinkedHashSet<>(score.judged());
+        figures.addAll(score.figures().keySet());
+        figures.removeIf(figure -> charts.stream().anyMatch(chart -> chart.shows(score, figure)));
+        if (group.hasVariants()) {
+            score.compared().forEach(figures::remove);
+        }
+        if (!score.allocation().isEmpty()) {
+            figures.remove(Score.ALLOCATION);
+        }
+        return figures;
+    }
+
+    boolean hasRows() {
+        return !rows.isEmpty();
+    }
+
+    Set<String> onlyNamed() {
+        return onlyNamed;
+    }
+
+    /** Returns a plot of the forks for each class of benchmarks and unit, with the main figure of each score. */
+    Collection<DotPlot> plots() {
+        Map<String, DotPlot> plots = new LinkedHashMap<>();
+        for (Row row : rows) {
+            if (row.isMain() && row.figure().forks().forks() > 0) {
+                String label = labels.of(row.score);
+                String owner = label.substring(0, Math.max(0, label.split(" ", 2)[0].lastIndexOf('.')));
+                Quantity quantity = row.score.quantity(row.name);
+                String title = owner + ": " + quantity.name() + " in " + row.figure().unitText()
+                        + (quantity.moreIsBetter() ? ", more is better" : ", less is better");
+                String shortLabel = owner.isEmpty() ? label : label.substring(owner.length() + 1);
+                plots.computeIfAbsent(title, DotPlot::ofValues)
+                        .add("", QuestionSection.row(row.figure().forks(), shortLabel, "blue"));
+            }
+        }
+        return plots.values();
+    }
+
+    DataTable table() {
+        return table(rows.stream());
+    }
+
+    private DataTable table(Stream<Row> shown) {
+        List<String> head = List.of("benchmark", "#score", "unit", "#error", "#range", "#forks", "#bytes/op");
+        return new DataTable(head, shown.map(this::cells).toList()).withoutEmptyColumns();
+    }
+
+    /** Returns a short table with the main figure of each score. */
+    List<Block> briefTable() {
+        List<Row> main = rows.stream().filter(Row::isMain).toList();
+        if (main.isEmpty()) {
+            return List.of();
+        }
+        DataTable table = table(main.stream().limit(VerdictSummary.MAX_ROWS));
+        List<Block> blocks = new ArrayList<>(List.of(new Block.Table(table)));
+        if (table.text().contains("†")) {
+            blocks.add(new Block.Footnote(ForkValues.FOOTNOTE));
+        }
+        if (main.size() > VerdictSummary.MAX_ROWS) {
+            blocks.add(VerdictSummary.moreRows(main.size() - VerdictSummary.MAX_ROWS));
+        }
+        return blocks;
+    }
+
+    private List<?> cells(Row row) {
+        Figure figure = row.figure();
+        String error = Double.isFinite(figure.error()) ? "± " + Numbers.format(figure.error()) : "";
+        return List.of(labels.of(row.score, row.name), Numbers.format(figure.score()), figure.unitText(), error,
+                figure.forks(), figure.forks().forks(), row.isMain() ? row.score.allocation() : "");
+    }
+}

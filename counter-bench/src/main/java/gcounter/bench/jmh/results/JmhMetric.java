@@ -1,0 +1,99 @@
+package gcounter.bench.jmh.results;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import gcounter.lab.stats.ForkValues;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.openjdk.jmh.util.ListStatistics;
+import org.openjdk.jmh.util.Statistics;
+
+/**
+ * One figure in JMH's JSON, by fork and iteration. Immutable.
+ *
+ * @param scoreError       only shown; no verdict uses it, because JMH treats iterations as independent
+ * @param rawDataHistogram takes the place of {@code rawData} if single operations were sampled
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, Double> scorePercentiles,
+        List<Fork> rawData, List<SampledFork> rawDataHistogram) {
+    /** The value of each iteration of a fork. */
+    record Fork(List<Double> iterations) {
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        Fork {
+            iterations = iterations.stream().map(value -> Objects.requireNonNullElse(value, Double.NaN)).toList();
+        }
+
+        double mean() {
+            return iterations.stream().mapToDouble(Double::doubleValue).average().orElse(Double.NaN);
+        }
+    }
+
+    /** The samples of each iteration of a fork. */
+    record SampledFork(List<Histogram> iterations) {
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        SampledFork {
+            iterations = List.copyOf(iterations);
+        }
+
+        Statistics merged() {
+            return Histogram.merge(iterations.stream()).statistics();
+        }
+
+        double meanOfPercentiles(double rank) {
+            return iterations.stream().mapToDouble(one -> one.statistics().getPercentile(rank)).average()
+                    .orElse(Double.NaN);
+        }
+    }
+
+    JmhMetric {
+        score = Objects.requireNonNullElse(score, Double.NaN);
+        scoreError = Objects.requireNonNullElse(scoreError, Double.NaN);
+        scoreUnit = Objects.requireNonNullElse(scoreUnit, "");
+        scorePercentiles = Objects.requireNonNullElse(scorePercentiles, Map.of());
+        rawData = Objects.requireNonNullElse(rawData, List.of());
+        rawDataHistogram = Objects.requireNonNullElse(rawDataHistogram, List.of());
+    }
+
+    /** Returns the largest number of iterations in a fork. */
+    int iterations() {
+        return IntStream.concat(rawData.stream().mapToInt(fork -> fork.iterations.size()),
+                rawDataHistogram.stream().mapToInt(fork -> fork.iterations.size())).max().orElse(0);
+    }
+
+    ForkValues means() {
+        ForkValues means = ofSampledForks(fork -> fork.merged().getMean());
+        if (means.forks() == 0) {
+            means = new ForkValues(rawData.stream().mapToDouble(Fork::mean).toArray());
+        }
+        // Some profilers report only a total, and so does JMH with -Djmh.json.rawData=false.
+        return means.forks() == 0 ? new ForkValues(score) : means;
+    }
+
+    ForkValues ofSampledForks(ToDoubleFunction<SampledFork> value) {
+        return new ForkValues(rawDataHistogram.stream().mapToDouble(value).toArray());
+    }
+
+    /** Returns the samples of all forks together. */
+    Histogram histogram() {
+        return Histogram.merge(rawDataHistogram.stream().flatMap(fork -> fork.iterations.stream()));
+    }
+
+    /** Returns the samples or the iterations of all forks together, as JMH aggregates them. */
+    Statistics statistics() {
+        if (!rawDataHistogram.isEmpty()) {
+            return histogram().statistics();
+        }
+        return new ListStatistics(rawData.stream().flatMap(fork -> fork.iterations.stream())
+                .mapToDouble(Double::doubleValue).toArray());
+    }
+
+    /** Returns NaN if the iteration is missing. */
+    double at(int fork, int iteration) {
+        boolean exists = fork < rawData.size() && iteration < rawData.get(fork).iterations.size();
+        return exists ? rawData.get(fork).iterations.get(iteration) : Double.NaN;
+    }
+}

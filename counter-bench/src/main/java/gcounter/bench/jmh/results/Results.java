@@ -1,0 +1,52 @@
+package gcounter.bench.jmh.results;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The scores of a run, with the record of its environment.
+ *
+ * @param environment null when there is none
+ */
+public record Results(List<Score> scores, Environment environment) {
+    /** The name of a run's file of results. */
+    public static final String FILE = "results.json";
+
+    /** The path of the environment that belongs to a file of results. */
+    public static Path environmentOf(Path results) {
+        String stem = results.getFileName().toString().replaceFirst("\\.json$", "");
+        return results.resolveSibling(stem + ".environment.json");
+    }
+
+    /** The file itself, or that of a run's directory. */
+    public static Path fileOf(Path path) {
+        return Files.isDirectory(path) ? path.resolve(FILE) : path;
+    }
+
+    /**
+     * Reads the results of a run of {@code bench}, or of JMH itself.
+     *
+     * @param path the file, or the directory of the run
+     * @throws IOException that says what is wrong with which file
+     */
+    public static Results read(Path path) throws IOException {
+        Path file = fileOf(path);
+        Environment environment = Environment.read(environmentOf(file));
+        // The first release recorded no arguments, and ran the forks of a benchmark one after another.
+        boolean mayHaveRounds = environment == null || !environment.arguments().isEmpty();
+        return new Results(JmhFile.read(file, mayHaveRounds), environment);
+    }
+
+    /** Returns a sentence for each sign that the machine was busy. */
+    public List<String> disturbances() {
+        return environment == null ? List.of() : environment.disturbances();
+    }
+
+    /** Writes the scores, and the environment beside them. */
+    public void write(Path file) throws IOException {
+        JmhFile.write(file, scores);
+        environment.write(environmentOf(file));
+    }
+}

@@ -1,0 +1,177 @@
+package gcounter.bench.jmh.results;
+
+import gcounter.bench.jmh.catalog.AuxCounter;
+import gcounter.bench.jmh.catalog.Description;
+import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.lab.comparison.Quantity;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.stats.ForkValues;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The result of one benchmark with one set of parameters, reduced to one value for each figure and fork. Immutable.
+ *
+ * @param figures by name: JMH's score, percentiles where single operations were sampled, and the secondary metrics
+ */
+public record Score(ResultKey key, RunConditions conditions, Map<String, Figure> figures) {
+    /** Bytes that an operation allocates. */
+    public static final String ALLOCATION = "gc.alloc.rate.norm";
+    /** The names under which JMH repeats percentiles among the secondary figures, such as {@code get:p0.99}. */
+    private static final Pattern PERCENTILE = Pattern.compile("(.*\\W)?p\\d+(\\.\\d+)?");
+
+    /**
+     * Makes a score from a single measurement that did not come from JMH.
+     *
+     * @param others further figures, by name
+     */
+    public static Score single(String benchmark, Map<String, String> params, String unit, double value,
+            Map<String, Double> others) {
+        Map<String, Figure> figures = new TreeMap<>();
+        others.forEach((name, other) -> figures.put(name, new Figure("", new ForkValues(other))));
+        figures.put(Description.SCORE, new Figure(unit, new ForkValues(value)));
+        return new Score(new ResultKey(benchmark, ResultKey.THROUGHPUT, 1, params), RunConditions.UNKNOWN, figures);
+    }
+
+    /** Returns the score of a benchmark that has yet to run. */
+    public static Score unmeasured(ResultKey key) {
+        return new Score(key, RunConditions.UNKNOWN, Map.of());
+    }
+
+    /**
+     * Appends the forks of a later run with the same key and conditions.
+     *
+     * @throws IllegalArgumentException if a unit can't be converted
+     */
+    Score pooledWith(Score later) {
+        Map<String, Figure> pooled = new TreeMap<>(later.figures);
+        pooled.putAll(figures);
+        pooled.replaceAll((name, first) -> {
+            if (later.has(name) && later.figure(name).in(first.unit()).isEmpty()) {
+                throw new IllegalArgumentException("is in " + later.figure(name).unit() + ", but an earlier one of "
+                        + key + " is in " + first.unit());
+            }
+            return new Figure(first.unit(), values(name).followedBy(later.valuesIn(name, first.unit())));
+        });
+        return new Score(key, conditions, pooled);
+    }
+
+    public int rounds() {
+        return figures.values().stream().mapToInt(figure -> figure.forks().rounds()).max().orElse(0);
+    }
+
+    public String param(String param) {
+        return key.param(param);
+    }
+
+    public boolean has(String figure) {
+        return figures.containsKey(figure);
+    }
+
+    /** Returns a figure. One that was not measured has no forks. */
+    public Figure figure(String name) {
+        return figures.getOrDefault(name, new Figure("", new ForkValues()));
+    }
+
+    /** Returns one value for each round: NaN if that round's fork lacks the figure. */
+    public ForkValues values(String figure) {
+        return figure(figure).forks().resized(rounds());
+    }
+
+    /** Returns the same in another unit. All values are NaN if they can't be converted. */
+    public ForkValues valuesIn(String figure, String unit) {
+        return figure(figure).in(unit).map(Figure::forks).orElse(new ForkValues()).resized(rounds());
+    }
+
+    /** Returns the measured figures that must not get worse, the decisive one first. There is at least one. */
+    public List<String> judged() {
+        List<String> wanted = key.description().judgedFigures(key.isSampled());
+        List<String> measured = wanted.stream().filter(this::has).toList();
+        return measured.isEmpty() ? wanted.subList(0, 1) : measured;
+    }
+
+    /** Returns the figure that decides a comparison. */
+    public String decisive() {
+        return judged().get(0);
+    }
+
+    /** Returns the measured figures whose meaning is known, the decisive one first. */
+    public List<String> described() {
+        Set<String> names = new LinkedHashSet<>(judged());
+        if (key.description().hasScore()) {
+            names.add(Description.SCORE);
+        }
+        key.description().counters().forEach(counter -> names.add(counter.name()));
+        return names.stream().filter(this::has).toList();
+    }
+
+    /**
+     * Returns the parts of a {@code @Group}: the secondary figures of several threads that have the score's unit. JMH's
+     * file does not tell them from counters of operations.
+     */
+    public List<String> parts() {
+        if (!key.description().isForeign() || key.threads() < 2) {
+            return List.of();
+        }
+        String unit = figure(Description.SCORE).unit();
+        return figures.keySet().stream().filter(name -> figure(name).unit().equals(unit))
+                .filter(name -> !name.equals(Description.SCORE) && !PERCENTILE.matcher(name).matches()).toList();
+    }
+
+    /** Returns the figures whose changes are shown, but count only on request: the parts, and the allocation. */
+    public List<String> watched() {
+        List<String> watched = new ArrayList<>(parts());
+        if (hasAllocation()) {
+            watched.add(ALLOCATION);
+        }
+        return watched;
+    }
+
+    /** Returns all figures that are compared, the decisive one first. */
+    public List<String> compared() {
+        return Stream.concat(described().stream(), watched().stream()).toList();
+    }
+
+    /** Returns whether JMH's score is a rate. The unit decides; the mode does if the unit is unknown. */
+    boolean isRate() {
+        Optional<Unit> unit = Unit.parse(figure(Description.SCORE).unit());
+        return unit.map(Unit::isRate).orElse(key.mode().equals(ResultKey.THROUGHPUT));
+    }
+
+    /** Returns the meaning of one of the {@link #described()} or {@link #watched()} figures, or of a percentile. */
+    public Quantity quantity(String figure) {
+        if (figure.equals(Description.SCORE)) {
+            return isRate() ? Quantity.SPEED : cost("time per operation");
+        }
+        if (figure.equals(ALLOCATION)) {
+            return new Quantity("allocation", "allocates", "more", "less", false);
+        }
+        if (parts().contains(figure)) {
+            Quantity rate = new Quantity(figure + " rate", "is", "faster in " + figure, "slower in " + figure, true);
+            return isRate() ? rate : cost("time per " + figure);
+        }
+        return cost(key.description().counter(figure).map(AuxCounter::meaning).orElse(figure + " latency"));
+    }
+
+    private static Quantity cost(String name) {
+        String verb = name.endsWith("latency") ? "has" : "takes";
+        return new Quantity(name, verb, "more " + name, "less " + name, false);
+    }
+
+    /** For a whole node, JMH sees only the driver's allocation. */
+    private boolean hasAllocation() {
+        return has(ALLOCATION) && !key.description().isWholeNode();
+    }
+
+    /** The whole bytes that an operation allocates; empty if they are unknown. */
+    public String allocation() {
+        return hasAllocation() ? Numbers.format(Math.rint(figure(ALLOCATION).score())) : "";
+    }
+}

@@ -1,0 +1,134 @@
+package gcounter.bench.jmh.runner;
+
+import gcounter.bench.jmh.catalog.Catalog;
+import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.results.Score;
+import gcounter.bench.jmh.results.ScoreGroup;
+import gcounter.bench.wholenode.NodeSettings;
+import gcounter.lab.experiment.ExperimentException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.options.Options;
+
+/** One benchmark with one set of parameters, and one variant of the node. Immutable. */
+record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, BuiltVariant variant) {
+    /** Returns the cases that JMH's options select, in JMH's order, each with every variant. */
+    static List<BenchmarkCase> of(Options jmh, List<BuiltVariant> variants) throws ExperimentException {
+        List<BenchmarkCase> cases = new ArrayList<>();
+        for (BenchmarkListEntry entry : Declarations.matching(jmh.getIncludes(), jmh.getExcludes())) {
+            for (Mode mode : modes(jmh.getBenchModes().isEmpty() ? List.of(entry.getMode()) : jmh.getBenchModes())) {
+                for (Map<String, String> params : combinations(entry, jmh)) {
+                    for (BuiltVariant variant : variants) {
+                        cases.add(new BenchmarkCase(entry.getUsername(), mode, params, variant).withTrueOptions());
+                    }
+                }
+            }
+        }
+        return cases;
+    }
+
+    /** Returns scores without figures, so that cases can be grouped as their results will be. */
+    static List<Score> unmeasured(List<BenchmarkCase> cases) {
+        return cases.stream().map(BenchmarkCase::resultKey).map(Score::unmeasured).toList();
+    }
+
+    /** Only our node gets options, so a baseline must not be labelled with them. */
+    private BenchmarkCase withTrueOptions() {
+        if (!resultKey().isBaselineNode()) {
+            return this;
+        }
+        Map<String, String> own = new LinkedHashMap<>(params);
+        own.replace(ResultKey.OPTIONS, "");
+        return new BenchmarkCase(benchmark, mode, own, variant);
+    }
+
+    private static Collection<Mode> modes(Collection<Mode> modes) {
+        return !modes.contains(Mode.All) ? modes
+                : Arrays.stream(Mode.values()).filter(mode -> mode != Mode.All).toList();
+    }
+
+    private static List<Map<String, String>> combinations(BenchmarkListEntry entry, Options jmh)
+            throws ExperimentException {
+        List<Map<String, String>> combinations = List.of(Map.of());
+        for (Map.Entry<String, String[]> param : entry.getParams().orElse(Map.of()).entrySet()) {
+            Collection<String> values = jmh.getParameter(param.getKey()).orElse(List.of(param.getValue()));
+            if (values.isEmpty()) {
+                throw new ExperimentException("the parameter " + param.getKey() + " of " + entry.getUsername()
+                        + " has no default value; give one with -p " + param.getKey() + "=VALUE");
+            }
+            combinations = combinations.stream().flatMap(known -> values.stream().map(value -> {
+                Map<String, String> more = new LinkedHashMap<>(known);
+                more.put(param.getKey(), value);
+                return more;
+            })).toList();
+        }
+        return combinations;
+    }
+
+    /** Whether it measures a node in a process of its own, and not the node's classes in the fork. */
+    boolean isWholeNode() {
+        return Catalog.describe(benchmark).isWholeNode();
+    }
+
+    /** Whether cases can share a fork. The fork's own parameters must then be the same for all. */
+    static boolean canShareAFork(List<BenchmarkCase> cases) {
+        long setups = cases.stream().map(one -> one.resultKey().apartFrom(ResultKey.NODE).without(ScoreGroup.VARIANT))
+                .distinct().count();
+        return setups == 1 && cases.stream().allMatch(BenchmarkCase::canTakeTurns);
+    }
+
+    /** Whether it can take turns with other cases, which requires a node that uses no CPU while idle. */
+    boolean canTakeTurns() {
+        return isWholeNode() && params.containsKey(ResultKey.NODE)
+                && !params.getOrDefault(ResultKey.OPTIONS, "").contains("--idle");
+    }
+
+    NodeSettings node() {
+        return new NodeSettings(params, variant.counter(), variant.jvm());
+    }
+
+    /** Returns what its annotations say. */
+    BenchmarkListEntry declaration() {
+        return Declarations.of(benchmark).orElseThrow();
+    }
+
+    /** Identifies this case in the file of results. */
+    ResultKey resultKey() {
+        return resultKey(Declarations.of(benchmark).map(entry -> entry.getThreads().orElse(1)).orElse(1));
+    }
+
+    private ResultKey resultKey(int threads) {
+        Map<String, String> all = new LinkedHashMap<>(params);
+        all.put(ScoreGroup.VARIANT, variant.name());
+        return new ResultKey(benchmark, mode.shortLabel(), threads, all);
+    }
+
+    /** Returns a copy with one more JVM option. */
+    BenchmarkCase with(String option) {
+        return new BenchmarkCase(benchmark, mode, params, variant.with(option));
+    }
+
+    String fileName() {
+        return resultKey().fileName();
+    }
+
+    /** Whether a score belongs to this case. JMH's {@code -t} may have changed the threads of the whole run. */
+    boolean isOf(Score score) {
+        return hasKey(score.key());
+    }
+
+    boolean hasKey(ResultKey key) {
+        return key.equals(resultKey(key.threads()));
+    }
+
+    @Override
+    public String toString() {
+        return resultKey().toString();
+    }
+}

@@ -1,0 +1,157 @@
+package gcounter.bench.jmh.runner;
+
+import gcounter.bench.jmh.report.BenchReport;
+import gcounter.bench.jmh.results.Environment;
+import gcounter.bench.jmh.results.JmhTables;
+import gcounter.bench.jmh.results.Results;
+import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Interruption;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.openjdk.jmh.results.format.ResultFormatType;
+import org.openjdk.jmh.runner.Defaults;
+import org.openjdk.jmh.runner.options.Options;
+
+/**
+ * Runs an experiment with JMH: the rounds, then the profiles, then the report. It also writes the report after an
+ * interruption or a failure. Main thread.
+ */
+public final class BenchmarkRun {
+    private final Experiment experiment;
+    private final RunDirectory directory;
+    private final Path file;
+    private final PrintStream err;
+    private final EnvironmentProbe probe;
+    /** The record of the run before it was resumed; null for a new run. */
+    private final Environment known;
+    /** The time that the run took before it was resumed. */
+    private final Duration earlier;
+    private BenchReport report;
+
+    /** @param home the repository */
+    public BenchmarkRun(Experiment experiment, Path home, RunDirectory directory, PrintStream err) {
+        this.experiment = experiment;
+        this.directory = directory;
+        this.file = directory.path().resolve(Results.FILE);
+        this.err = err;
+        this.probe = new EnvironmentProbe(home, experiment.variants());
+        this.known = directory.isResumed() ? Environment.read(Results.environmentOf(file)) : null;
+        this.earlier = Duration.ofSeconds(known == null ? 0 : known.seconds());
+    }
+
+    /** @throws IOException if a benchmark fails; earlier results are kept */
+    public BenchReport measure() throws IOException, InterruptedException {
+        List<BenchmarkCase> cases = experiment.cases();
+        requireSameProgram();
+        ResultsFile results = new ResultsFile(file, cases, experiment.criteria().by(), directory.isResumed(),
+                this::replaceEarlierRun);
+        MachineLock lock = new MachineLock();
+        try (lock; JmhLog log = new JmhLog(experiment.jmh(), directory);
+                Interruption interruption = new Interruption(BenchmarkRun::stopForks, () -> sayHowToGoOn(results))) {
+            if (!Files.exists(file)) {
+                writeEnvironment(List.of()); // now, so that a killed run can be resumed
+            }
+            try {
+                run(cases, new Forks(experiment.jmh(), log, results, directory.path(), interruption, err));
+            } finally {
+                finish(results);
+            }
+        } catch (ExperimentException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException("the run can't be stored in " + directory.path() + ": " + FileErrors.describe(e)
+                    + ". Check the free space and the permissions there. " + howToGoOn(results), e);
+        }
+        if (report == null) {
+            throw new ExperimentException("the time was over before the first round; --budget gives more");
+        }
+        return report;
+    }
+
+    private void requireSameProgram() throws ExperimentException {
+        if (known == null || !Files.exists(file)) {
+            return;
+        }
+        List<String> changes = environment(List.of()).changesSince(known);
+        if (!changes.isEmpty()) {
+            throw new ExperimentException("the run in " + directory.path() + " can't go on, because its rounds measured"
+                    + " something else. " + String.join(" ", changes)
+                    + " Go back to that state, or start a new run in another directory.");
+        }
+    }
+
+    private void replaceEarlierRun() throws IOException {
+        directory.retireEarlierRun();
+        writeEnvironment(List.of());
+    }
+
+    private void run(List<BenchmarkCase> cases, Forks forks) throws IOException, InterruptedException {
+        List<BenchmarkGroup> groups = BenchmarkGroup.of(cases, forks, experiment.criteria());
+        long start = System.nanoTime();
+        experiment.rounds(groups.size()).run(groups, () -> earlier.plusNanos(System.nanoTime() - start),
+                line -> err.println("bench: " + line));
+        forks.profilers().announce(cases, err);
+        if (experiment.profile() != null) {
+            for (BenchmarkGroup group : groups) {
+                forks.profile(group.variants(), experiment.profile());
+            }
+        }
+    }
+
+    private static void stopForks() {
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
+    }
+
+    private void sayHowToGoOn(ResultsFile results) {
+        err.println("bench: interrupted; what was measured is in " + directory.path() + ". " + howToGoOn(results));
+    }
+
+    /** Before its first result, the directory may still describe an earlier run, or none. */
+    private String howToGoOn(ResultsFile results) {
+        boolean holdsThisRun = !results.scores().isEmpty() || !Files.exists(file);
+        if (holdsThisRun && Files.exists(Results.environmentOf(file)) && !experiment.arguments().isEmpty()) {
+            return howToGoOn(directory.path());
+        }
+        return "To go on, repeat the command.";
+    }
+
+    static String howToGoOn(Path directory) {
+        return "To go on: counter-bench/bench resume " + directory;
+    }
+
+    private Environment environment(List<String> flags) {
+        return probe.environment(experiment.command(), experiment.arguments(), flags, earlier);
+    }
+
+    private void writeEnvironment(List<String> flags) throws IOException {
+        environment(flags).write(Results.environmentOf(file));
+    }
+
+    /** Writes the environment, the report, and the file that JMH's {@code -rff} names. */
+    private void finish(ResultsFile results) throws IOException {
+        if (results.scores().isEmpty()) {
+            return;
+        }
+        if (results.hasGrown()) {
+            writeEnvironment(results.sharedJvmOptions());
+        }
+        report = BenchReport.write(Results.read(file), experiment.criteria(), directory.path());
+        Options jmh = experiment.jmh();
+        if (jmh.getResult().hasValue() || jmh.getResultFormat().hasValue()) {
+            ResultFormatType type = jmh.getResultFormat().orElse(Defaults.RESULT_FORMAT);
+            String name = jmh.getResult().orElse(Defaults.RESULT_FILE_PREFIX + "."
+                    + type.toString().toLowerCase(Locale.ROOT));
+            Files.createDirectories(Path.of(name).toAbsolutePath().getParent());
+            if (type == ResultFormatType.JSON) {
+                Files.write(Path.of(name), Files.readAllBytes(file));
+            } else {
+                JmhTables.write(file, type, Path.of(name));
+            }
+        }
+    }
+}

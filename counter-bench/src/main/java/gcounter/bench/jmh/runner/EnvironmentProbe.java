@@ -1,0 +1,155 @@
+package gcounter.bench.jmh.runner;
+
+import com.google.common.hash.Hashing;
+import gcounter.bench.jmh.results.Environment;
+import gcounter.lab.program.CpuQuota;
+import gcounter.lab.program.Machine;
+import gcounter.node.ProgramVersion;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.openjdk.jmh.util.Version;
+
+/** Records the machine of a run, and the load that other programs put on it meanwhile. Main thread. */
+public final class EnvironmentProbe {
+    private static final double NANOS = 1e9;
+    private static final double HUNDREDTHS = 100;
+    private static final double THOUSANDTHS = 1000;
+    // Indexes into the first line of /proc/stat, and into /proc/self/stat after the program's name.
+    private static final int IDLE = 3;
+    private static final int WAITING = 4;
+    private static final int STOLEN = 7;
+    private static final int STATES = 8;
+    private static final int OWN_TIMES = 11;
+    private static final int OWN_TIMES_END = 15;
+
+    /**
+     * Ticks since the machine started; NaN on systems other than Linux.
+     *
+     * @param own the ticks of this process and of its children that have ended
+     */
+    private record Ticks(double all, double busy, double stolen, double own) {}
+
+    private final String commit;
+    private final String sources;
+    private final Instant date = Instant.now();
+    private final long start = System.nanoTime();
+    private final double loadBefore = load();
+    private final Ticks before = ticks();
+    private final double throttledBefore = throttledSeconds();
+
+    /** @param home the repository */
+    public EnvironmentProbe(Path home) {
+        this(home, List.of());
+    }
+
+    /** Reads the state of the repository at once, because the run may write to it. */
+    EnvironmentProbe(Path home, List<BuiltVariant> variants) {
+        String built = ProgramVersion.number().replaceFirst("^[^+]*\\+g", "");
+        commit = git(home, "describe", "--always", "--exclude=*", "--dirty=+").orElse(built);
+        String changes = git(home, "diff", "--no-ext-diff", "HEAD", "--", ".", ":!*.md", ":!counter-bench/results")
+                .orElse("");
+        // The directory of a build is named after the hash of its files.
+        List<Path> builds = variants.stream().map(BuiltVariant::counter).toList();
+        sources = Hashing.farmHashFingerprint64()
+                .hashString(changes + untrackedSources(home) + builds, StandardCharsets.UTF_8).toString();
+    }
+
+    /** Returns the names and texts of the sources that git does not track, such as a new benchmark. */
+    private static String untrackedSources(Path home) {
+        String names = git(home, "ls-files", "-z", "--others", "--", "counter-*/src/main/*.java",
+                "maelstrom/*/src/main/*.java").orElse("");
+        return Stream.of(names.split("\0")).filter(name -> !name.isEmpty())
+                .map(name -> name + lines(home.resolve(name).toString())).collect(Collectors.joining());
+    }
+
+    /**
+     * Returns the record of the run so far.
+     *
+     * @param arguments the arguments that resume the run; empty if it can't be resumed
+     * @param flags     the JVM options of the forks
+     * @param earlier   how long the run took before it was resumed
+     */
+    public Environment environment(String command, List<String> arguments, List<String> flags, Duration earlier) {
+        Ticks after = ticks();
+        double all = after.all - before.all;
+        double others = after.busy - before.busy - (after.own - before.own);
+        return new Environment(command, commit, date.truncatedTo(ChronoUnit.MINUTES).toString(),
+                earlier.toSeconds() + Math.round((System.nanoTime() - start) / NANOS), Machine.describe(), flags,
+                Version.getPlainVersion(),
+                round(loadBefore, HUNDREDTHS), round(load(), HUNDREDTHS), share(others / all),
+                share((after.stolen - before.stolen) / all), round(throttledSeconds() - throttledBefore, HUNDREDTHS),
+                arguments, sources);
+    }
+
+    private static double share(double value) {
+        return Double.isNaN(value) ? -1 : Math.max(0, round(value, THOUSANDTHS));
+    }
+
+    private static double round(double value, double steps) {
+        return Math.round(value * steps) / steps;
+    }
+
+    private static double load() {
+        return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+    }
+
+    private static Ticks ticks() {
+        List<String> machine = lines("/proc/stat");
+        List<String> self = lines("/proc/self/stat");
+        if (machine.isEmpty() || self.isEmpty()) {
+            return new Ticks(Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+        }
+        double[] states = numbers(machine.get(0), 1, STATES + 1);
+        double all = DoubleStream.of(states).sum();
+        // The name, in parentheses, may hold spaces: count from behind it.
+        double[] own = numbers(self.get(0).substring(self.get(0).lastIndexOf(')') + 2), OWN_TIMES, OWN_TIMES_END);
+        return new Ticks(all, all - states[IDLE] - states[WAITING] - states[STOLEN], states[STOLEN],
+                DoubleStream.of(own).sum());
+    }
+
+    private static double[] numbers(String line, int from, int to) {
+        return Arrays.stream(line.split("\\s+"), from, to).mapToDouble(Double::parseDouble).toArray();
+    }
+
+    /** Returns the time for which a CPU quota has stopped this cgroup; 0 without a quota. */
+    private static double throttledSeconds() {
+        return CpuQuota.current().map(CpuQuota::throttledSeconds).orElse(0.0);
+    }
+
+    private static List<String> lines(String file) {
+        try {
+            return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** Returns git's output; empty without git or a repository. */
+    private static Optional<String> git(Path home, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("git", "-C", home.toAbsolutePath().toString()));
+        command.addAll(List.of(arguments));
+        try {
+            Process git = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
+            return git.waitFor() == 0 ? Optional.of(output) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package gcounter.bench.jmh.runner;
+
+import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.results.Criteria;
+import gcounter.bench.jmh.results.ScoreGroup;
+import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Rounds;
+import gcounter.lab.experiment.Variant;
+import gcounter.lab.profile.Profile;
+import gcounter.lab.program.Revision;
+import gcounter.lab.stats.StoppingRule;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.Options;
+
+/**
+ * The plan of a run: the benchmarks, the variants and the stopping rule. Immutable.
+ *
+ * @param arguments  the arguments of {@code bench}, so that the run can be resumed
+ * @param selections benchmarks with their parameters. The first one's other options count for all
+ * @param variants   the variants of the node; each benchmark runs with all of them
+ * @param profile    the kind of flame graph; null for none
+ * @param rule       null for the usual one, with a minute for each comparison, and at least five minutes
+ * @param criteria   what is compared, and what fails
+ */
+public record Experiment(List<String> arguments, List<? extends Options> selections, List<BuiltVariant> variants,
+        Profile profile, StoppingRule rule, Criteria criteria) {
+    private static final int LEAST_MINUTES = 5;
+
+    /** Plans a run without variants or flame graphs. */
+    public Experiment(List<String> arguments, List<? extends Options> selections, StoppingRule rule) {
+        this(arguments, selections, List.of(BuiltVariant.NONE), null, rule, Criteria.USUAL);
+    }
+
+    /** Parses selections of benchmarks. Each line has arguments of JMH, separated by spaces. */
+    public static List<Options> parse(List<String> lines) throws CommandLineOptionException {
+        List<Options> selections = new ArrayList<>();
+        for (String line : lines) {
+            selections.add(new CommandLineOptions(line.split(" ")));
+        }
+        return selections;
+    }
+
+    /** JMH's options apart from the selection. */
+    Options jmh() {
+        return selections.get(0);
+    }
+
+    String command() {
+        return "bench " + String.join(" ", arguments);
+    }
+
+    /** Fails if JMH's options can't work. It writes no file, so a mistake costs no earlier result. */
+    public void check(Consumer<String> console) throws ExperimentException {
+        List<BenchmarkCase> cases = cases();
+        for (BenchmarkCase one : cases) {
+            ParameterCheck.check(one);
+        }
+        criteria.requireVariantsIn(BenchmarkCase.unmeasured(cases));
+        JmhProfilers.check(jmh().getProfilers());
+        if (jmh().getForkCount().hasValue() && rule != null) {
+            console.accept("-f sets the number of rounds, so --budget has no effect");
+        }
+        for (int i = 1; i < arguments.size(); i++) {
+            String param = arguments.get(i).replaceFirst("=.*", "");
+            if (arguments.get(i - 1).equals("-p") && cases.stream().noneMatch(one -> one.params().containsKey(param))) {
+                console.accept("-p " + param + " has no effect: none of these benchmarks has such a parameter");
+            }
+        }
+    }
+
+    /** Returns whether its parameters alone give variants to compare: node options, or the values of {@code --by}. */
+    public boolean hasVariants() throws ExperimentException {
+        return ScoreGroup.of(BenchmarkCase.unmeasured(cases()), criteria.by()).stream()
+                .anyMatch(ScoreGroup::hasVariants);
+    }
+
+    /** Builds the variants, and returns the same plan for all of them. */
+    public Experiment with(List<Variant> wanted, Path home, Consumer<String> console)
+            throws IOException, InterruptedException, Revision.BuildException {
+        List<BenchmarkCase> baselines = cases().stream()
+                .filter(one -> isNamed(one, jmh()) || wanted.size() == 1)
+                .filter(one -> !one.resultKey().isProduct()).toList();
+        boolean hasRevisions = wanted.stream().anyMatch(variant -> !variant.revision().isEmpty());
+        if (hasRevisions && !baselines.stream().allMatch(BenchmarkCase::isWholeNode)) {
+            console.accept("bench: --rev replaces only the node's classes in this benchmark; the code of its baselines"
+                    + " is today's on all sides");
+        }
+        boolean hasBaselines = baselines.stream().anyMatch(one -> one.params().containsKey(ResultKey.NODE));
+        List<BuiltVariant> built = BuiltVariant.of(wanted, hasBaselines, home, console);
+        return new Experiment(arguments, selections, built, profile, rule, criteria);
+    }
+
+    /** Expands the benchmarks' patterns and parameters. */
+    List<BenchmarkCase> cases() throws ExperimentException {
+        Set<BenchmarkCase> cases = new LinkedHashSet<>();
+        for (Options selection : selections) {
+            BenchmarkCase.of(selection, variants).stream().filter(one -> isAskedFor(one, selection))
+                    .forEach(cases::add);
+        }
+        if (cases.isEmpty()) {
+            throw new ExperimentException("no benchmark is called " + String.join(" or ", jmh().getIncludes())
+                    + "; bench list shows all");
+        }
+        return List.copyOf(cases);
+    }
+
+    /** JMH's {@code -f} fixes the number of rounds. With {@code -f 0} there is one, in this JVM. */
+    Rounds rounds(int comparisons) {
+        if (jmh().getForkCount().hasValue()) {
+            return Rounds.exactly(Math.max(1, jmh().getForkCount().get()));
+        }
+        return Rounds.atLeast(0, rule != null ? rule
+                : StoppingRule.within(Duration.ofMinutes(Math.max(LEAST_MINUTES, comparisons))));
+    }
+
+    /** An experiment with variants of the node runs baselines only if the user names them. */
+    private boolean isAskedFor(BenchmarkCase one, Options selection) {
+        boolean comparesOptions = one.isWholeNode()
+                && selection.getParameter(ResultKey.OPTIONS).orElse(List.of()).size() > 1;
+        boolean comparesVariants = variants.size() > 1 || comparesOptions;
+        return !comparesVariants || one.resultKey().isProduct() || isNamed(one, selection);
+    }
+
+    private boolean isNamed(BenchmarkCase one, Options selection) {
+        String param = one.resultKey().description().baselines().param();
+        return selection.getParameter(param).hasValue() || param.equals(criteria.by());
+    }
+}

@@ -1,0 +1,126 @@
+package gcounter.bench.jmh.runner;
+
+import gcounter.bench.jmh.catalog.Description;
+import gcounter.bench.jmh.results.Figure;
+import gcounter.bench.jmh.results.Score;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Explanation;
+import gcounter.lab.experiment.Interruption;
+import gcounter.lab.profile.Profile;
+import gcounter.lab.profile.Profiler;
+import gcounter.lab.profile.Recorder;
+import gcounter.lab.profile.ScratchDirectory;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.Options;
+
+/**
+ * Runs JMH, one fork at a time, and stores each result at once. Main thread.
+ *
+ * @param jmh       the options of the whole run
+ * @param log       takes JMH's output
+ * @param directory the run's directory
+ * @param err       takes a line for each result
+ */
+record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Interruption interruption, PrintStream err)
+        implements BenchmarkGroup.Instrument {
+    /** A profile runs this many times as long as a round, so that it has thousands of samples. */
+    private static final int PROFILE_STRETCH = 4;
+
+    JmhProfilers profilers() {
+        return new JmhProfilers(jmh.getProfilers(), directory.resolve(JmhProfilers.DIRECTORY));
+    }
+
+    @Override
+    public List<Score> scores() {
+        return results.scores();
+    }
+
+    @Override
+    public void measure(List<BenchmarkCase> cases, int round) throws IOException, InterruptedException {
+        for (List<BenchmarkCase> turns : split(cases)) {
+            String name = turns.get(0).fileName() + "-round-" + (round + 1);
+            ChainedOptionsBuilder options = ForkOptions.of(jmh, turns, profilers().of(name), 1);
+            RunResult fork = run(turns.get(0), round == 0 ? options : options.warmupForks(0));
+            profilers().keep(name, fork);
+            results.add(Turns.divide(fork, turns));
+            turns.forEach(one -> err.println("round " + (round + 1) + "  " + one + ": " + progress(one, round)));
+        }
+    }
+
+    /** Returns a round's figures as the report has them. */
+    private String progress(BenchmarkCase one, int round) {
+        Score score = scores().stream().filter(one::isOf).findFirst().orElseThrow();
+        List<String> figures = new ArrayList<>();
+        for (String name : score.described()) {
+            Figure figure = score.figure(name);
+            String value = Numbers.format(figure.forks().inRound(round)) + " " + figure.unitText();
+            figures.add(name.equals(Description.SCORE) ? value : name + " " + value);
+        }
+        return String.join(", ", figures);
+    }
+
+    /** Benchmarks of whole nodes profile the node, and the others the fork. A resumed run keeps its graphs. */
+    void profile(List<BenchmarkCase> cases, Profile profile) throws IOException, InterruptedException {
+        Path parent = Files.createDirectories(directory.resolve(Explanation.DIRECTORY));
+        Map<BenchmarkCase, Path> graphs = new HashMap<>();
+        cases.forEach(one -> graphs.put(one, parent.resolve(profile.file(one.fileName()))));
+        for (List<BenchmarkCase> turns : split(cases)) {
+            if (!turns.stream().map(graphs::get).allMatch(Files::exists)) {
+                turns.forEach(one -> err.println("profiling  " + one));
+                draw(turns, profile, graphs);
+            }
+        }
+    }
+
+    private void draw(List<BenchmarkCase> turns, Profile profile, Map<BenchmarkCase, Path> graphs)
+            throws IOException, InterruptedException {
+        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+            Profiler profiler = Profiler.unpack(profile, scratch.path());
+            Function<BenchmarkCase, Path> drawn = one -> scratch.path().resolve(graphs.get(one).getFileName());
+            List<BenchmarkCase> profiled = turns.stream()
+                    .map(one -> one.with(profiler.option(one.fileName(), drawn.apply(one)))).toList();
+            run(profiled.get(0), ForkOptions.of(jmh, profiled, List.of(), PROFILE_STRETCH).forks(1).warmupForks(0));
+            for (BenchmarkCase one : turns) {
+                if (Files.exists(drawn.apply(one))) {
+                    Files.move(drawn.apply(one), graphs.get(one), StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        } catch (Recorder.UnsupportedException e) {
+            throw new ExperimentException(e.getMessage());
+        }
+    }
+
+    /** Puts all cases into one fork if they can take turns, and otherwise each into its own. */
+    private List<List<BenchmarkCase>> split(List<BenchmarkCase> cases) {
+        boolean share = jmh.getForkCount().orElse(1) > 0 && BenchmarkCase.canShareAFork(cases);
+        return share ? List.of(cases) : cases.stream().map(List::of).toList();
+    }
+
+    private RunResult run(BenchmarkCase first, ChainedOptionsBuilder options) throws IOException, InterruptedException {
+        if (interruption.isRequested()) {
+            throw new InterruptedException();
+        }
+        try {
+            Runner runner = new Runner(options.build(), log.format());
+            return (first.isWholeNode() ? runner.run() : first.variant().run(runner)).stream().findFirst()
+                    .orElseThrow(() -> new RunnerException(first + " gave no result"));
+        } catch (RunnerException e) {
+            String advice = scores().isEmpty() ? "" : ". " + BenchmarkRun.howToGoOn(directory);
+            throw new ExperimentException(log.explain(e) + advice);
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package gcounter.bench.jmh.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.bench.jmh.catalog.Description;
+import gcounter.bench.jmh.results.Criteria;
+import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.results.Sample;
+import gcounter.bench.jmh.results.Score;
+import gcounter.lab.stats.ForkValues;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BenchReportTest {
+    @TempDir
+    private Path directory;
+
+    private Path file() {
+        return directory.resolve("results.json");
+    }
+
+    private String report(Sample sample) throws Exception {
+        BenchReport.write(sample.results(file()), Criteria.USUAL, directory);
+        return Files.readString(directory.resolve("report.txt"));
+    }
+
+    @Test
+    void saysWhoIsAhead() throws Exception {
+        String text = report(new Sample(1, 0.01).addPath("node", 1, 40).addPath("lock", 1, 20)
+                .addPath("node", 4, 40).addPath("lock", 4, 80)
+                .addPath("node", 16, 30).addPath("lock", 16, 30));
+        assertThat(text).containsPattern("Compared with lock, the lock-free add path is between (1.9|2.0)\\d× worse"
+                + " \\(4 handlers\\) and (1.9|2.0)\\d× better \\(1 handler\\)\\.");
+        assertThat(text).containsPattern("4 handlers – node has 0\\.(49|50|51) times the speed of lock \\(")
+                .contains("$ counter-bench/bench run AddPathBenchmark -p path=node,lock -p burst=1\n");
+    }
+
+    @Test
+    void comparesWhateverWasMeasured() throws Exception {
+        assertThat(report(new Sample(1, 0).addPath("node", 4, 40).addPath("mine", 4, 4)))
+                .contains("Compared with mine, the lock-free add path is 10× better").doesNotContain("nothing to");
+        assertThat(report(new Sample(1, 0).addPath("lock", 4, 8).addPath("mine", 4, 4)))
+                .contains("Compared with mine, lock is 2.00× better").doesNotContain("nothing to");
+        assertThat(report(new Sample(1, 0).addPath("node", 4, 40))).contains("nothing to compare node with");
+    }
+
+    @Test
+    void theOverviewNamesEachBaselineAndShowsLosses() throws Exception {
+        report(new Sample(1, 0).cold("counter", 60).cold("mutex", 60).cold("locked", 90).cold("commit", 20));
+        assertThat(directory.resolve("plots/overview.svg")).content().containsSubsequence("mutex-node", ">equal<",
+                "locked hand-over", "1.50× better", "the least that keeps the promise", "3.00× worse");
+    }
+
+    @Test
+    void repeatsTheUsersCommandWithoutItsDirectory() throws Exception {
+        Files.writeString(Results.environmentOf(file()), """
+                {"arguments": ["run", "Node", "--out", "here", "-p", "options=a b,c", "-wi", "1"]}""");
+        assertThat(report(new Sample(2, 0.01).variant("a b", 1).variant("c", 2)))
+                .contains("$ counter-bench/bench run Node -p 'options=a b,c' -wi 1\n");
+    }
+
+    @Test
+    void ofTimesLessIsBetter() throws Exception {
+        String text = report(new Sample(8, 0.01).cold("counter", 55).cold("mutex", 100).cold("cas_per_add", 250));
+        assertThat(text).containsPattern("counter takes 4\\d % less CPU time per request than mutex \\(");
+        assertThat(text).containsPattern("Compared with mutex-node, the whole node is 1.8\\d× better");
+    }
+
+    @Test
+    void saysWhereItCantTell() throws Exception {
+        String text = report(new Sample(1, 0.3).addPath("node", 1, 40).addPath("lock", 1, 40)
+                .addPath("node", 4, 40).addPath("lock", 4, 40));
+        assertThat(text).contains("4 handlers – Can't tell")
+                .contains("the lock-free add path is undecided in every case.");
+    }
+
+    @Test
+    void nothingIsAheadOfSomething() throws Exception {
+        String text = report(new Sample(7, 0.01).idle("park", 0).idle("spin", 1));
+        assertThat(text).containsPattern("The idle CPU time of park is 0, and that of spin is [0-9.]+ to")
+                .contains("the parked node is better");
+    }
+
+    @Test
+    void showsHowFarForksLieApart() throws Exception {
+        String text = report(new Sample(1, 0.4).addPath("node", 4, 40).addPath("lock", 4, 40));
+        assertThat(text).containsPattern("4 handlers +node .* [0-9.]+ to [0-9.]+ †")
+                .containsOnlyOnce(ForkValues.FOOTNOTE);
+        assertThat(report(new Sample(1, 0.01).addPath("node", 4, 40))).doesNotContain("†");
+    }
+
+    @Test
+    void comparesVariantsWithTheFirst() throws Exception {
+        String text = report(new Sample(2, 0.01).variant("before", 100_000).variant("now", 120_000));
+        assertThat(text).contains("The experiment")
+                .containsPattern("\nnow is (19|20|21) % faster than before \\(")
+                .doesNotContain("Requests through a whole node");
+        assertThat(directory.resolve("plots/experiment.svg")).content().contains("now against before", "× better");
+    }
+
+    @Test
+    void takesPercentilesFromTheHistograms() throws Exception {
+        double[] times = new double[1000];
+        Arrays.setAll(times, i -> i + 1);
+        Score score = new Sample(3, 0).oneAdd("counter", times).results(file()).scores().get(0);
+        // As JMH has them, between two samples where the percentile falls between them.
+        assertThat(score.values("p50").mean()).isEqualTo(500.5);
+        assertThat(score.values("p50").error()).isZero();
+        assertThat(score.values("p99.9").mean()).isBetween(999.0, 1000.0);
+        assertThat(score.values(Description.SCORE).mean()).isEqualTo(500.5);
+        assertThat(score.has(Score.ALLOCATION)).isFalse();
+    }
+
+    @Test
+    void writesAPageThatNeedsNothingElse() throws Exception {
+        Sample.environment(0).write(Results.environmentOf(file()));
+        report(new Sample(4, 0.02).addPath("node", 1, 40).addPath("lock", 1, 20));
+        String page = Files.readString(directory.resolve("report.html"))
+                .replace("\"http://www.w3.org/2000/svg\"", "a name that nobody asks for anything");
+        assertThat(page).contains("<!DOCTYPE html>").contains("other programs used 0 %").contains("abc1234")
+                .contains("'AddPathBenchmark.handlers1$'").doesNotContain("http://", "src=\"plots");
+        assertThat(directory.resolve("plots/add-path.svg")).isNotEmptyFile();
+    }
+
+    @Test
+    void saysThatTheMachineWasBusy() throws Exception {
+        Sample.environment(0.2).write(Results.environmentOf(file()));
+        assertThat(report(new Sample(5, 0.02).cold("counter", 80)))
+                .contains("A busy machine: 20 % of the machine was used by other programs.");
+        Files.delete(Results.environmentOf(file()));
+        assertThat(report(new Sample(5, 0.02).cold("counter", 80))).contains("Nothing is known of the machine");
+    }
+}

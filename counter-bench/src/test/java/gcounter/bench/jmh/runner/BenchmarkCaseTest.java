@@ -1,0 +1,116 @@
+package gcounter.bench.jmh.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.bench.jmh.results.Criteria;
+import gcounter.bench.wholenode.NodeBenchmark;
+import gcounter.lab.program.NodeJvm;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+
+class BenchmarkCaseTest {
+    private static final String ADD_PATH = "gcounter.bench.addpath.AddPathBenchmark.handlers1";
+
+    private static Options fork(Options run, BenchmarkCase... turns) {
+        return ForkOptions.of(run, List.of(turns), List.of(), 1).build();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-Da=b, -XX:+UseG1GC", "-XX:+UseG1GC, ''", "-XX:+UseParallelGC, -XX:+UseG1GC"})
+    void theLastChoiceOfACollectorReplacesTheOthers(String appended, String variant) {
+        Options fork = fork(new OptionsBuilder().jvmArgsAppend(appended).build(), new BenchmarkCase(ADD_PATH,
+                Mode.Throughput, Map.of(), new BuiltVariant("g1", null, new NodeJvm(null, variant))));
+        assertThat(Stream.concat(fork.getJvmArgs().get().stream(), fork.getJvmArgsAppend().get().stream()))
+                .contains("-Xmx256m").filteredOn(option -> option.endsWith("GC")).containsExactly("-XX:+UseG1GC");
+    }
+
+    @Test
+    void itsOptionsReachTheForkAndNameItAlone() throws Exception {
+        BenchmarkCase one = new BenchmarkCase(ADD_PATH, Mode.Throughput, Map.of("path", "lock"), BuiltVariant.NONE);
+        Options options = fork(new CommandLineOptions("AddPath", "-p", "path=lock,node", "-f", "7"), one);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        new ObjectOutputStream(bytes).writeObject(options);
+        Options received = (Options) new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
+        assertThat(received.getIncludes()).hasSize(1).allMatch(ADD_PATH::matches).noneMatch((ADD_PATH + "6")::matches);
+        assertThat(received.getParameter("path").get()).containsExactly("lock");
+        assertThat(received.getForkCount().get()).isEqualTo(1);
+    }
+
+    @Test
+    void aVariantChangesTheNodeAndNotItsDriver() {
+        Options wholeNode = fork("gcounter.bench.wholenode.NodeBenchmark.request");
+        assertThat(wholeNode.getJvm().hasValue()).isFalse();
+        assertThat(wholeNode.getJvmArgsAppend().get()).containsExactly("-Da=b", "-Dbench.nodes=[{\"params\":{},"
+                + "\"counter\":\"file:///old/maelstrom/counter\","
+                + "\"jvm\":{\"jdk\":\"file:///jdk\",\"options\":\"-Xint -Xmx9m\"}}]");
+        Options addPath = fork("gcounter.bench.addpath.AddPathBenchmark.handlers1");
+        assertThat(addPath.getJvm().get()).isEqualTo("/jdk/bin/java");
+        assertThat(addPath.getJvmArgsAppend().get()).containsExactly("-Da=b", "-Xint", "-Xmx9m");
+    }
+
+    private static Options fork(String benchmark) {
+        BenchmarkCase one = new BenchmarkCase(benchmark, Mode.Throughput, Map.of(), new BuiltVariant("old",
+                Path.of("/old/maelstrom/counter"), new NodeJvm(Path.of("/jdk"), "-Xint -Xmx9m")));
+        return fork(new OptionsBuilder().jvmArgsAppend("-Da=b").build(), one);
+    }
+
+    @Test
+    void wholeNodesTakeTurnsUnlessOneMayBeBusyWithoutRequests() {
+        assertThat(node(Map.of("node", "counter")).canTakeTurns()).isTrue();
+        assertThat(node(Map.of("node", "counter", "options", "--idle spin")).canTakeTurns()).isFalse();
+        assertThat(new BenchmarkCase("a.B.c", Mode.Throughput, Map.of("node", "x"), BuiltVariant.NONE).canTakeTurns())
+                .isFalse();
+    }
+
+    @Test
+    void aForkHasIterationsForEachOfItsCases() throws Exception {
+        List<BenchmarkCase> both = List.of(node(Map.of("node", "counter")), node(Map.of("node", "mutex")));
+        Options options = fork(new CommandLineOptions("-wi", "3"), both.get(0), both.get(1));
+        assertThat(options.getWarmupIterations().get()).isEqualTo(6);
+        int annotated = NodeBenchmark.class.getAnnotation(Measurement.class).iterations();
+        assertThat(options.getMeasurementIterations().get()).isEqualTo(2 * annotated);
+        assertThat(options.getJvmArgsAppend().get()).singleElement().asString().contains("counter", "mutex");
+    }
+
+    private static BenchmarkCase node(Map<String, String> params) {
+        return new BenchmarkCase("gcounter.bench.wholenode.NodeBenchmark.request", Mode.Throughput, params,
+                BuiltVariant.NONE);
+    }
+
+    /** Comparisons that the report begins with get more rounds, so they have to be known from the start. */
+    @ParameterizedTest
+    @CsvSource({"64, true", "8, false"})
+    void knowsTheHeadlineOfTheAddPathBeforeItIsMeasured(String burst, boolean isHeadline) {
+        BenchmarkCase one = new BenchmarkCase("gcounter.bench.addpath.AddPathBenchmark.handlers4", Mode.Throughput,
+                Map.of("path", "node", "burst", burst), BuiltVariant.NONE);
+        assertThat(BenchmarkGroup.of(List.of(one), null, Criteria.USUAL).get(0).isHeadline())
+                .isEqualTo(isHeadline);
+    }
+
+    @Test
+    void forksLoadTheClassesOfTheirVariant() {
+        assertThat(new BuiltVariant("old", Path.of("/old/maelstrom/counter"), new NodeJvm(null, ""))
+                .classPath("bench.jar")).isEqualTo("/old/counter-node/target/counter-node-app.jar:bench.jar");
+        assertThat(BuiltVariant.NONE.classPath("bench.jar")).isEqualTo("bench.jar");
+    }
+
+    @Test
+    void namesThatDifferOnlyInPunctuationGetFilesOfTheirOwn() {
+        assertThat(Stream.of("HEAD", "HEAD^", "HEAD^^").map(name -> new BenchmarkCase(ADD_PATH, Mode.Throughput,
+                Map.of(), new BuiltVariant(name, null, new NodeJvm(null, ""))).fileName())).doesNotHaveDuplicates();
+    }
+}

@@ -1,0 +1,120 @@
+package gcounter.node.launcher;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.testkit.Repository;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Tests that a node's memory stays bounded if nobody reads its output, or if the store is silent. */
+@Execution(ExecutionMode.CONCURRENT)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // a blocked pipe can't be interrupted
+class BackPressureIT {
+    private static final int REQUESTS = 500_000;
+    private static final int ADDS = 300_000;
+
+    private Process node;
+    private OutputStream in;
+    private BufferedReader out;
+
+    @AfterEach
+    void end() {
+        node.destroyForcibly();
+    }
+
+    @Test
+    void stopsReadingUntilItsOutputIsRead() throws Exception {
+        start("");
+        AtomicLong written = new AtomicLong();
+        Thread writer = new Thread(() -> flood("\"type\":\"read\"", REQUESTS, written));
+        writer.start();
+        long before;
+        do {
+            before = written.get();
+            Thread.sleep(1_000);
+        } while (written.get() > before || before < 1_000);
+        assertThat(before).as("requests taken while nobody reads the replies").isLessThan(REQUESTS / 2L);
+        assertThat(residentMiB()).isLessThan(200);
+
+        long replies = 0;
+        while (replies < REQUESTS) {
+            assertThat(out.readLine()).contains("\"type\":\"read_ok\"");
+            replies++;
+        }
+        writer.join();
+    }
+
+    /** The error replies together are larger than the heap, and all fall due while nobody reads the output. */
+    @Test
+    void goesOnAfterManyAddsHaveWaitedForTheStoreInVain() throws Exception {
+        start("-Xmx48m", "--max-waiting", Integer.toString(ADDS));
+        // On separate threads, because the node stops reading while nobody reads its output.
+        new Thread(() -> flood("\"type\":\"add\",\"delta\":1", ADDS, new AtomicLong())).start();
+        Thread.sleep(4_700);
+        awaitLine("\"type\":\"error\",\"code\":0");
+        // Many requests, because one that has waited too long gets no reply.
+        new Thread(() -> flood("\"type\":\"read\"", REQUESTS, new AtomicLong())).start();
+        awaitLine("\"type\":\"read_ok\"");
+    }
+
+    private void awaitLine(String part) throws IOException {
+        String line;
+        do {
+            line = out.readLine();
+            assertThat(line).as("the line before the output's end").isNotNull();
+        } while (!line.contains(part));
+    }
+
+    /** Starts a node and lets it claim its slot. */
+    private void start(String jvmOption, String... options) throws IOException {
+        List<String> command = new ArrayList<>(List.of(Repository.path("maelstrom/counter").toString()));
+        command.addAll(List.of(options));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("COUNTER_JAVA_OPTS", jvmOption);
+        node = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        in = node.getOutputStream();
+        out = node.inputReader(UTF_8);
+        send("{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
+                + "\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}");
+        out.readLine();
+        String claim = out.readLine();
+        String id = claim.substring(claim.indexOf("\"msg_id\":") + 9, claim.indexOf("}}"));
+        send("{\"src\":\"seq-kv\",\"dest\":\"n0\",\"body\":{\"type\":\"cas_ok\",\"in_reply_to\":" + id + "}}");
+    }
+
+    private void flood(String body, int requests, AtomicLong written) {
+        try {
+            for (int i = 0; i < requests; i++) {
+                in.write(("{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{" + body + ",\"msg_id\":" + i + "}}\n")
+                        .getBytes(UTF_8));
+                written.incrementAndGet();
+            }
+            in.flush();
+        } catch (IOException e) {
+            // The node is gone: the test is over, or sees the end of the output.
+        }
+    }
+
+    private long residentMiB() throws IOException {
+        String status = Files.readString(Path.of("/proc", Long.toString(node.pid()), "status"));
+        String line = status.lines().filter(l -> l.startsWith("VmRSS:")).findFirst().orElseThrow();
+        return Long.parseLong(line.replaceAll("\\D", "")) / 1024;
+    }
+
+    private void send(String line) throws IOException {
+        in.write((line + "\n").getBytes(UTF_8));
+        in.flush();
+    }
+}

@@ -1,0 +1,204 @@
+package gcounter.node.launcher;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.testkit.Programs;
+import gcounter.testkit.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Tests that the node's launcher keeps its class-data archive up to date. Uses a JDK that logs its arguments. */
+@Execution(ExecutionMode.CONCURRENT)
+@Order(2)
+class ClassDataArchiveIT {
+    private static final List<String> FILES = List.of("maelstrom/counter", "counter-node/target/counter-node-app.jar",
+            "maelstrom/launcher.sh", "maelstrom/node.sh", "counter-node/src/build/archive-classes",
+            "counter-node/src/build/training-input.jsonl");
+    private static final String INIT = "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
+            + "\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}\n";
+
+    @TempDir
+    Path dir;
+
+    private final List<Process> started = new ArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
+    private Path home;
+    private Path jdk;
+    private Path calls;
+    /** While this file exists, the JDK writes dummy archives, because real ones take seconds. */
+    private Path pretence;
+    private Path classLog;
+    private Path archives;
+
+    @BeforeEach
+    void copy() throws IOException {
+        home = dir.toRealPath().resolve("house"); // JDK 17 archives no classes of a jar whose path has spaces
+        for (String file : FILES) {
+            Path to = home.resolve(file);
+            Files.createDirectories(to.getParent());
+            Programs.copy(Repository.path(file), to);
+        }
+        calls = home.resolve("calls");
+        pretence = home.resolve("pretence");
+        classLog = home.resolve("class-log");
+        jdk = Files.createDirectories(home.resolve("the jdk"));
+        Files.createDirectories(jdk.resolve("bin"));
+        Files.createDirectories(jdk.resolve("lib"));
+        Files.createFile(jdk.resolve("lib/modules"));
+        Path java = jdk.resolve("bin/java");
+        Programs.write(java, """
+                #!/bin/sh
+                echo "$*" >>'%s'
+                if [ -e '%s' ]; then
+                    for argument; do
+                        case $argument in
+                            -XX:DumpLoadedClassList=*) exit ;;
+                            -XX:SharedClassListFile=*) made=yes ;;
+                            -XX:SharedArchiveFile=*) [ "${made:-}" ] && echo none >"${argument#*=}" && exit ;;
+                        esac
+                    done
+                fi
+                exec '%s/bin/java' "$@"
+                """.formatted(calls, pretence, System.getProperty("java.home")));
+        archives = Path.of(home + "/counter-node/target/class-data/counter" + jdk);
+    }
+
+    @AfterEach
+    void endAll() {
+        started.forEach(Process::destroyForcibly);
+    }
+
+    @Test
+    void isMadeOnceByConcurrentNodesAndAgainWhenStale() throws Exception {
+        List<Process> nodes = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            nodes.add(start());
+        }
+        for (Process node : nodes) {
+            converse(node);
+        }
+        awaitArchives(1);
+        assertThat(archives).isDirectoryNotContaining("glob:**/new");
+        Process late = new ProcessBuilder(home.resolve(FILES.get(4)).toString(), jdk.toString(),
+                home.resolve(FILES.get(1)).toString(), archives.toString(), "gcounter.node.CounterNode").start();
+        assertThat(late.waitFor()).as("one that begins when another has just made it").isZero();
+        awaitArchives(1);
+        run();
+        assertThat(usesArchive()).isTrue();
+
+        Files.setLastModifiedTime(home.resolve(FILES.get(1)), FileTime.from(Instant.now().plusSeconds(5)));
+        run();
+        assertThat(usesArchive()).as("that of another jar").isFalse();
+        awaitArchives(2);
+        run();
+        assertThat(usesArchive()).isTrue();
+        assertThat(dumps()).isEqualTo(2);
+
+        Files.createFile(pretence);
+        // Another JDK in the same place, older than the archive, as after an update by a package.
+        Files.setLastModifiedTime(jdk.resolve("lib/modules"), FileTime.from(Instant.EPOCH));
+        run();
+        awaitArchives(3);
+        run();
+        awaitArchives(3);
+
+        Path noted = archives.resolve("jar");
+        FileTime time = Files.getLastModifiedTime(noted);
+        Files.writeString(noted, "/where/the/repository/was/counter-node-app.jar\n");
+        Files.setLastModifiedTime(noted, time);
+        run();
+        awaitArchives(4);
+    }
+
+    @Test
+    void isMadeBeforeTheFirstStartOfABenchmark() throws Exception {
+        environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
+        run();
+        assertThat(usesArchive()).isTrue();
+    }
+
+    @Test
+    void isNotMadeWhileLocked() throws Exception {
+        Files.createFile(pretence);
+        Path begun = Files.createDirectories(archives.resolve("new"));
+        run();
+        Thread.sleep(1_000); // long enough for a process that ignores the lock to start
+        assertThat(dumps()).isZero();
+        Files.setLastModifiedTime(begun, FileTime.from(Instant.now().minusSeconds(3_600)));
+        run();
+        awaitArchives(1); // the lock has expired
+    }
+
+    @Test
+    void isSkippedIfItCannotBeWritten() throws Exception {
+        Files.createFile(home.resolve("counter-node/target/class-data"));
+        run();
+        run();
+        assertThat(dumps()).isZero();
+    }
+
+    private Process start() throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(home.resolve(FILES.get(0)).toString());
+        builder.environment().put("JAVA_HOME", jdk.toString());
+        builder.environment().put("COUNTER_JAVA_OPTS", "-Xlog:class+load:file=class-log");
+        builder.environment().putAll(environment);
+        builder.directory(home.toFile());
+        Process process = builder.start();
+        started.add(process);
+        return process;
+    }
+
+    private void run() throws Exception {
+        converse(start());
+    }
+
+    /** Checks that the node answers, exits, and prints nothing but messages. */
+    private static void converse(Process node) throws Exception {
+        node.getOutputStream().write(INIT.getBytes(UTF_8));
+        node.getOutputStream().close();
+        List<String> lines = new String(node.getInputStream().readAllBytes(), UTF_8).lines().toList();
+        assertThat(new String(node.getErrorStream().readAllBytes(), UTF_8)).isEmpty();
+        assertThat(node.waitFor()).isZero();
+        assertThat(lines.get(0)).contains("init_ok");
+        for (String line : lines) {
+            assertThat(new ObjectMapper().readTree(line).path("body").path("type").isTextual()).as(line).isTrue();
+        }
+    }
+
+    /** Returns whether the last node loaded its classes from the archive. */
+    private boolean usesArchive() throws IOException {
+        return Files.readString(classLog).contains("gcounter.node.CounterNode source: shared objects file");
+    }
+
+    /** Waits for exactly this number of archives, and checks that the last one is installed. */
+    private void awaitArchives(int count) throws Exception {
+        while (dumps() < count || Files.exists(archives.resolve("new"))) {
+            Thread.sleep(20);
+        }
+        assertThat(dumps()).isEqualTo(count);
+        assertThat(archives.resolve("classes.jsa")).isNotEmptyFile();
+        assertThat(Files.getLastModifiedTime(archives.resolve("modules")))
+                .isEqualTo(Files.getLastModifiedTime(jdk.resolve("lib/modules")));
+    }
+
+    private long dumps() throws IOException {
+        return Files.exists(calls) ? Files.readString(calls).lines().filter(line -> line.contains("-Xshare:dump"))
+                .count() : 0;
+    }
+}

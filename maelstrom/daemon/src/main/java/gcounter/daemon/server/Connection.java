@@ -1,0 +1,124 @@
+package gcounter.daemon.server;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.nio.channels.ClosedChannelException;
+import java.util.List;
+
+/**
+ * An accepted connection, as the last handler of its pipeline: its admission, its silence and its memory. An exception
+ * in the pipeline closes this connection only. Runs on the connection's event loop.
+ */
+public abstract class Connection extends ChannelInboundHandlerAdapter implements MemoryBudget.Holder {
+    protected final LoopHandler handler;
+    protected final Log log;
+    protected Channel channel;
+    private MemoryAccount memory;
+    private boolean admitted;
+    /** Other threads may read a stale value, which only changes the order of evictions. */
+    private int silentSeconds;
+
+    protected Connection(LoopHandler handler, Log log) {
+        this.handler = handler;
+        this.log = log;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        channel = context.channel();
+        memory = handler.limits().budget().open(this);
+        channel.config().setAllocator(memory);
+        handler.opened(this);
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        handler.closed(this);
+        memory.close();
+    }
+
+    public MemoryAccount memory() {
+        return memory;
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        channel.config().setAutoRead(channel.isWritable());
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        logFailure(cause);
+        channel.close();
+    }
+
+    /** Logs why the connection, or one of its streams, has failed. A client that has left is not a failure. */
+    public void logFailure(Throwable cause) {
+        if (!(cause instanceof ClosedChannelException) && !memory.isEvicted()) {
+            log.limited("connection", "A connection has failed.", "remote", channel.remoteAddress(), "reason", cause);
+        }
+    }
+
+    /** Logs the fields or parameters of a request that mean nothing to the daemon, if there are any. */
+    public void logIgnored(List<String> names) {
+        if (!names.isEmpty()) {
+            log.limited("ignored", "A request has fields or parameters that are ignored. An add has delta and key; a "
+                    + "fresh read is ?read=fresh, or fresh in a line. A cluster has one counter, without a name.",
+                    "remote", channel.remoteAddress(), "ignored", ClientJson.excerpt(String.join(",", names)));
+        }
+    }
+
+    /** Admits it as a client's connection. Returns false if there are too many. */
+    public boolean admit() {
+        if (!admitted) {
+            admitted = handler.admitClient(this);
+            if (!admitted) {
+                log.limited("full", "A client was sent away: there are as many as may be.", "remote",
+                        channel.remoteAddress(), "limit", handler.options().maxClients());
+            }
+        }
+        return admitted;
+    }
+
+    void admitPeer() {
+        admitted = true;
+        handler.admitPeer(this);
+    }
+
+    /** Records that a complete request has arrived. */
+    public void onRequest() {
+        silentSeconds = 0;
+    }
+
+    /** Counts another second of silence, and returns the sum. */
+    int tick() {
+        return ++silentSeconds;
+    }
+
+    @Override
+    public int silentSeconds() {
+        return silentSeconds;
+    }
+
+    @Override
+    public void evict(long heldBytes) {
+        channel.eventLoop().execute(() -> {
+            log.limited("memory", "A slow client was disconnected, because the memory for clients is used up.",
+                    "remote", channel.remoteAddress(), "held_bytes", heldBytes);
+            abort();
+        });
+    }
+
+    /** Closes the socket at once. An orderly close of TLS or HTTP/2 would wait for the client to read. */
+    void abort() {
+        if (channel.isOpen()) {
+            channel.pipeline().firstContext().close();
+        }
+    }
+
+    /** Tells the client that the daemon is shutting down, if the protocol allows it. */
+    public void drain() {
+        // Only HTTP/2 does.
+    }
+}

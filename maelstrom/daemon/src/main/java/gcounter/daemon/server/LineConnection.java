@@ -1,0 +1,328 @@
+package gcounter.daemon.server;
+
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.node.intake.Event;
+import gcounter.node.wire.Client;
+import gcounter.node.wire.ClientTable;
+import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.Outbox;
+import gcounter.node.wire.RequestScanner;
+import gcounter.node.wire.RequestSink;
+import gcounter.services.lines.LineSplitter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/**
+ * A connection that carries Maelstrom's messages, one per line, from any number of clients or from a peer. Plain
+ * requests are scanned straight from the bytes, and Jackson parses the others. It also parses a sample of the plain
+ * ones, to find fields that the scanner ignores. A line that is not a message closes the connection. Runs on the
+ * connection's event loop.
+ */
+public final class LineConnection extends Connection implements LineSplitter.Receiver, RequestSink {
+    private static final ObjectMapper JSON = ClientJson.mapper();
+    private static final byte[] NOTHING = {};
+    private static final Set<String> ADD_FIELDS = Set.of("type", "msg_id", "delta", "key");
+    private static final Set<String> READ_FIELDS = Set.of("type", "msg_id", "fresh");
+    private static final int SHOWN = 120;
+    private static final int DNS_NAME = 2;
+    /** How many client names a connection may cache without a permit. */
+    private static final int FEW_NAMES = 8;
+    /** The core drops a reply that would take longer than this. */
+    private static final int LAST_REPLY_SECONDS = 5;
+
+    private final LineReplies replies = new LineReplies(this);
+    private ClientTable clients = new ClientTable(replies, ClientLimits.CACHED_NAMES);
+    private RequestScanner scanner = new RequestScanner(clients);
+    private Client lastClient;
+    /** How often the client has changed: an upper bound for the names that the scanner caches. */
+    private int clientChanges;
+    private boolean hasNameCachePermit;
+    private boolean ending;
+    /** How many requests were submitted. Each gets one reply. */
+    private long requests;
+    private long answered;
+    private boolean inputClosed;
+
+    public LineConnection(LoopHandler handler, Log log) {
+        super(handler, log);
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        super.handlerAdded(context);
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    }
+
+    @Override
+    public void line(byte[] bytes, int offset, int length) {
+        if (ending) {
+            return;
+        }
+        onRequest();
+        if (!scanner.scan(bytes, offset, length) || scanner.type() == RequestScanner.Type.CAS_OK) {
+            parse(bytes, offset, length);
+        } else if (admitOrEnd()) {
+            if (handler.takeSample()) {
+                inspect(bytes, offset, length);
+            }
+            if (scanner.type() == RequestScanner.Type.ADD) {
+                add(scanner.source(), scanner.messageId(), scanner.delta());
+            } else {
+                read(scanner.source(), scanner.messageId());
+            }
+        }
+    }
+
+    /** Logs the fields of a plain request that the scanner has skipped. */
+    private void inspect(byte[] bytes, int offset, int length) {
+        try {
+            logIgnoredFields(JSON.readTree(bytes, offset, length).path("body"));
+        } catch (IOException e) {
+            // The line exceeds a limit of Jackson's, which does not apply to plain requests.
+        }
+    }
+
+    private void logIgnoredFields(JsonNode body) {
+        boolean isAdd = body.path("type").asText().equals("add");
+        logIgnored(ClientJson.otherFields(body, isAdd ? ADD_FIELDS : READ_FIELDS));
+    }
+
+    @Override
+    public int lines(byte[] bytes, int offset, int limit) {
+        if (ending || handler.wantsSample() || !admitOrEnd()) {
+            return offset;
+        }
+        return handler.shapes().scan(bytes, offset, limit, clients, this);
+    }
+
+    @Override
+    public void add(Client client, long messageId, long delta) {
+        count(client);
+        handler.submitter().add(client, messageId, delta);
+    }
+
+    @Override
+    public void read(Client client, long messageId) {
+        count(client);
+        handler.submitter().read(client, messageId);
+    }
+
+    private void count(Client client) {
+        requests++;
+        if (!hasNameCachePermit && client != lastClient) {
+            lastClient = client;
+            clientChanges++;
+        }
+    }
+
+    /** Trims what the scanner holds between reads: its cache of names, and the bytes of the last read. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (clientChanges > FEW_NAMES) {
+            clientChanges = 0;
+            hasNameCachePermit = handler.limits().nameCaches().tryAcquire();
+            if (!hasNameCachePermit) {
+                clients = new ClientTable(replies, ClientLimits.CACHED_NAMES);
+                scanner = new RequestScanner(clients);
+            }
+        }
+        releaseBuffer();
+    }
+
+    /** The scanner refers to the bytes of its last line, which would keep the whole buffer of a read alive. */
+    private void releaseBuffer() {
+        scanner.scan(NOTHING, 0, 0);
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        super.handlerRemoved(context);
+        replies.detach();
+        if (hasNameCachePermit) {
+            handler.limits().nameCaches().release();
+        }
+    }
+
+    private void parse(byte[] bytes, int offset, int length) {
+        JsonNode message = JSON.missingNode();
+        String problem = "this is not a message with \"src\" and a \"body\" that has a \"type\"";
+        try {
+            message = JSON.readTree(bytes, offset, length);
+        } catch (StreamConstraintsException e) {
+            problem = ClientJson.exceeded(e);
+        } catch (IOException e) {
+            // The default problem applies.
+        }
+        JsonNode body = message.path("body");
+        String source = message.path("src").asText();
+        boolean isPeer = isPeer(source);
+        if (isPeer) {
+            admitPeer();
+        } else if (!admitOrEnd()) {
+            return;
+        }
+        if (!body.path("type").isTextual() || source.isEmpty() || source.length() > Client.MAX_NAME) {
+            end(problem + ": " + new String(bytes, offset, Math.min(length, SHOWN), StandardCharsets.UTF_8));
+            return;
+        }
+        switch (body.path("type").textValue()) {
+            case "gossip" -> {
+                if (isPeer) {
+                    handler.submitter().deliver(new Event.PeerTotals(source, body.path("totals")));
+                } else {
+                    log.limited("impostor", "Somebody who is none of the peers gossips.", "remote",
+                            channel.remoteAddress(), "says", source);
+                    end("gossip is for the cluster's nodes, and this connection is not that of '" + source + "'");
+                }
+            }
+            case "ping" -> onPing(source, body.path("cluster"));
+            default -> request(source, body);
+        }
+    }
+
+    /**
+     * Refuses a node of another cluster, whose totals would otherwise count here. A peer pings before it gossips.
+     *
+     * @param cluster missing in the pings of clients, and of releases before 1.2.0
+     */
+    private void onPing(String source, JsonNode cluster) {
+        String own = handler.options().cluster();
+        if (cluster.isMissingNode() || cluster.asText().equals(own)) {
+            channel.writeAndFlush(memory().buffer(PeerLink.PONG.length).writeBytes(PeerLink.PONG));
+            return;
+        }
+        log.limited("cluster", "A node of another cluster was refused. Check --cluster and --peer on both.", "remote",
+                channel.remoteAddress(), "peer", source, "its_cluster", ClientJson.excerpt(cluster.asText()),
+                "cluster", own);
+        end(handler.options().node() + " belongs to the cluster '" + own + "'");
+    }
+
+    /**
+     * Whether the connection belongs to the peer of this name. With TLS, its certificate must carry the name. Without
+     * TLS the name is believed, because only this machine can connect.
+     */
+    private boolean isPeer(String name) {
+        if (!handler.options().peers().containsKey(name)) {
+            return false;
+        }
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        try {
+            if (tls == null) {
+                return true;
+            }
+            X509Certificate shown = (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
+            Collection<List<?>> names = shown.getSubjectAlternativeNames();
+            return names != null && names.contains(List.of(DNS_NAME, name));
+        } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
+            return false;
+        }
+    }
+
+    private void request(String source, JsonNode body) {
+        JsonNode id = body.path("msg_id");
+        if (!id.isIntegralNumber() || !id.canConvertToLong()) {
+            end("\"msg_id\" must be a whole number, or nobody can be answered");
+            return;
+        }
+        requests++;
+        Client client = new Client(source, replies);
+        long messageId = id.longValue();
+        if (!handler.limits().admitsName(source)) {
+            handler.submitter().refuse(client, messageId, ErrorCode.TEMPORARILY_UNAVAILABLE, "too many requests have "
+                    + "a \"src\" of more than " + Client.MAX_NAME + " bytes; try again later, or use a shorter one");
+            return;
+        }
+        switch (body.path("type").textValue()) {
+            case "add" -> {
+                logIgnoredFields(body);
+                handler.add(client, messageId, body.path("delta"), body.path("key"), null);
+            }
+            case "read" -> {
+                logIgnoredFields(body);
+                handler.read(client, messageId, body.path("fresh").asBoolean());
+            }
+            default -> handler.submitter().refuse(client, messageId, ErrorCode.NOT_SUPPORTED,
+                    "unknown type " + ClientJson.excerpt(body.path("type"))
+                            + ": clients may send \"add\" and \"read\"");
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause instanceof TooLongFrameException) {
+            end(cause.getMessage());
+        } else {
+            super.exceptionCaught(context, cause);
+        }
+    }
+
+    /** A client that closes its sending side still gets its replies. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof ChannelInputShutdownEvent)) {
+            return;
+        }
+        inputClosed = true;
+        if (requests == 0) {
+            channel.close(); // a write could wait for a TLS handshake that will never end
+        } else if (answered == requests) {
+            closeAfterWrites();
+        } else {
+            Future<?> timer = context.executor().schedule(this::closeAfterWrites, LAST_REPLY_SECONDS, TimeUnit.SECONDS);
+            channel.closeFuture().addListener(closed -> timer.cancel(false));
+        }
+    }
+
+    /** Writes the lines, and counts so many requests as answered. */
+    void write(ByteBuf lines, int count) {
+        channel.writeAndFlush(lines, channel.voidPromise());
+        answered += count;
+        if (inputClosed && answered == requests) {
+            closeAfterWrites();
+        }
+    }
+
+    private void closeAfterWrites() {
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    private boolean admitOrEnd() {
+        boolean admitted = admit();
+        if (!admitted) {
+            end(ErrorCode.TEMPORARILY_UNAVAILABLE, "there are too many clients");
+        }
+        return admitted;
+    }
+
+    private void end(String why) {
+        end(ErrorCode.MALFORMED_REQUEST, why);
+    }
+
+    /** Sends an error, ignores all further lines, and closes the connection. */
+    private void end(int code, String why) {
+        ending = true;
+        String line = "{\"src\":" + Outbox.quote(handler.options().node())
+                + ",\"dest\":\"\",\"body\":{\"type\":\"error\",\"code\":" + code + ",\"text\":"
+                + Outbox.quote(why) + "}}\n";
+        channel.writeAndFlush(channel.alloc().buffer().writeBytes(line.getBytes(StandardCharsets.UTF_8)))
+                .addListener(ChannelFutureListener.CLOSE);
+    }
+}

@@ -1,0 +1,194 @@
+package gcounter.daemon.server;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.node.intake.Event;
+import gcounter.node.intake.Submitter;
+import gcounter.node.wire.Client;
+import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.ShapeScanner;
+import io.netty.channel.EventLoop;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A handler of the daemon: an event loop with a lane of its own, and the connections that it serves. All requests of
+ * one turn of the loop are one batch. Runs on that loop.
+ */
+public final class LoopHandler {
+    /** How long a new connection may take to send its first request. */
+    private static final int FIRST_SECONDS = 5;
+    /** How many plain lines in each second are inspected for fields that the daemon ignores. */
+    private static final int SAMPLES = 50;
+
+    private final EventLoop loop;
+    private final Submitter submitter;
+    private final Runnable serve;
+    private final DaemonOptions options;
+    private final ClientLimits limits;
+    private final BooleanSupplier hasRoomForKeys;
+    private final Runnable endBatch = Watchdog.vital(this::endBatch);
+    private final Set<Connection> unknown = new LinkedHashSet<>();
+    private final Set<Connection> known = new LinkedHashSet<>();
+    private final Set<Connection> peers = new LinkedHashSet<>();
+    private final ShapeScanner shapes = new ShapeScanner();
+    private boolean inBatch;
+    private int samplesLeft = SAMPLES;
+    private volatile boolean draining;
+
+    /**
+     * @param serve          gives the flusher a turn
+     * @param hasRoomForKeys whether the store can take more keys of adds
+     */
+    public LoopHandler(EventLoop loop, Submitter submitter, Runnable serve, DaemonOptions options, ClientLimits limits,
+            BooleanSupplier hasRoomForKeys) {
+        this.loop = loop;
+        this.submitter = submitter;
+        this.serve = serve;
+        this.options = options;
+        this.limits = limits;
+        this.hasRoomForKeys = hasRoomForKeys;
+        loop.scheduleWithFixedDelay(Watchdog.vital(this::onSecond), 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** Accepts requests. Their batch is published at the end of the loop's turn. */
+    public Submitter submitter() {
+        if (!inBatch) {
+            inBatch = true;
+            submitter.startBatch();
+            loop.execute(endBatch);
+        }
+        return submitter;
+    }
+
+    /**
+     * Submits an add from JSON, with its key if it has one, or refuses it with the reason.
+     *
+     * @param alias a second spelling of the key; null for none
+     */
+    public void add(Client client, long messageId, JsonNode delta, JsonNode key, String alias) {
+        if (!ClientJson.isCount(delta)) {
+            submitter().refuseDelta(client, messageId, delta.isMissingNode() ? "nothing" : ClientJson.excerpt(delta));
+        } else if (key.isMissingNode()) {
+            submitter().add(client, messageId, delta.longValue());
+        } else if (!key.isTextual()) {
+            refuse(client, messageId, "a key must be a text, not " + ClientJson.excerpt(key));
+        } else if (key.textValue().isEmpty()) {
+            refuse(client, messageId, "the key is empty: use a different one for each add, or none");
+        } else if (!hasRoomForKeys.getAsBoolean()) {
+            submitter().refuse(client, messageId, ErrorCode.TEMPORARILY_UNAVAILABLE, "the store in memory has no room "
+                    + "for more keys until older ones expire (--key-retention); nothing was added");
+        } else {
+            submitter().addOnce(client, messageId, delta.longValue(), key.textValue(), alias);
+        }
+    }
+
+    private void refuse(Client client, long messageId, String why) {
+        submitter().refuse(client, messageId, ErrorCode.MALFORMED_REQUEST, why + "; nothing was added");
+    }
+
+    /** @param fresh whether the read includes every add that any node acknowledged before */
+    public void read(Client client, long messageId, boolean fresh) {
+        if (fresh) {
+            submitter().freshRead(client, messageId);
+        } else {
+            submitter().read(client, messageId);
+        }
+    }
+
+    private void endBatch() {
+        inBatch = false;
+        submitter.endBatch();
+        serve.run();
+    }
+
+    public DaemonOptions options() {
+        return options;
+    }
+
+    /** The loop's connections share one, so that its memory does not grow with their number. */
+    ShapeScanner shapes() {
+        return shapes;
+    }
+
+    boolean wantsSample() {
+        return samplesLeft > 0;
+    }
+
+    /** Returns whether the next line is one of this second's sample. */
+    boolean takeSample() {
+        if (!wantsSample()) {
+            return false;
+        }
+        samplesLeft--;
+        return true;
+    }
+
+    ClientLimits limits() {
+        return limits;
+    }
+
+    /** Sends a task through this loop to the flusher, which runs it. Any thread. */
+    public void probe(Runnable task) {
+        loop.execute(() -> submitter().deliver(new Event.Task(task)));
+    }
+
+    /** Registers a new connection. If too many have not sent a request yet, the oldest of them closes. */
+    void opened(Connection connection) {
+        if (unknown.size() >= limits.maxNewPerLoop()) {
+            Connection oldest = unknown.iterator().next();
+            unknown.remove(oldest);
+            oldest.abort();
+        }
+        unknown.add(connection);
+    }
+
+    /** Counts a connection as a client's. Returns false when there are too many. */
+    boolean admitClient(Connection connection) {
+        if (!limits.clients().tryAcquire()) {
+            return false;
+        }
+        unknown.remove(connection);
+        known.add(connection);
+        return true;
+    }
+
+    /** Counts a connection as a peer's. Peers have no limit. */
+    void admitPeer(Connection connection) {
+        closed(connection);
+        peers.add(connection);
+    }
+
+    void closed(Connection connection) {
+        unknown.remove(connection);
+        peers.remove(connection);
+        if (known.remove(connection)) {
+            limits.clients().release();
+        }
+    }
+
+    /** Announces to clients that the daemon is about to end. */
+    public void drain() {
+        draining = true;
+        List.copyOf(known).forEach(Connection::drain);
+    }
+
+    /** Any thread. */
+    public boolean isDraining() {
+        return draining;
+    }
+
+    private void onSecond() {
+        samplesLeft = SAMPLES;
+        closeSilent(unknown, FIRST_SECONDS);
+        closeSilent(known, options.idleSeconds());
+        closeSilent(peers, PeerLink.SILENCE);
+    }
+
+    private static void closeSilent(Set<Connection> connections, int seconds) {
+        connections.stream().filter(connection -> connection.tick() > seconds).toList()
+                .forEach(connection -> connection.channel.close());
+    }
+}

@@ -1,0 +1,110 @@
+package gcounter.daemon.server;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.services.kv.Answers;
+import gcounter.services.kv.ImmediateBackend;
+import gcounter.services.kv.MemoryServices;
+import gcounter.services.message.Message;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * A store in this process: the workbench's linearizable store, extended by {@code read_all}. Totals die with the
+ * process. One thread only.
+ */
+public final class MemoryStore extends ImmediateBackend {
+    /** The service that serves as seq-kv. */
+    public static final String SERVICE = "lin-kv";
+    private static final ObjectMapper JSON = new ObjectMapper();
+    /** The objects that remember a key, or a commit, in bytes. */
+    private static final int ENTRY_BYTES = 160;
+
+    private final MemoryServices services;
+    private final Set<String> keys = new LinkedHashSet<>();
+    private final long retentionNanos;
+    private final long maxKeyBytes;
+    /** The newest commits whose keys fit into {@link #maxKeyBytes}, oldest first. */
+    private final Queue<KeyedCommit> commits = new ArrayDeque<>();
+    private long keyBytes;
+    private volatile long fullUntil = System.nanoTime();
+
+    private record KeyedCommit(long expiresAt, long bytes) {
+    }
+
+    /** @param retention how long it remembers the keys of adds */
+    public MemoryStore(Duration retention) {
+        this(retention, Runtime.getRuntime().maxMemory() / ClientLimits.STORED_KEYS_SHARE);
+    }
+
+    MemoryStore(Duration retention, long maxKeyBytes) {
+        services = new MemoryServices(new SplittableRandom(), retention);
+        retentionNanos = retention.toNanos();
+        this.maxKeyBytes = maxKeyBytes;
+    }
+
+    /** Whether the keys of adds leave room for more. Any thread. */
+    boolean hasRoomForKeys() {
+        return System.nanoTime() - fullUntil >= 0;
+    }
+
+    @Override
+    public Set<String> names() {
+        return Set.of(SERVICE);
+    }
+
+    @Override
+    public Message answer(Message request) {
+        JsonNode body = json(request);
+        if (body.path("type").asText().equals("read_all")) {
+            return Answers.to(request, body.path("msg_id"), Answers.of("read_all_ok").set("value", values()));
+        }
+        keys.add(body.path("key").asText());
+        Message reply = services.answer(request);
+        if (!body.path("keys").isEmpty() && json(reply).path("type").asText().equals("cas_ok")) {
+            count(body.path("keys"));
+        }
+        return reply;
+    }
+
+    /** Counts the keys of a commit. The store is full until the commits that no longer fit have expired. */
+    private void count(JsonNode addKeys) {
+        long bytes = ENTRY_BYTES + addKeys.propertyStream().mapToLong(key -> ENTRY_BYTES + key.getKey().length()).sum();
+        commits.add(new KeyedCommit(System.nanoTime() + retentionNanos, bytes));
+        keyBytes += bytes;
+        while (keyBytes > maxKeyBytes) {
+            KeyedCommit oldest = commits.remove();
+            keyBytes -= oldest.bytes();
+            fullUntil = oldest.expiresAt();
+        }
+    }
+
+    private ObjectNode values() {
+        ObjectNode values = JSON.createObjectNode();
+        for (String key : keys) {
+            String read = JSON.createObjectNode().put("type", "read").put("key", key).toString();
+            JsonNode found = json(services.answer(
+                    new Message("", SERVICE, "", read.getBytes(StandardCharsets.UTF_8))));
+            if (found.has("value")) {
+                values.set(key, found.path("value"));
+            }
+        }
+        return values;
+    }
+
+    private static JsonNode json(Message message) {
+        try {
+            return JSON.readTree(message.body());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

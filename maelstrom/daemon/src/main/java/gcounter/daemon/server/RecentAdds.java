@@ -1,0 +1,40 @@
+package gcounter.daemon.server;
+
+import java.util.Arrays;
+
+/** Counts the adds that have succeeded in the last seconds, and the requests that have timed out. Flusher thread. */
+final class RecentAdds {
+    static final int SECONDS = 5;
+    /** Fewer time-outs say nothing about the next add. */
+    private static final int SIGNIFICANT = 3;
+
+    private final long[] successes = new long[SECONDS];
+    private final long[] timeOuts = new long[SECONDS];
+    private int second;
+
+    void onSuccess() {
+        successes[second]++;
+    }
+
+    void onTimeOut() {
+        timeOuts[second]++;
+    }
+
+    /** Forgets the oldest second. */
+    void tick() {
+        second = (second + 1) % SECONDS;
+        successes[second] = 0;
+        timeOuts[second] = 0;
+    }
+
+    /** Says that most of them have timed out; null if they have not. */
+    String problem() {
+        long succeeded = Arrays.stream(successes).sum();
+        long timedOut = Arrays.stream(timeOuts).sum();
+        if (timedOut < SIGNIFICANT || timedOut <= succeeded) {
+            return null;
+        }
+        return "in the last " + SECONDS + " s, " + timedOut + " requests have timed out and " + succeeded
+                + " adds have succeeded; check whether the store is slow, or the node has too much load";
+    }
+}

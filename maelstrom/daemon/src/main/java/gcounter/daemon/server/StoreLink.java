@@ -1,0 +1,89 @@
+package gcounter.daemon.server;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.primitives.Bytes;
+import gcounter.node.intake.Event;
+import gcounter.node.store.SeqKv;
+import gcounter.node.wire.ByteBuilder;
+import gcounter.services.etcd.EtcdStore;
+import gcounter.services.etcd.StoreSize;
+import gcounter.services.kv.Backend;
+import gcounter.services.message.Message;
+import io.netty.util.concurrent.EventExecutor;
+import java.io.IOException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The connection to the store that serves as seq-kv. It runs on one of the event loops. */
+public final class StoreLink {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final EventExecutor loop;
+    private final String node;
+    private final String service;
+    private final Backend backend;
+    private final Consumer<Event> intake;
+    private final Runnable serve;
+
+    /**
+     * @param backend makes the backend from a task that drains it
+     * @param service the name of the backend's service that serves as seq-kv
+     * @param intake  receives the answers
+     * @param serve   gives the flusher a turn
+     */
+    public StoreLink(EventExecutor loop, String node, Function<Runnable, Backend> backend, String service,
+            Consumer<Event> intake, Runnable serve) {
+        this.loop = loop;
+        this.node = node;
+        this.service = service;
+        this.backend = backend.apply(() -> execute(this::drain));
+        this.intake = intake;
+        this.serve = serve;
+    }
+
+    /** Asks the store; see {@link gcounter.node.wire.Outbox#call}. Any thread. */
+    void call(byte[] bodyStart, long messageId) {
+        byte[] body = Bytes.concat(bodyStart, ByteBuilder.utf8(",\"msg_id\":" + messageId + '}'));
+        execute(() -> {
+            backend.submit(new Message(node, service, "", body));
+            drain();
+        });
+    }
+
+    /** Whether the store can take more keys of adds. Etcd enforces its own quota. Any thread. */
+    public boolean hasRoomForKeys() {
+        return !(backend instanceof MemoryStore memory) || memory.hasRoomForKeys();
+    }
+
+    /** How full the store is. Any thread. */
+    StoreSize size() {
+        return backend instanceof EtcdStore etcd ? etcd.size() : StoreSize.UNKNOWN;
+    }
+
+    private void drain() {
+        if (backend.drain(this::answer) > 0) {
+            serve.run();
+        }
+    }
+
+    private void answer(Message message) {
+        try {
+            JsonNode body = JSON.readTree(message.body());
+            intake.accept(Event.Answer.of(SeqKv.SERVICE, body));
+        } catch (IOException e) {
+            throw new IllegalStateException("the backend's answer is not JSON: " + message.text(), e);
+        }
+    }
+
+    /** Runs a task on the loop, unless the daemon has ended. */
+    private void execute(Runnable task) {
+        if (!loop.isShuttingDown()) {
+            loop.execute(Watchdog.vital(task));
+        }
+    }
+
+    public void close() {
+        loop.execute(backend::close);
+    }
+}

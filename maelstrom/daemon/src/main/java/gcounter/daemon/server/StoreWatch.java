@@ -1,0 +1,52 @@
+package gcounter.daemon.server;
+
+import gcounter.node.store.Rollback;
+import gcounter.node.store.SeqKv;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Logs the troubles of the store that no failed call shows: it went back in time, or the node makes no progress. The
+ * flusher runs it once a second.
+ */
+public final class StoreWatch implements Runnable {
+    /** How long a call may stay unanswered, or a loop may retry, before the node is not ready. */
+    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(2);
+
+    private final SeqKv store;
+    private final RecentAdds recentAdds;
+    private final Log log;
+
+    public StoreWatch(SeqKv store, RecentAdds recentAdds, Log log) {
+        this.store = store;
+        this.recentAdds = recentAdds;
+        this.log = log;
+    }
+
+    /** Why the node makes no progress with the store; null while it does. */
+    static String problem(SeqKv store, RecentAdds recentAdds) {
+        if (store.waited() >= PATIENCE) {
+            return String.format(Locale.ROOT, "the store has not answered for %.1f s", store.waited() / 1e9);
+        }
+        if (store.stuck() >= PATIENCE) {
+            return String.format(Locale.ROOT, "the store has rejected every write to a slot of this node for %.1f s; "
+                    + "check whether another program has written the slot", store.stuck() / 1e9);
+        }
+        return recentAdds.problem();
+    }
+
+    @Override
+    public void run() {
+        Rollback rollback = store.takeRollback();
+        if (rollback != null) {
+            log.limited("rollback", "The store went back in time, as after a restore. This node writes its totals "
+                    + "again. Keys that the store has lost no longer keep an add from counting twice.",
+                    "slot", rollback.slot(), "found", rollback.found(), "committed", rollback.committed());
+        }
+        recentAdds.tick();
+        String problem = problem(store, recentAdds);
+        if (problem != null) {
+            log.limited("progress", "The node retries without progress, and is not ready.", "reason", problem);
+        }
+    }
+}

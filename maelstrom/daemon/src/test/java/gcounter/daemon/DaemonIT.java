@@ -1,0 +1,245 @@
+package gcounter.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gcounter.daemon.server.DaemonOptions;
+import gcounter.daemon.server.Log;
+import gcounter.daemon.server.MemoryStore;
+import gcounter.services.Fixtures;
+import gcounter.services.kv.Backend;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Daemons on loopback with a store in memory, and clients on lines that behave well and badly. */
+@Execution(ExecutionMode.CONCURRENT)
+class DaemonIT {
+    private static final String READ = "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"read\",\"msg_id\":1}}\n";
+
+    private final Daemons daemons = new Daemons(1);
+    private final List<Socket> silent = new ArrayList<>();
+
+    @AfterEach
+    void stop() throws IOException {
+        daemons.close();
+        for (Socket socket : silent) {
+            socket.close();
+        }
+    }
+
+    @Test
+    void clientsAddAndRead() throws Exception {
+        daemons.start("n0");
+        try (Talker one = talker(); Talker two = talker()) {
+            assertThat(one.add("me", 3).path("type").asText()).isEqualTo("add_ok");
+            assertThat(two.add("me", 4).path("type").asText()).as("the same name elsewhere").isEqualTo("add_ok");
+            assertThat(one.read("somebody 'else' with ü")).isEqualTo(7);
+            assertThat(one.ask("me", "{\"type\":\"add\",\"delta\":-1").path("code").asInt()).isEqualTo(12);
+            assertThat(one.ask("me", "{\"type\":\"init\"").path("code").asInt()).isEqualTo(10);
+            assertThat(two.read("me")).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void nobodyPassesForAPeerOrForTheStore() throws Exception {
+        daemons.start("n0");
+        try (Talker good = talker(); Talker bad = talker()) {
+            bad.send("{\"src\":\"seq-kv\",\"dest\":\"n0\",\"body\":{\"type\":\"cas_ok\",\"in_reply_to\":1}}\n");
+            assertThat(bad.line()).contains("\"msg_id\\\" must be a whole number");
+            assertThat(bad.line()).isNull();
+            try (Talker gossip = talker()) {
+                gossip.send("{\"src\":\"n1\",\"dest\":\"n0\",\"body\":{\"type\":\"gossip\","
+                        + "\"totals\":{\"n1\":9}}}\n");
+                assertThat(gossip.line()).contains("gossip is for the cluster's nodes");
+                assertThat(gossip.line()).isNull();
+            }
+            assertThat(good.read("good")).isZero();
+        }
+    }
+
+    @Test
+    void hostileClientsHarmNobody() throws Exception {
+        daemons.start("n0");
+        try (Talker good = talker(); Talker halfALine = talker(); Talker endless = talker()) {
+            good.add("good", 1);
+            halfALine.send("{\"src\":\"me\"");
+            assertThatThrownBy(() -> {
+                for (int i = 0; i < 10_000; i++) {
+                    endless.send("x".repeat(100_000));
+                }
+            }).as("a gigabyte of line").isInstanceOf(SocketException.class);
+            for (int i = 0; i < 2000; i++) {
+                silent.add(new Socket(daemons.address("n0").getHost(), daemons.address("n0").getPort()));
+            }
+            assertThat(good.read("good")).isEqualTo(1);
+            try (Talker late = talker()) {
+                assertThat(late.read("late")).isEqualTo(1);
+            }
+            assertThat(halfALine.line()).as("nothing comes of it").isNull();
+            assertThat(good.read("good")).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void garbageIsAnsweredAndHarmsNobody() throws Exception {
+        long seed = Long.getLong("garbage.seed", System.nanoTime());
+        Random random = new Random(seed);
+        daemons.start("n0");
+        try (Talker good = talker()) {
+            for (int i = 1; i <= 1000; i++) {
+                try (Talker bad = talker()) {
+                    bad.send(Fixtures.damaged(READ.strip(), 0x3ff, random) + "\n" + READ);
+                    bad.line();
+                } catch (SocketException e) {
+                    // Sent away while it was still talking.
+                }
+                assertThat(good.add("good", 1).path("type").asText()).as("-Dgarbage.seed=" + seed)
+                        .isEqualTo("add_ok");
+            }
+            assertThat(good.read("good")).as("-Dgarbage.seed=" + seed).isEqualTo(1000);
+        }
+    }
+
+    @Test
+    void aLineThatIsNestedTooDeepIsToldWhy() throws Exception {
+        daemons.start("n0");
+        try (Talker bad = talker()) {
+            bad.send("{\"src\":\"me\",\"body\":" + "[".repeat(1001) + "\n");
+            assertThat(bad.line()).contains("nesting depth (1001) exceeds the maximum allowed (1000)");
+        }
+    }
+
+    @Test
+    void tooManyClientsAreSentAway() throws Exception {
+        daemons.clients(2);
+        daemons.start("n0");
+        try (Talker one = talker(); Talker two = talker(); Talker three = talker()) {
+            one.add("one", 1);
+            two.add("two", 1);
+            three.send(READ);
+            assertThat(three.line()).contains("there are too many clients");
+            assertThat(three.line()).isNull();
+            assertThat(one.read("one")).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void whoNeverReadsIsNotListenedTo() throws Exception {
+        daemons.start("n0");
+        Talker notReading = talker();
+        try (Talker good = talker()) {
+            String request = READ.repeat(500);
+            Thread asking = new Thread(() -> {
+                try {
+                    while (true) {
+                        notReading.send(request);
+                    }
+                } catch (IOException e) {
+                    // The test is over.
+                }
+            });
+            asking.start();
+            for (int i = 0; i < 300; i++) {
+                assertThat(good.add("good", 1).path("type").asText()).isEqualTo("add_ok");
+            }
+            assertThat(good.read("good")).isEqualTo(300);
+            notReading.close();
+            asking.join();
+        }
+    }
+
+    @Test
+    void idleClientsAreLetGo() throws Exception {
+        daemons.idle(1);
+        daemons.start("n0");
+        try (Talker idle = talker()) {
+            idle.add("idle", 1);
+            assertThat(idle.line()).isNull();
+        }
+    }
+
+    @Test
+    void threeNodesTellEachOtherThroughRestarts() throws Exception {
+        try (Daemons cluster = new Daemons(3)) {
+            for (String node : List.of("n0", "n1", "n2")) {
+                cluster.start(node);
+            }
+            try (Talker zero = new Talker(cluster.address("n0"), "n0")) {
+                zero.add("me", 10);
+            }
+            awaitValue(cluster, "n2", 10);
+            cluster.stop("n1");
+            try (Talker two = new Talker(cluster.address("n2"), "n2")) {
+                two.add("me", 5);
+            }
+            awaitValue(cluster, "n0", 15);
+            cluster.start("n1");
+            awaitValue(cluster, "n1", 15);
+        }
+    }
+
+    @Test
+    void refusesAPeerOfAnotherClusterButNotOneThatNamesNone() throws Exception {
+        try (Daemons cluster = new Daemons(2)) {
+            cluster.start("n0", "old");
+            cluster.start("n1", "new");
+            while (!cluster.told.toString().contains("its_cluster=old")) {
+                Thread.sleep(20);
+            }
+            assertThat(cluster.told).noneMatch(line -> line.contains("There is a connection to a peer"));
+            try (Talker earlier = new Talker(cluster.address("n1"), "n1")) {
+                earlier.send("{\"src\":\"n0\",\"body\":{\"type\":\"ping\"}}\n");
+                assertThat(earlier.line()).contains("pong");
+            }
+        }
+    }
+
+    @Test
+    void logsAFieldThatItIgnores() throws Exception {
+        daemons.start("n0");
+        try (Talker talker = talker()) {
+            talker.ask("me", "{\"type\":\"add\",\"delta\":2,\"name\":\"visits\"");
+            assertThat(talker.read("me")).isEqualTo(2);
+        }
+        assertThat(daemons.told).anyMatch(line -> line.endsWith("ignored=name"));
+    }
+
+    @Test
+    void anExceptionOfTheStoreEndsTheDaemon() throws Exception {
+        Backend broken = (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(),
+                new Class<?>[] {Backend.class}, (proxy, method, arguments) -> {
+                    throw new IllegalStateException("broken store");
+                });
+        CompletableFuture<String> reason = new CompletableFuture<>();
+        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, null, null, "memory", 1, 256,
+                1, 0, 1);
+        Daemon daemon = new Daemon(options, waker -> broken, MemoryStore.SERVICE, new Log(line -> { }, "n0"),
+                reason::complete);
+        daemon.start();
+        assertThat(reason.get()).contains("thread loop", "broken store");
+        daemon.stop();
+    }
+
+    private Talker talker() throws IOException {
+        return new Talker(daemons.address("n0"), "n0");
+    }
+
+    private static void awaitValue(Daemons daemons, String node, long value) throws Exception {
+        try (Talker talker = new Talker(daemons.address(node), node)) {
+            while (talker.read("reader") != value) {
+                Thread.sleep(20);
+            }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package gcounter.daemon;
+
+import com.google.common.net.HostAndPort;
+import gcounter.services.tls.Credentials;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A daemon in a process of its own, which can be killed, paused, and started again. */
+public final class DaemonProcess {
+    /** The name that works in every release. */
+    private static final String MAIN_CLASS = "gcounter.maelstrom.cli.Counterd";
+
+    private final List<String> command;
+    private final Path log;
+    private Process process;
+
+    /** @param arguments those of {@code counterd} */
+    public DaemonProcess(String node, Path directory, List<String> arguments) {
+        this(System.getProperty("java.class.path"), node, directory, arguments);
+    }
+
+    /** @param classPath has the release that runs */
+    public DaemonProcess(String classPath, String node, Path directory, List<String> arguments) {
+        command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx192m", "-cp", classPath,
+                MAIN_CLASS, "--node-id", node));
+        command.addAll(arguments);
+        log = directory.resolve("counterd-" + node + ".log");
+    }
+
+    /** Replaces the size of the heap, before the start. */
+    public DaemonProcess heap(int mebibytes) {
+        command.addAll(command.indexOf("-cp"), List.of("-Xmx" + mebibytes + "m", "-XX:+ExitOnOutOfMemoryError"));
+        return this;
+    }
+
+    /** The flags for these credentials. */
+    public static List<String> flags(Credentials credentials) {
+        return List.of("--tls-ca", credentials.authority().toString(), "--tls-cert",
+                credentials.certificate().toString(), "--tls-key", credentials.key().toString());
+    }
+
+    public void start() throws IOException {
+        process = new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+    }
+
+    /** kill -9. */
+    public void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+
+    /** Pauses it with SIGSTOP. */
+    public void pause(long millis) throws IOException, InterruptedException {
+        signal("STOP");
+        Thread.sleep(millis);
+        signal("CONT");
+    }
+
+    private void signal(String name) throws IOException, InterruptedException {
+        new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
+    }
+
+    /** Sends SIGTERM, and returns the exit status. */
+    public int stop() throws IOException, InterruptedException {
+        process.destroy();
+        if (!process.waitFor(5, TimeUnit.MINUTES)) {
+            throw new IOException("the daemon does not end: " + log());
+        }
+        return process.exitValue();
+    }
+
+    /** Waits until it listens at an address. */
+    public void awaitListening(HostAndPort address) throws IOException, InterruptedException {
+        while (!listens(address)) {
+            if (!process.isAlive()) {
+                throw new IOException("the daemon has ended: " + log());
+            }
+            Thread.sleep(50);
+        }
+    }
+
+    private static boolean listens(HostAndPort address) {
+        try (Socket socket = new Socket(address.getHost(), address.getPort())) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The peak of its resident memory, as Linux reports it. */
+    String peakResident() throws IOException {
+        return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+                .filter(line -> line.startsWith("VmHWM")).findFirst().orElseThrow();
+    }
+
+    public boolean isAlive() {
+        return process != null && process.isAlive();
+    }
+
+    /** Its log, across all restarts. */
+    public String log() throws IOException {
+        return Files.readString(log);
+    }
+}

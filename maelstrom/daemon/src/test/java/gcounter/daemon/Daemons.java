@@ -1,0 +1,97 @@
+package gcounter.daemon;
+
+import com.google.common.net.HostAndPort;
+import gcounter.daemon.server.DaemonOptions;
+import gcounter.daemon.server.Log;
+import gcounter.daemon.server.MemoryStore;
+import gcounter.services.Fixtures;
+import gcounter.services.kv.Backend;
+import gcounter.services.tls.Credentials;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+
+/** Daemons of one cluster, in this process, each with a store of its own in memory. */
+public final class Daemons implements Closeable {
+    private static final HostAndPort ANYWHERE = HostAndPort.fromParts("127.0.0.1", 0);
+
+    final ConcurrentLinkedQueue<String> told = new ConcurrentLinkedQueue<>();
+    private final Map<String, HostAndPort> addresses = new LinkedHashMap<>();
+    private final Map<String, Daemon> daemons = new HashMap<>();
+    private Credentials tls;
+    private Function<Runnable, Backend> store = waker -> new MemoryStore(Duration.ofMinutes(10));
+    private int clients = 50;
+    private int idleSeconds = 60;
+
+    /** So many nodes, none of them started. */
+    public Daemons(int nodes) {
+        for (int i = 0; i < nodes; i++) {
+            addresses.put("n" + i, Fixtures.freeAddress());
+        }
+    }
+
+    public Daemons clients(int most) {
+        clients = most;
+        return this;
+    }
+
+    public Daemons idle(int seconds) {
+        idleSeconds = seconds;
+        return this;
+    }
+
+    public Daemons store(Function<Runnable, Backend> backend) {
+        store = backend;
+        return this;
+    }
+
+    public Daemons tls(Credentials credentials) {
+        tls = credentials;
+        return this;
+    }
+
+    public HostAndPort address(String node) {
+        return addresses.get(node);
+    }
+
+    /** Where a daemon that was started answers to HTTP. */
+    public HostAndPort http(String node) {
+        return HostAndPort.fromParts("127.0.0.1", daemons.get(node).addresses().get(1).getPort());
+    }
+
+    /** Where it answers to monitors. */
+    public HostAndPort health(String node) {
+        return HostAndPort.fromParts("127.0.0.1", daemons.get(node).addresses().get(2).getPort());
+    }
+
+    /** Starts a daemon, which listens then. */
+    public Daemon start(String node) throws IOException {
+        return start(node, "gcounter");
+    }
+
+    Daemon start(String node, String cluster) throws IOException {
+        Map<String, HostAndPort> peers = new LinkedHashMap<>(addresses);
+        HostAndPort own = peers.remove(node);
+        Daemon daemon = new Daemon(new DaemonOptions(node, cluster, peers, own, ANYWHERE, ANYWHERE, tls,
+                "memory", clients, 4096, idleSeconds, 0, 8),
+                store, MemoryStore.SERVICE, new Log(told::add, node),
+                reason -> told.add(node + ": " + reason));
+        daemon.start();
+        daemons.put(node, daemon);
+        return daemon;
+    }
+
+    public void stop(String node) {
+        daemons.remove(node).stop();
+    }
+
+    @Override
+    public void close() {
+        daemons.values().forEach(Daemon::stop);
+    }
+}

@@ -1,0 +1,77 @@
+package gcounter.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.net.HostAndPort;
+import gcounter.services.tls.TestAuthority;
+import io.netty.handler.ssl.JdkSslContext;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import javax.net.SocketFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A client that closes its sending side gets all its answers, and then the daemon closes the connection. */
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
+class HalfClosedIT {
+    private static final String ADD = "POST /v1/counter/add HTTP/1.1\r\nHost: x\r\nContent-Length: 11\r\n\r\n"
+            + "{\"delta\":1}";
+    private static final String LINE = "{\"src\":\"c\",\"dest\":\"n0\",\"body\":{\"type\":\"add\",\"delta\":1,"
+            + "\"msg_id\":1}}\n";
+
+    private final Daemons daemons = new Daemons(1).idle(3600);
+    private final boolean usesTls;
+    private SocketFactory sockets = SocketFactory.getDefault();
+
+    HalfClosedIT(boolean usesTls) {
+        this.usesTls = usesTls;
+    }
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        if (usesTls) {
+            TestAuthority authority = new TestAuthority(directory);
+            daemons.tls(authority.issue("n0"));
+            sockets = ((JdkSslContext) authority.issue("client").client()).context().getSocketFactory();
+        }
+        daemons.start("n0");
+    }
+
+    @AfterEach
+    void stop() {
+        daemons.close();
+    }
+
+    @Test
+    void respondsToEachCompleteRequest() throws IOException {
+        HostAndPort http = daemons.http("n0");
+        assertThat(exchange(http, ADD)).startsWith("HTTP/1.1 200").endsWith("{\"added\":1}");
+        String incomplete = ADD.substring(0, ADD.length() - 1);
+        assertThat(exchange(http, ADD.repeat(50) + incomplete).lines())
+                .filteredOn(line -> line.startsWith("{\"added\":1}")).hasSize(50);
+        assertThat(exchange(http, "GET /v1/counter HTTP/1.0\r\n\r\n")).endsWith("{\"value\":51}");
+    }
+
+    @Test
+    void repliesToEachLine() throws IOException {
+        String keyed = LINE.replace("\"delta\"", "\"key\":\"k\",\"delta\"");
+        assertThat(exchange(daemons.address("n0"), LINE.repeat(1500) + keyed).lines())
+                .hasSize(1501).allMatch(line -> line.contains("add_ok"));
+    }
+
+    private String exchange(HostAndPort address, String requests) throws IOException {
+        try (Socket socket = sockets.createSocket(address.getHost(), address.getPort())) {
+            socket.setSoTimeout(120_000);
+            socket.getOutputStream().write(requests.getBytes(StandardCharsets.UTF_8));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

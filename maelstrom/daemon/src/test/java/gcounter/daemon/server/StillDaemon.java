@@ -1,0 +1,160 @@
+package gcounter.daemon.server;
+
+import gcounter.node.flusher.Flusher;
+import gcounter.node.flusher.FlusherSettings;
+import gcounter.node.intake.Event;
+import gcounter.node.intake.Intake;
+import gcounter.node.intake.Submitter;
+import gcounter.node.keyed.KeyedAdds;
+import gcounter.node.wire.Client;
+import gcounter.services.kv.Backend;
+import gcounter.services.message.Message;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.ImmediateEventExecutor;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/** A daemon's core on one thread. The test runs its turns and advances its clock. */
+public final class StillDaemon {
+    /** So many adds, and as many reads, may wait for the store. */
+    public static final int MOST_WAITING = 64;
+
+    private final Intake intake = new Intake(1, 1 << 10);
+    private final KeyedAdds keyedAdds = new KeyedAdds();
+    private final Flusher flusher;
+    private final LoopHandler handler;
+    private final DaemonOptions options;
+    private final StoreLink store;
+    private final NetworkOutbox outbox;
+    private final ClientLimits limits;
+    private final Watchdog watchdog;
+    private final List<String> failures = new ArrayList<>();
+    private final List<String> logged = new ArrayList<>();
+    private final StoreWatch storeWatch;
+    private Backend memory = new MemoryStore(Duration.ofMinutes(10));
+    private boolean silent;
+    private boolean rejectsWrites;
+    private long now = TimeUnit.HOURS.toNanos(1);
+
+    /** @param most how many clients there may be */
+    public StillDaemon(EventLoop loop, int most) {
+        options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, null, null, "memory", most, 256, 60, 0, 8);
+        store = new StoreLink(ImmediateEventExecutor.INSTANCE, "n0", waker -> store(), "lin-kv", intake::offer,
+                () -> { });
+        outbox = new NetworkOutbox(store, Map.of());
+        flusher = new Flusher(intake, outbox, () -> now, new Random(1), new FlusherSettings(false, false,
+                MOST_WAITING, MOST_WAITING, TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1))
+                .listingSlots(), keyedAdds);
+        Submitter submitter = new Submitter(intake, intake.lane(0), () -> now, MOST_WAITING);
+        submitter.identify("n0");
+        limits = new ClientLimits(options, 512 << 20, 1);
+        handler = new LoopHandler(loop, submitter, () -> { }, options, limits, store::hasRoomForKeys);
+        watchdog = new Watchdog(List.of(handler), failures::add);
+        storeWatch = new StoreWatch(flusher.store(), outbox.recentAdds(), new Log(logged::add, "n0"));
+    }
+
+    /** Lets the watchdog probe, and wait for so many seconds, in which the flusher takes no turn. */
+    public void stall(int seconds) {
+        for (int i = 0; i <= seconds; i++) {
+            watchdog.tick();
+        }
+    }
+
+    public boolean isStalled() {
+        return watchdog.isStalled();
+    }
+
+    /** The reasons for which the process would have ended. */
+    public List<String> failures() {
+        return failures;
+    }
+
+    public LoopHandler handler() {
+        return handler;
+    }
+
+    public Figures figures() {
+        return Figures.of(options, flusher, keyedAdds, outbox, store, handler.isDraining(), limits, Map.of());
+    }
+
+    /** Others take all the places that there are for clients. */
+    public void fill() {
+        limits.clients().drainPermits();
+    }
+
+    /** Makes the store drop its requests, or answer them again. */
+    public void silence(boolean silent) {
+        this.silent = silent;
+    }
+
+    /** Makes every CAS fail its comparison, or work again. */
+    public void rejectWrites(boolean rejects) {
+        rejectsWrites = rejects;
+    }
+
+    public void eraseStore() {
+        memory = new MemoryStore(Duration.ofMinutes(10));
+    }
+
+    /** All lines about the store, up to now. */
+    public List<String> storeLog() {
+        storeWatch.run();
+        return logged;
+    }
+
+    /** It claims its slot. */
+    public void begin() throws IOException {
+        intake.offer(new Event.Init("n0", List.of("n0"), new Client("n0"), 0));
+        turn();
+    }
+
+    /** Runs the flusher until it is idle. */
+    public void turn() throws IOException {
+        while (flusher.doWork() > 0) {
+            // There may be more.
+        }
+    }
+
+    /** Advances the clock, and runs the flusher until it is idle. */
+    public void pass(long millis) throws IOException {
+        now += TimeUnit.MILLISECONDS.toNanos(millis);
+        turn();
+    }
+
+    /** Takes no adds any more. */
+    public void close() {
+        handler.drain();
+        intake.gate().close();
+    }
+
+    /** Gives up all that waits. */
+    public void abandon() throws IOException {
+        turn();
+        flusher.abandon("it has come to an end");
+    }
+
+    /** A store in memory that drops requests while it is silent. */
+    private Backend store() {
+        return (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(), new Class<?>[] {Backend.class},
+                (proxy, method, arguments) -> method.getName().equals("submit") ? submit((Message) arguments[0])
+                        : method.invoke(memory, arguments));
+    }
+
+    private Void submit(Message request) {
+        String body = new String(request.body(), StandardCharsets.UTF_8);
+        if (rejectsWrites) {
+            body = body.replace("\"from\":{", "\"from\":{\"differs\":true,");
+        }
+        if (!silent) {
+            memory.submit(new Message(request.src(), request.dest(), "", body.getBytes(StandardCharsets.UTF_8)));
+        }
+        return null;
+    }
+}

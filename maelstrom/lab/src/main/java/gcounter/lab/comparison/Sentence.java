@@ -1,0 +1,99 @@
+package gcounter.lab.comparison;
+
+import gcounter.lab.stats.Outliers;
+import gcounter.lab.stats.Ratio;
+import gcounter.lab.stats.StoppingRule;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Puts a ratio into words. Immutable.
+ *
+ * @param direction the verdict, which among many comparisons may be weaker than the ratio's own
+ * @param margin    the distance from 1 within which figures are equal
+ */
+public record Sentence(Ratio ratio, Ratio.Direction direction, double margin) {
+    private static final double PERCENT = 100;
+    private static final double TWICE = 2;
+    private static final double ROUGH = 10;
+    private static final int MOST_ADVISED_ROUNDS = 50;
+
+    String about(String variant, String reference, Quantity quantity, Phase phase) {
+        return switch (direction) {
+            case EQUAL -> "No difference" + phase.suffix() + ": " + variant + " and " + reference + " have the same "
+                    + quantity.name() + " within " + percent(Math.max(ratio.high(), 1 / ratio.low()) - 1) + ".";
+            case UNDECIDED -> "Can't tell" + phase.suffix() + ": the " + quantity.name() + " of " + variant
+                    + doubt(reference);
+            case MORE, LESS -> phase.prefix() + variant + difference(reference, quantity);
+        };
+    }
+
+    /**
+     * Names outliers, if there are any.
+     *
+     * @param noun "round" or "fork"
+     */
+    static Optional<String> about(Outliers outliers, String noun, String subject) {
+        if (outliers.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> numbers = outliers.positions().stream().map(position -> Integer.toString(position + 1)).toList();
+        int last = numbers.size() - 1;
+        String places = last == 0 ? noun + " " + numbers.get(0)
+                : noun + "s " + String.join(", ", numbers.subList(0, last)) + " and " + numbers.get(last);
+        return Optional.of("In " + places + ", " + subject + " is " + times(outliers.factor()) + " times its median.");
+    }
+
+    private String difference(String reference, Quantity quantity) {
+        double value = ratio.value();
+        if (value >= TWICE || value <= 1 / TWICE) {
+            return " has " + times(value) + " times the " + quantity.name() + " of " + reference + " ("
+                    + times(ratio.low()) + " to " + times(ratio.high()) + ").";
+        }
+        return " " + quantity.verb() + " " + percent(Math.abs(value - 1)) + " "
+                + (value > 1 ? quantity.more() : quantity.less()) + " than " + reference + " (" + interval() + ").";
+    }
+
+    private String doubt(String reference) {
+        if (ratio.rounds() < 2) {
+            return " was measured in " + ratio.rounds() + (ratio.rounds() == 1 ? " round." : " rounds.")
+                    + " Two are the least, and " + StoppingRule.RELIABLE_ROUNDS + " are better.";
+        }
+        return " is between " + times(ratio.low()) + " and " + times(ratio.high()) + " times that of " + reference
+                + ". " + advice();
+    }
+
+    private String advice() {
+        if (ratio.rounds() < StoppingRule.RELIABLE_ROUNDS) {
+            return ratio.rounds() + " rounds are too few: run at least " + StoppingRule.RELIABLE_ROUNDS + ".";
+        }
+        if (ratio.direction(margin) != Ratio.Direction.UNDECIDED) {
+            return "Among so many comparisons, chance can do that: run more rounds.";
+        }
+        return IntStream.rangeClosed(2, MOST_ADVISED_ROUNDS)
+                .filter(more -> ratio.after(more).direction(margin) != Ratio.Direction.UNDECIDED)
+                .mapToObj(more -> "A quieter machine or about " + more + " more rounds would decide it.")
+                .findFirst().orElse("The rounds scatter too much: it takes a quieter machine.");
+    }
+
+    private String interval() {
+        double one = Math.abs(ratio.low() - 1);
+        double other = Math.abs(ratio.high() - 1);
+        return number(PERCENT * Math.min(one, other)) + " to " + percent(Math.max(one, other));
+    }
+
+    private static String percent(double part) {
+        return number(PERCENT * part) + " %";
+    }
+
+    private static String number(double percent) {
+        return String.format(Locale.ROOT, percent < ROUGH ? "%.1f" : "%.0f", percent);
+    }
+
+    /** Formats a ratio. */
+    public static String times(double ratio) {
+        return String.format(Locale.ROOT, ratio < 1 / ROUGH ? "%.2g" : ratio < ROUGH ? "%.2f" : "%.0f", ratio);
+    }
+}

@@ -1,0 +1,38 @@
+package gcounter.lab.document.text;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A fragment of HTML. Its templates escape every argument that is not a fragment itself. Immutable. */
+public record Html(String text) {
+    public static final Html NONE = new Html("");
+
+    /**
+     * Fills a template.
+     *
+     * @param parts for each {@code %s}: fragments, collections of them, and anything else as text
+     */
+    public static Html of(String template, Object... parts) {
+        return new Html(String.format(Locale.ROOT, template, Stream.of(parts).map(Html::safe).toArray()));
+    }
+
+    private static String safe(Object part) {
+        return part instanceof Html html ? html.text
+                : part instanceof Collection<?> parts ? parts.stream().map(Html::safe).collect(Collectors.joining())
+                : escape(String.valueOf(part));
+    }
+
+    /** Escapes text for an element, or for an attribute in double quotes. */
+    public static String escape(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+    }
+
+    /** Encodes a relative path as a URL. */
+    public static String link(String path) {
+        return URLEncoder.encode(path, StandardCharsets.UTF_8).replace("+", "%20").replace("%2F", "/");
+    }
+}

@@ -1,0 +1,2 @@
+/** The flags that choose variants: revisions, JDKs and JVM options. Main thread. */
+package gcounter.lab.flags;

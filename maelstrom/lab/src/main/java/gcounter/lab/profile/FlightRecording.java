@@ -1,0 +1,37 @@
+package gcounter.lab.profile;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Rewrites {@code -XX:StartFlightRecording} so that each node records to a file of its own. Otherwise the last node to
+ * exit would overwrite the recordings of the others. Stateless.
+ */
+final class FlightRecording {
+    private static final Pattern OPTION = Pattern.compile("-XX:StartFlightRecording(?:[=:](\\S*))?(?=\\s|$)");
+    private static final Pattern FILE = Pattern.compile("(?:^|,)filename=[^,]*");
+    /** By default the JVM announces a recording on stdout, which a node reserves for messages. */
+    private static final String SILENT = " -Xlog:jfr*=off -Xlog:jfr*=error:stderr";
+
+    private FlightRecording() {
+    }
+
+    /** Returns whether any variable asks for a recording. */
+    static boolean isIn(Map<String, String> environment) {
+        return environment.values().stream().anyMatch(value -> OPTION.matcher(value).find());
+    }
+
+    /** Directs the recordings that the options ask for to a file. */
+    static String to(Path file, String options) {
+        Matcher option = OPTION.matcher(options);
+        return !option.find() ? options : option.replaceAll(found -> Matcher.quoteReplacement(
+                "-XX:StartFlightRecording=filename=" + file + withoutFilename(found.group(1)))) + SILENT;
+    }
+
+    private static String withoutFilename(String parameters) {
+        String others = parameters == null ? "" : FILE.matcher(parameters).replaceAll("").replaceFirst("^,", "");
+        return others.isEmpty() ? "" : "," + others;
+    }
+}

@@ -1,0 +1,42 @@
+package gcounter.lab.profile;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/**
+ * Attaches async-profiler to a JVM, which then writes a flame graph when it exits. Immutable.
+ *
+ * @param library the profiler's native library
+ */
+public record Profiler(Profile profile, Path library) {
+    /** Copies the native library for this platform to the path of a {@link ScratchDirectory}. */
+    public static Profiler unpack(Profile profile, Path directory) throws IOException, Recorder.UnsupportedException {
+        if (!ScratchDirectory.isSuitable(directory)) {
+            throw new Recorder.UnsupportedException("--profile can't load the profiler from '" + directory + "'. It "
+                    + "needs a directory that is not mounted noexec, and whose path has no spaces, quotes, ',', '=' "
+                    + "or '%'. Run the command in such a directory.");
+        }
+        Path file = directory.resolve("libasyncProfiler.so");
+        String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
+        String processor = System.getProperty("os.arch").replace("aarch64", "arm64").replace("amd64", "x64");
+        String platform = system.startsWith("mac") ? "macos" : system + "-" + processor;
+        try (InputStream in = Profiler.class.getResourceAsStream("/" + platform + "/libasyncProfiler.so")) {
+            if (in == null) {
+                throw new Recorder.UnsupportedException("--profile needs Linux or macOS on x64 or arm64, but this is "
+                        + System.getProperty("os.name") + " on " + System.getProperty("os.arch") + ".");
+            }
+            Files.copy(in, file);
+        }
+        return new Profiler(profile, file);
+    }
+
+    /** Returns the JVM option that writes a flame graph with this title to a file. */
+    public String option(String title, Path file) {
+        // By default the profiler logs to stdout, which a node reserves for messages.
+        return "-agentpath:" + library + "=start," + profile.options() + ",log=stderr,loglevel=error,title=" + title
+                + ",file=" + file;
+    }
+}

@@ -1,0 +1,52 @@
+package gcounter.lab.program;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the version of a JDK without starting it. Stateless. */
+public final class Jdk {
+    private static final Pattern FIELD = Pattern.compile("(?m)^(?:JAVA_RUNTIME_VERSION|JAVA_VERSION)=\"([^\"]*)\"");
+
+    private Jdk() {
+    }
+
+    /** Returns the version that a launcher finds through JAVA_HOME or the PATH, or an empty string. */
+    static String version(Map<String, String> environment) {
+        return home(environment).flatMap(Jdk::version).orElse("");
+    }
+
+    /** Returns the version of the JDK in a directory, if it holds one. */
+    public static Optional<String> version(Path home) {
+        try {
+            String release = Files.readString(home.resolve("release"));
+            return FIELD.matcher(release).results().map(field -> field.group(1))
+                    .max((one, other) -> Integer.compare(one.length(), other.length()));
+        } catch (IOException e) {
+            return Files.isExecutable(home.resolve("bin/java")) ? Optional.of("unknown") : Optional.empty();
+        }
+    }
+
+    private static Optional<Path> home(Map<String, String> environment) {
+        String home = environment.getOrDefault("JAVA_HOME", "");
+        if (!home.isEmpty()) {
+            return Optional.of(Path.of(home));
+        }
+        return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
+                .filter(part -> !part.isEmpty()).map(part -> Path.of(part, "java")).filter(Files::isExecutable)
+                .findFirst().flatMap(Jdk::homeOf);
+    }
+
+    private static Optional<Path> homeOf(Path java) {
+        try {
+            return Optional.of(java.toRealPath().getParent().getParent());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+}

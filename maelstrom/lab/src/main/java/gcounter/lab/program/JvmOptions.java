@@ -1,0 +1,75 @@
+package gcounter.lab.program;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Passes the user's options to another JVM, where they replace the options that they conflict with. Stateless. */
+public final class JvmOptions {
+    private static final String LAUNCHER_VARIABLE = "COUNTER_JAVA_OPTS";
+    private static final String TOOL_VARIABLE = "JAVA_TOOL_OPTIONS";
+    /** The variables that {@code java} reads by itself. */
+    private static final List<String> JAVA_VARIABLES = List.of(TOOL_VARIABLE, "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+    private static final Pattern OPTIONS_FILE = Pattern.compile("(?:@|-XX:VMOptionsFile=)(.+)");
+
+    private JvmOptions() {
+    }
+
+    /**
+     * Returns the environment variable that adds options to a node's JVM, with its new value. The variable is
+     * COUNTER_JAVA_OPTS if the node's launcher reads it, and otherwise JAVA_TOOL_OPTIONS, which every JVM reads.
+     *
+     * @param environment the node's variables so far; the options in them stay, unless they exclude a new one
+     */
+    public static Map.Entry<String, String> of(Path program, String options, Map<String, String> environment) {
+        String name = ProgramFiles.of(program).reads(LAUNCHER_VARIABLE) ? LAUNCHER_VARIABLE : TOOL_VARIABLE;
+        List<JvmOption> added = parse(Stream.of(options));
+        String kept = Stream.of(environment.getOrDefault(name, "").split(" "))
+                .filter(option -> added.stream().noneMatch(JvmOption.parse(option)::excludes))
+                .collect(Collectors.joining(" "));
+        return Map.entry(name, (kept + " " + options).strip());
+    }
+
+    /**
+     * Returns the default options that the user has not replaced. For example, {@code -XX:+UseG1GC} replaces
+     * {@code -XX:+UseSerialGC}, and {@code -Xmx64m} replaces both {@code -Xmx256m} and {@code -Xms256m}.
+     *
+     * @param options     the user's options for the JVM's command line
+     * @param environment the JVM's variables, some of which hold more of the user's options
+     */
+    public static List<String> remainingDefaults(List<String> defaults, Collection<String> options,
+            Map<String, String> environment) {
+        List<JvmOption> chosen = parse(Stream.concat(options.stream(),
+                JAVA_VARIABLES.stream().map(name -> environment.getOrDefault(name, ""))));
+        return defaults.stream().filter(option -> !isReplaced(JvmOption.parse(option), chosen)).toList();
+    }
+
+    private static boolean isReplaced(JvmOption ours, List<JvmOption> chosen) {
+        return chosen.stream().anyMatch(theirs -> ours.name().equals(theirs.name()) || ours.excludes(theirs));
+    }
+
+    private static List<JvmOption> parse(Stream<String> lines) {
+        return lines.flatMap(JvmOptions::words).flatMap(JvmOptions::expandFile).map(JvmOption::parse).toList();
+    }
+
+    private static Stream<String> words(String text) {
+        return Stream.of(text.split("[\\s\"']+"));
+    }
+
+    private static Stream<String> expandFile(String option) {
+        Matcher file = OPTIONS_FILE.matcher(option);
+        try {
+            return file.matches() ? words(Files.readString(Path.of(file.group(1))).replaceAll("#.*", ""))
+                    : Stream.of(option);
+        } catch (IOException e) {
+            return Stream.empty(); // the JVM reports a file that it can't read
+        }
+    }
+}

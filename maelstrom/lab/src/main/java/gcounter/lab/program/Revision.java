@@ -1,0 +1,224 @@
+package gcounter.lab.program;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Builds a git revision, or the working tree, in a directory of its own. So neither a checkout nor a later build can
+ * change a program while it is measured. Builds are cached by the hash of their files.
+ *
+ * @param repository the top directory of a git work tree with a pom.xml
+ * @param builds     the cache, with one directory for each build
+ * @param console    receives a line when a build starts
+ */
+public record Revision(Path repository, Path builds, Consumer<String> console) {
+    /** The name of the working tree. */
+    public static final String WORKING_TREE = ".";
+
+    private static final String INDEX = "GIT_INDEX_FILE";
+    /** The file that records a build's commit, because a build has no repository. */
+    private static final String COMMIT = "target/commit";
+    private static final int LINES = 20;
+
+    /** There is no such revision, or it can't be built. The message says why, in a sentence. */
+    public static final class BuildException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final boolean isBrokenRevision;
+
+        BuildException(String sentence) {
+            this(sentence, false);
+        }
+
+        BuildException(String sentence, boolean isBrokenRevision) {
+            super(sentence, null, false, false);
+            this.isBrokenRevision = isBrokenRevision;
+        }
+
+        /** Whether the revision's own files are to blame, so that another revision may work. */
+        public boolean isBrokenRevision() {
+            return isBrokenRevision;
+        }
+    }
+
+    /** Finds the repository that contains a file. Builds go to the user's cache directory. */
+    public static Revision containing(Path file, Consumer<String> console)
+            throws BuildException, InterruptedException {
+        try {
+            Path top = Path.of(Command.run(file.toAbsolutePath().getParent(), Map.of(),
+                    List.of("git", "rev-parse", "--show-toplevel")));
+            String caches = System.getenv("XDG_CACHE_HOME");
+            return new Revision(top, (caches == null || caches.isBlank()
+                    ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(caches))
+                    .resolve("gcounter").resolve("builds"), console);
+        } catch (Command.Failed e) {
+            throw new BuildException("'" + file + "' is not in a git repository, so it has no revisions.");
+        }
+    }
+
+    /**
+     * Builds a revision of the modules that a launcher runs.
+     *
+     * @param launcher a file in the repository
+     * @param name     as for {@link #build}
+     * @return the launcher of that revision
+     */
+    public Path program(Path launcher, String name) throws BuildException, InterruptedException, IOException {
+        String modules = ProgramFiles.of(launcher).modules();
+        if (modules.isEmpty()) {
+            throw new BuildException("'" + launcher + "' is none of this repository's launchers, so no other revision "
+                    + "of it can be built.");
+        }
+        Path program = build(name, modules).resolve(repository.toRealPath().relativize(launcher.toRealPath()));
+        if (!Files.exists(program)) {
+            throw new BuildException("'" + name + "' has no " + repository.relativize(launcher) + ".", true);
+        }
+        return program;
+    }
+
+    /**
+     * Builds modules of a revision, unless that was done before.
+     *
+     * @param name    a name that git knows, such as {@code HEAD~3}; or {@link #WORKING_TREE}
+     * @param modules as in Maven's {@code -pl}; their dependencies are built as well
+     * @return a directory that looks like the repository
+     */
+    public Path build(String name, String modules) throws BuildException, InterruptedException, IOException {
+        Files.createDirectories(builds);
+        String tree = tree(name);
+        Path directory = builds.resolve(tree);
+        Path built = directory.resolve("target/built-" + modules);
+        // If two processes need the same revision, one builds and the other waits.
+        try (FileChannel channel = FileChannel.open(builds.resolve(tree + ".lock"), StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE); FileLock lock = channel.lock()) {
+            if (lock.isValid() && !Files.exists(built)) {
+                console.accept("Building " + (name.equals(WORKING_TREE) ? "the working tree" : name) + " in "
+                        + directory);
+                export(tree, directory);
+                if (!name.equals(WORKING_TREE) || !copyJars(modules, directory)) {
+                    compile(name, modules, directory);
+                }
+                Files.createDirectories(built.getParent());
+                Files.writeString(built, name + "\n");
+            }
+            if (lock.isValid()) {
+                Files.writeString(directory.resolve(COMMIT), commit(name, tree));
+            }
+        }
+        return directory;
+    }
+
+    /** Returns the revision's short commit id, or an empty string for a tree without a commit. */
+    private String commit(String name, String tree) throws InterruptedException {
+        try {
+            String commit = git(Map.of(), "rev-parse", "--verify", "--quiet", "--short=10", "--end-of-options",
+                    (name.equals(WORKING_TREE) ? "HEAD" : name) + "^{commit}");
+            return commit + (tree.equals(git(Map.of(), "rev-parse", commit + "^{tree}")) ? "" : " with changes");
+        } catch (Command.Failed e) {
+            return "";
+        }
+    }
+
+    /** Returns the commit of a program, if this class has built it. */
+    static Optional<String> commitOf(Path program) {
+        for (Path top = program.toAbsolutePath().getParent(); top != null; top = top.getParent()) {
+            try {
+                return Optional.of(Files.readString(top.resolve(COMMIT)));
+            } catch (IOException e) {
+                // not a build's top directory: try the parent
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The hash of a revision's files. */
+    private String tree(String name) throws BuildException, InterruptedException, IOException {
+        if (!name.equals(WORKING_TREE)) {
+            try {
+                return git(Map.of(), "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{tree}");
+            } catch (Command.Failed e) {
+                throw new BuildException("'" + name + "' is no revision of " + repository + ".");
+            }
+        }
+        // A temporary index leaves the user's index unchanged.
+        Path index = Files.createTempDirectory(builds, "index").resolve("index");
+        try {
+            git(Map.of(INDEX, index.toString()), "read-tree", "HEAD");
+            git(Map.of(INDEX, index.toString()), "add", "--all");
+            return git(Map.of(INDEX, index.toString()), "write-tree");
+        } catch (Command.Failed e) {
+            throw new BuildException("git can't read the working tree of " + repository + ": " + e.getMessage());
+        } finally {
+            Files.deleteIfExists(index);
+            Files.deleteIfExists(index.getParent());
+        }
+    }
+
+    private void export(String tree, Path directory) throws BuildException, InterruptedException, IOException {
+        Path index = builds.resolve(tree + ".index");
+        try {
+            git(Map.of(INDEX, index.toString()), "read-tree", tree);
+            // Revisions up to 1.0.0 have links and no .gitattributes, so Windows' settings would break their launchers.
+            git(Map.of(INDEX, index.toString()), "-c", "core.autocrlf=false", "-c", "core.symlinks=true",
+                    "checkout-index", "--all", "--force", "--prefix=" + directory + "/");
+        } catch (Command.Failed e) {
+            throw new BuildException("git can't write " + tree + " to " + directory + ": " + e.getMessage());
+        } finally {
+            Files.deleteIfExists(index);
+        }
+    }
+
+    private String git(Map<String, String> environment, String... words) throws Command.Failed, InterruptedException {
+        return Command.run(repository, environment, Stream.concat(Stream.of("git"),
+                Stream.of(words)).toList());
+    }
+
+    /** Copies the working tree's jars. Returns false if one is missing or older than its sources. */
+    private boolean copyJars(String modules, Path directory) throws IOException {
+        for (String module : modules.split(",")) {
+            String jar = module + "/target/" + module + "-app.jar";
+            Path built = repository.resolve(jar);
+            if (!Files.exists(built) || isNewer(repository.resolve("pom.xml"), built)
+                    || isNewer(repository.resolve(module).resolve("pom.xml"), built)
+                    || isNewer(repository.resolve(module).resolve("src/main"), built)) {
+                return false;
+            }
+            Files.createDirectories(directory.resolve(jar).getParent());
+            Files.copy(built, directory.resolve(jar), StandardCopyOption.REPLACE_EXISTING);
+        }
+        return true;
+    }
+
+    private static boolean isNewer(Path sources, Path jar) throws IOException {
+        FileTime built = Files.getLastModifiedTime(jar);
+        try (Stream<Path> files = Files.find(sources, Integer.MAX_VALUE,
+                (file, attributes) -> attributes.lastModifiedTime().compareTo(built) > 0)) {
+            return files.findAny().isPresent();
+        }
+    }
+
+    private static void compile(String name, String modules, Path directory)
+            throws BuildException, InterruptedException {
+        try {
+            // Only the jars are needed. The other properties are for revisions that don't know -Dquick.
+            Command.run(directory, Map.of(), List.of("mvn", "-B", "-q", "-Dquick", "-Dmaven.test.skip=true",
+                    "-Derrorprone.checks=-XepDisableAllChecks", "-Dassembly.skipAssembly=true",
+                    "-pl", modules, "-am", "package"));
+        } catch (Command.Failed e) {
+            List<String> lines = e.getMessage().lines().toList();
+            throw new BuildException("'" + name + "' can't be built in " + directory + ":\n"
+                    + String.join("\n", lines.subList(0, Math.min(lines.size(), LINES))), true);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package gcounter.lab.report;
+
+import gcounter.lab.document.DataTable;
+import gcounter.lab.document.plot.Drawing;
+import gcounter.lab.experiment.ExperimentResult;
+import java.util.List;
+
+/** A part of a report. A report is a list of blocks, which {@link TextRenderer} and {@link HtmlRenderer} render. */
+public sealed interface Block {
+    /** The title of a section. */
+    record Heading(String text) implements Block {}
+
+    /** A sentence that stands out. */
+    record Lead(String text) implements Block {}
+
+    /** Plain text. */
+    record Paragraph(String text) implements Block {}
+
+    /** A remark on the block before it. */
+    record Footnote(String text) implements Block {}
+
+    /** A reason to doubt the figures of a subject. */
+    record Warning(String subject, String text) implements Block {}
+
+    /** A command for the reader to run. */
+    record ShellCommand(String text) implements Block {}
+
+    /** A link to a file beside the report. */
+    record Link(String text, String file) implements Block {}
+
+    /** A table of figures. */
+    record Table(DataTable data) implements Block {}
+
+    /** A drawing, with a caption that says how to read it. */
+    record Plot(Drawing drawing, String caption) implements Block {}
+
+    /** The functions that explain an experiment's answers. */
+    record Reasons(ExperimentResult answers) implements Block {}
+
+    /** Details that a page hides until the reader clicks on the summary. */
+    record Folded(String summary, List<Block> content) implements Block {}
+}

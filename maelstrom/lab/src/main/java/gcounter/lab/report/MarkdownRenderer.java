@@ -1,0 +1,70 @@
+package gcounter.lab.report;
+
+import gcounter.lab.document.DataTable;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Renders blocks as GitHub's Markdown. It leaves plots and links out, because a pull request does not have their files.
+ *
+ * <p>Names come from users' files, so each word that could be markup becomes a code span. A backslash would not do:
+ * GitHub finds mentions, issue numbers and addresses in escaped text too. Stateless.
+ */
+public final class MarkdownRenderer {
+    private static final Pattern PLAIN_WORD = Pattern.compile("(?!.*www\\.)[\\p{L}\\p{N}.,;()%=×±/'\"+–†-]*:?");
+    /** A dash, a plus or a number with a dot would start a list, and a row of dashes would be a line. */
+    private static final Pattern BLOCK_MARK = Pattern.compile("^([-+=]|\\d+[.)](?= |$))");
+    private static final Pattern BACKTICKS = Pattern.compile("`+");
+    private static final int FENCE = 3;
+
+    private MarkdownRenderer() {}
+
+    public static String render(List<Block> blocks) {
+        return blocks.stream().map(MarkdownRenderer::render).filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("\n\n", "", "\n"));
+    }
+
+    private static String render(Block block) {
+        if (block instanceof Block.Heading heading) {
+            return "### " + text(heading.text());
+        } else if (block instanceof Block.Lead lead) {
+            return "**" + text(lead.text()) + "**";
+        } else if (block instanceof Block.Paragraph paragraph) {
+            return BLOCK_MARK.matcher(text(paragraph.text())).replaceFirst("`$1` ");
+        } else if (block instanceof Block.Footnote footnote) {
+            return "<sub>" + text(footnote.text()) + "</sub>";
+        } else if (block instanceof Block.Warning warning) {
+            return "> **" + warning.subject() + ":** " + text(warning.text());
+        } else if (block instanceof Block.ShellCommand command) {
+            String fence = "`".repeat(Math.max(FENCE, longestBackticks(command.text()) + 1));
+            return fence + "sh\n" + command.text() + "\n" + fence;
+        } else if (block instanceof Block.Table table) {
+            return table(table.data());
+        }
+        return "";
+    }
+
+    private static String table(DataTable table) {
+        List<List<String>> rows = table.rows().stream()
+                .map(row -> row.stream().map(cell -> text(cell.toString())).toList()).toList();
+        return new DataTable(table.head(), rows).markdown().strip();
+    }
+
+    private static String text(String text) {
+        return Stream.of(text.strip().split("[\\s\\p{Cc}\\p{Z}]+"))
+                .map(word -> PLAIN_WORD.matcher(word).matches() ? word : code(word)).collect(Collectors.joining(" "));
+    }
+
+    private static String code(String word) {
+        int backticks = longestBackticks(word);
+        String quote = "`".repeat(backticks + 1);
+        String padding = backticks > 0 ? " " : "";
+        return quote + padding + word + padding + quote;
+    }
+
+    private static int longestBackticks(String text) {
+        return BACKTICKS.matcher(text).results().mapToInt(run -> run.group().length()).max().orElse(0);
+    }
+}

@@ -1,0 +1,40 @@
+package gcounter.lab.stats;
+
+import com.google.common.math.Quantiles;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The values that lie far from the median of a list, if all of them lie on the same side. Noise scatters both ways, but
+ * a JIT compiler that sometimes produces bad code does not. Immutable.
+ *
+ * @param positions in the list, from 0; empty if no value is far off, or if some are on each side
+ * @param factor    their geometric mean, divided by the median
+ */
+public record Outliers(List<Integer> positions, double factor) {
+    private static final double FAR = Math.log(1.5);
+    /** With fewer values, the median says too little. */
+    private static final int LEAST_VALUES = 5;
+    private static final Outliers NONE = new Outliers(List.of(), Double.NaN);
+
+    /** Ignores values that are not finite and positive. */
+    public static Outliers of(List<Double> values) {
+        double[] logarithms = values.stream().mapToDouble(Math::log).toArray();
+        double[] known = Arrays.stream(logarithms).filter(Double::isFinite).toArray();
+        if (known.length < LEAST_VALUES) {
+            return NONE;
+        }
+        double median = Quantiles.median().compute(known);
+        List<Integer> far = IntStream.range(0, logarithms.length)
+                .filter(i -> Double.isFinite(logarithms[i]) && Math.abs(logarithms[i] - median) > FAR).boxed().toList();
+        DoubleSummaryStatistics distances = far.stream().mapToDouble(i -> logarithms[i] - median).summaryStatistics();
+        boolean isOneSided = distances.getMin() > 0 || distances.getMax() < 0;
+        return !far.isEmpty() && isOneSided ? new Outliers(far, Math.exp(distances.getAverage())) : NONE;
+    }
+
+    public boolean isEmpty() {
+        return positions.isEmpty();
+    }
+}

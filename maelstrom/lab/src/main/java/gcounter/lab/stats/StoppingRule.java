@@ -1,0 +1,75 @@
+package gcounter.lab.stats;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Decides when a comparison has had enough rounds. It serves sweeps and benchmarks alike.
+ *
+ * <p>Stopping as soon as an interval excludes 1 would find differences that don't exist, because some interval among
+ * many does so by chance. So the rule looks at the width of an interval, and not at its position. The exception is a
+ * difference of several times the error, which chance hardly ever produces.
+ *
+ * <p>With the default rule, a variant that equals its reference is called so in more than 19 of 20 experiments, and a
+ * difference of 5 % is found in more than 9 of 10, as long as the ratios of single rounds scatter by 4 % or less and
+ * the budget lasts for 50 rounds. Immutable.
+ *
+ * @param leastRounds no comparison ends with fewer rounds
+ * @param widest      the largest error that a clear difference may have
+ * @param budget      how long the experiment may take
+ */
+public record StoppingRule(int leastRounds, double widest, Duration budget) {
+    /** With fewer rounds, the width of an interval is itself a matter of chance. */
+    public static final int RELIABLE_ROUNDS = 6;
+
+    /** An error of 2 % to either side is small enough for any difference. */
+    private static final double PRECISION = 0.02;
+    /** A difference of this many times its error is clear, and needs no more precision. */
+    private static final double CLEAR = 4;
+    /** Only a difference of this size may end before the reliable number of rounds. */
+    private static final double LARGE = Math.log(1.5);
+
+    /** Returns the rule that the calibration checks: at least six rounds, until the error is 2 %. */
+    public static StoppingRule within(Duration budget) {
+        return new StoppingRule(RELIABLE_ROUNDS, Double.POSITIVE_INFINITY, budget);
+    }
+
+    /** Returns the rule for many comparisons: a large difference ends after three rounds, if its error is 15 %. */
+    public static StoppingRule forMany(Duration budget) {
+        return new StoppingRule(3, Math.log(1.15), budget);
+    }
+
+    /** Returns whether many comparisons share the budget. */
+    public boolean isForMany() {
+        return widest < Double.POSITIVE_INFINITY;
+    }
+
+    /** Returns whether more rounds would not change the conclusion. Each list has one value for each round. */
+    public boolean isDecided(List<Double> reference, List<Double> variant) {
+        Ratio ratio = PairedRounds.unwidened(reference, variant);
+        if (ratio.rounds() == 0) {
+            // A figure that is always zero, such as the CPU time of an idle node, will never have a ratio.
+            return Math.min(reference.size(), variant.size()) >= leastRounds;
+        }
+        return hasEnoughRounds(ratio) && isPrecise(ratio) && hasVerdict(reference, variant);
+    }
+
+    private boolean hasEnoughRounds(Ratio ratio) {
+        int required = difference(ratio) >= LARGE ? leastRounds : RELIABLE_ROUNDS;
+        return ratio.rounds() >= required;
+    }
+
+    private boolean isPrecise(Ratio ratio) {
+        double errorOfClearDifference = Math.min(widest, difference(ratio) / CLEAR);
+        return ratio.error() <= PRECISION || ratio.error() <= errorOfClearDifference;
+    }
+
+    /** A precise ratio lacks a verdict if the plain means disagree with it. */
+    private static boolean hasVerdict(List<Double> reference, List<Double> variant) {
+        return PairedRounds.ratio(reference, variant).direction() != Ratio.Direction.UNDECIDED;
+    }
+
+    private static double difference(Ratio ratio) {
+        return Math.abs(Math.log(ratio.value()));
+    }
+}

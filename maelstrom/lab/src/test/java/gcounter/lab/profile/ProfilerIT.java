@@ -1,0 +1,94 @@
+package gcounter.lab.profile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Profiles a program whose allocations and waits are known. */
+class ProfilerIT {
+    private static final int ARRAYS = 40;
+    private static final int ARRAY_BYTES = 4 << 20;
+    private static final long WAIT_MILLIS = 200;
+
+    @TempDir
+    private Path directory;
+
+    /** Allocates a few large arrays, and waits once for a lock. */
+    static final class Known {
+        static volatile Object sink;
+
+        public static void main(String[] args) throws InterruptedException {
+            allocate();
+            Thread waiter = new Thread(Known::acquire);
+            synchronized (Known.class) {
+                waiter.start();
+                while (waiter.getState() != Thread.State.BLOCKED) {
+                    Thread.sleep(1);
+                }
+                Thread.sleep(WAIT_MILLIS);
+            }
+        }
+
+        private static void allocate() {
+            for (int i = 0; i < ARRAYS; i++) {
+                sink = new byte[ARRAY_BYTES];
+            }
+        }
+
+        private static void acquire() {
+            synchronized (Known.class) {
+                sink = null;
+            }
+        }
+    }
+
+    @Test
+    void weighsAllocationsByTheirBytes() throws Exception {
+        assertThat(weight(Profile.alloc, "Known.allocate")).isCloseTo(ARRAYS * ARRAY_BYTES, withinPercentage(10));
+    }
+
+    @Test
+    void weighsWaitsByTheirNanoseconds() throws Exception {
+        assertThat(weight(Profile.lock, "Known.acquire")).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS) / 2);
+    }
+
+    private static long weight(Profile profile, String method) throws Exception {
+        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+            Path stacks = scratch.path().resolve("stacks.collapsed");
+            Process process = new ProcessBuilder(System.getProperty("java.home") + "/bin/java",
+                    Profiler.unpack(profile, scratch.path()).option("known", stacks),
+                    "-cp", "target/test-classes", Known.class.getName()).start();
+            assertThat(process.getInputStream()).isEmpty();
+            assertThat(process.waitFor()).isZero();
+            return Files.readAllLines(stacks).stream().filter(line -> line.contains(method))
+                    .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1))).sum();
+        }
+    }
+
+    @Test
+    void skipsUnsuitableDirectoriesAndLeavesNothingBehind() throws Exception {
+        Path spaces = Files.createDirectory(directory.resolve("with spaces"));
+        Path plain = Files.createDirectory(directory.resolve("plain"));
+        try (ScratchDirectory scratch = ScratchDirectory.create(
+                List.of(spaces.toString(), directory + "/missing", plain.toString()))) {
+            assertThat(Profiler.unpack(Profile.cpu, scratch.path()).library()).startsWith(plain);
+        }
+        assertThat(plain).isEmptyDirectory();
+    }
+
+    @Test
+    void namesTheRemedyIfNoDirectoryIsSuitable() throws Exception {
+        Path spaces = Files.createDirectory(directory.resolve("with spaces"));
+        try (ScratchDirectory scratch = ScratchDirectory.create(List.of(spaces.toString()))) {
+            assertThatThrownBy(() -> Profiler.unpack(Profile.cpu, scratch.path()))
+                    .hasMessageContainingAll(spaces.toString(), "noexec", "Run the command in such a directory");
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package gcounter.lab.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Test;
+
+class CpuClockTest {
+    @Test
+    void countsAThreadThatHasExited() throws InterruptedException {
+        Thread worker = new Thread(() -> {
+            while (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() < 200_000_000) {
+                Thread.onSpinWait();
+            }
+        });
+        worker.start();
+        worker.join();
+        ProcessHandle self = ProcessHandle.current();
+        long atLeast = self.info().totalCpuDuration().orElseThrow().toNanos();
+        assertThat(new CpuClock(self).read().total()).isGreaterThanOrEqualTo(atLeast);
+    }
+}

@@ -1,0 +1,88 @@
+package gcounter.lab.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RevisionIT {
+    private static final String POM = """
+            <project><modelVersion>4.0.0</modelVersion><groupId>a</groupId><artifactId>a</artifactId>
+            <version>1</version><packaging>pom</packaging></project>""";
+
+    @TempDir
+    private Path directory;
+
+    private Path repository;
+    private Revision revisions;
+    private final List<String> lines = new ArrayList<>();
+
+    @BeforeEach
+    void commitTwice() throws Exception {
+        repository = Files.createDirectory(directory.resolve("work"));
+        revisions = new Revision(repository, directory.resolve("builds"), lines::add);
+        git("init", "-q");
+        Files.writeString(repository.resolve("pom.xml"), POM);
+        for (String text : List.of("first", "second")) {
+            Files.writeString(repository.resolve("text"), text);
+            git("add", ".");
+            git("-c", "user.name=a", "-c", "user.email=a", "commit", "-qm", text);
+        }
+    }
+
+    private String git(String... words) throws Exception {
+        List<String> command = new ArrayList<>(List.of("git"));
+        command.addAll(List.of(words));
+        return Command.run(repository, Map.of(), command);
+    }
+
+    private String text(Path build) throws Exception {
+        return Files.readString(build.resolve("text"));
+    }
+
+    private static String commit(Path build) throws Exception {
+        return Conditions.of(build.resolve("text"), Map.of()).all().get("commit");
+    }
+
+    @Test
+    void buildsRevisionsAndTheWorkingTreeSideBySide() throws Exception {
+        Files.writeString(repository.resolve("text"), "third");
+        Path before = revisions.build("HEAD~1", ".");
+        Path now = revisions.build(Revision.WORKING_TREE, ".");
+        Files.writeString(repository.resolve("text"), "fourth");
+
+        assertThat(text(before)).isEqualTo("first");
+        assertThat(text(now)).isEqualTo("third");
+        assertThat(commit(before)).isEqualTo(git("rev-parse", "--short=10", "HEAD~1"));
+        assertThat(commit(now)).isEqualTo(git("rev-parse", "--short=10", "HEAD") + " with changes");
+        assertThat(git("diff", "--cached", "--name-only")).isEmpty();
+        assertThat(lines).hasSize(2);
+        assertThat(revisions.build("HEAD~1", ".")).isEqualTo(before);
+        assertThat(lines).hasSize(2);
+    }
+
+    @Test
+    void keepsLineEndsAndLinksDespiteWindowsSettings() throws Exception {
+        Files.writeString(repository.resolve("text"), "a line\n");
+        Files.createSymbolicLink(repository.resolve("link"), Path.of("text"));
+        git("add", ".");
+        git("-c", "user.name=a", "-c", "user.email=a", "commit", "-qm", "third");
+        git("config", "core.autocrlf", "true");
+        git("config", "core.symlinks", "false");
+
+        assertThat(Files.readString(revisions.build("HEAD", ".").resolve("link"))).isEqualTo("a line\n");
+    }
+
+    @Test
+    void rejectsWhatIsNoRevision() {
+        assertThatThrownBy(() -> revisions.build("nonsense", ".")).isInstanceOf(Revision.BuildException.class)
+                .hasMessage("'nonsense' is no revision of " + repository + ".");
+    }
+}

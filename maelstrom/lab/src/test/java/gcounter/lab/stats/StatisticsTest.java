@@ -1,0 +1,53 @@
+package gcounter.lab.stats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.Arrays;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class StatisticsTest {
+    @Test
+    void anIntervalIsStudents() {
+        // By hand: mean 10, standard deviation 1, t(0.975, 4) = 2.776.
+        ForkValues forks = new ForkValues(10 - Math.sqrt(2), 10, 10, 10, 10 + Math.sqrt(2));
+        assertThat(forks.mean()).isEqualTo(10);
+        assertThat(forks.error()).isCloseTo(2.776 / Math.sqrt(5), within(1e-3));
+        assertThat(new ForkValues(7).error()).isNaN();
+    }
+
+    @Test
+    void aRatioLiesInItsInterval() {
+        Estimate test = Welch.of(new ForkValues(20, 21, 19), new ForkValues(10, 10.5, 9.5));
+        Ratio ratio = test.ratio();
+        assertThat(ratio.value()).isCloseTo(2, within(1e-9));
+        assertThat(ratio.low()).isBetween(1.7, 2.0);
+        assertThat(ratio.high()).isBetween(2.0, 2.3);
+        assertThat(test.p()).isLessThan(0.001);
+        assertThat(Welch.of(new ForkValues(1), new ForkValues(2, 3)).ratio().low()).isNaN();
+        assertThat(Welch.of(new ForkValues(0, 1), new ForkValues(2, 3)).p()).isNaN();
+        assertThat(Welch.of(new ForkValues(2, 2), new ForkValues(2, 2)).p()).isEqualTo(1);
+        assertThat(Welch.of(new ForkValues(0, 0), new ForkValues(2, 3)).ratio().high()).isLessThan(1);
+        assertThat(Welch.of(new ForkValues(2, 3), new ForkValues(0, 0)).ratio().low()).isGreaterThan(1);
+        assertThat(Welch.of(new ForkValues(0, 0), new ForkValues(0, 0)).ratio().value()).isEqualTo(1);
+    }
+
+    @Test
+    void nineteenIntervalsOfTwentyHoldTheTruth() {
+        Random random = new Random(42);
+        int runs = 4_000;
+        int held = 0;
+        for (int i = 0; i < runs; i++) {
+            Ratio ratio = Welch.of(noisy(random, 3, 0.1), noisy(random, 2, 0.3)).ratio();
+            held += ratio.low() <= 1.5 && 1.5 <= ratio.high() ? 1 : 0;
+        }
+        assertThat(held / (double) runs).isBetween(0.94, 0.97);
+    }
+
+    private static ForkValues noisy(Random random, double value, double noise) {
+        double[] observations = new double[5];
+        Arrays.setAll(observations, i -> value * Math.exp(noise * random.nextGaussian()));
+        return new ForkValues(observations);
+    }
+}

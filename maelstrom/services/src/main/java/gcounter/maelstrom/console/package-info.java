@@ -1,2 +1,0 @@
-/** A rate-limited log. It runs on the caller's thread. */
-package gcounter.maelstrom.console;

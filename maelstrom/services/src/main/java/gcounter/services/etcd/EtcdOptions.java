@@ -1,0 +1,112 @@
+package gcounter.services.etcd;
+
+import com.google.common.net.HostAndPort;
+import gcounter.services.tls.Credentials;
+import gcounter.services.tls.ReloadingSslContext;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * The options for a connection to etcd. Immutable.
+ *
+ * @param members     where its members listen for clients, in the order in which they are asked; each counts once
+ * @param prefix      the prefix of all keys
+ * @param timeout     how long a member may take for an answer, unless etcd has been slow just before
+ * @param erase       whether closing the store deletes its keys
+ * @param retention   how long the keys of adds are remembered at least; whole seconds, from 1 on
+ * @param credentials the client's certificate, and the authorities of etcd's certificates
+ * @param user        null for no login
+ * @param password    is read at each login
+ */
+public record EtcdOptions(List<URI> members, String prefix, Duration timeout, boolean erase, Duration retention,
+        Credentials credentials, String user, Supplier<String> password) {
+    public static final Duration DEFAULT_RETENTION = Duration.ofMinutes(10);
+    private static final String HTTP = "http://";
+    private static final String HTTPS = "https://";
+
+    /**
+     * @throws IllegalArgumentException when the parts don't go together, with a clause that says why
+     */
+    public EtcdOptions {
+        members = members.stream().distinct().toList();
+        if (retention.toSeconds() < 1) {
+            throw new IllegalArgumentException("keys have to be remembered for a second or more, not for " + retention);
+        }
+        if ((user == null) != (password == null)) {
+            throw new IllegalArgumentException("a user of etcd and a password are given together or not at all");
+        }
+        if (!credentials.equals(Credentials.NONE) && !members.stream().allMatch(EtcdOptions::isTls)) {
+            throw new IllegalArgumentException("certificates are given for etcd, but not all of " + members
+                    + " are https://");
+        }
+    }
+
+    /** Options with the default retention, no certificates and no user. */
+    public EtcdOptions(List<URI> members, String prefix, Duration timeout, boolean erase) {
+        this(members, prefix, timeout, erase, DEFAULT_RETENTION, Credentials.NONE, null, null);
+    }
+
+    /**
+     * @param log receives the kind and the text of each log line
+     * @throws IllegalArgumentException when a file is invalid; the message is a clause that names it
+     */
+    SslContext tls(BiConsumer<String, String> log) {
+        try {
+            return new ReloadingSslContext(credentials,
+                    () -> credentials.client(GrpcSslContexts.forClient().protocols("TLSv1.3", "TLSv1.2")), log);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** Without the password. */
+    @Override
+    public String toString() {
+        return "EtcdOptions[members=" + members + ", prefix=" + prefix + ", user=" + user + "]";
+    }
+
+    static boolean isTls(URI member) {
+        return member.toString().startsWith(HTTPS);
+    }
+
+    /** A member's address. {@link URI#getHost} rejects underscores, which names of containers often have. */
+    static HostAndPort address(URI member) {
+        return HostAndPort.fromString(String.valueOf(member.getRawAuthority()));
+    }
+
+    /**
+     * Reads the members from a list like {@code http://10.0.0.1:2379,http://10.0.0.2:2379}.
+     *
+     * @throws IllegalArgumentException when the list is malformed; the message is a clause
+     */
+    public static List<URI> members(String list) {
+        List<URI> members = new ArrayList<>();
+        for (String part : list.split(",", -1)) {
+            String address = part.contains("://") ? part : HTTP + part;
+            URI member;
+            try {
+                member = URI.create(address);
+                HostAndPort found = address(member);
+                if (!found.hasPort() || found.getHost().isEmpty() || !member.getPath().matches("/?")
+                        || !address.startsWith(HTTP) && !address.startsWith(HTTPS)) {
+                    throw unfit(part);
+                }
+            } catch (IllegalArgumentException e) {
+                throw unfit(part);
+            }
+            members.add(member.resolve("/"));
+        }
+        return List.copyOf(members);
+    }
+
+    private static IllegalArgumentException unfit(String part) {
+        return new IllegalArgumentException("'" + part + "' is not http://HOST:PORT, or https://");
+    }
+}

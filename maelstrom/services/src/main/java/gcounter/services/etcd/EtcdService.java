@@ -1,0 +1,105 @@
+package gcounter.services.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import gcounter.services.kv.Answers;
+import gcounter.services.kv.KeyValueRequest;
+import gcounter.services.kv.ServiceException;
+import gcounter.services.message.Message;
+import io.etcd.jetcd.api.KVGrpc;
+import io.grpc.Status;
+import java.io.IOException;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Carries out key-value requests on etcd, and makes their replies. A request gets no reply if its outcome is unknown,
+ * if etcd can't be reached, or if its lease has expired. Its sender then repeats it. Runs on the client's thread.
+ */
+final class EtcdService {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Etcd client;
+    private final String clusterPrefix;
+    private final ByteString keysPrefix;
+    private final KeyLeases leases;
+    private final Consumer<Message> replies;
+    private final BiConsumer<String, String> log;
+
+    /** @param log receives the kind and the text of each log line */
+    EtcdService(Etcd client, String clusterPrefix, KeyLeases leases, Consumer<Message> replies,
+            BiConsumer<String, String> log) {
+        this.client = client;
+        this.clusterPrefix = clusterPrefix;
+        this.keysPrefix = ByteString.copyFromUtf8(clusterPrefix + "keys/");
+        this.leases = leases;
+        this.replies = replies;
+        this.log = log;
+    }
+
+    void submit(Message request) {
+        JsonNode msgId = MissingNode.getInstance();
+        try {
+            ObjectNode body = (ObjectNode) JSON.readTree(request.body());
+            JsonNode id = body.path("msg_id");
+            msgId = id;
+            ByteString prefix = ByteString.copyFromUtf8(clusterPrefix + request.dest() + "/");
+            Consumer<ObjectNode> to = answer -> replies.accept(Answers.to(request, id, answer));
+            if (body.path("type").asText().equals("read_all")) {
+                new Listing(client, prefix, values -> to.accept(Answers.of("read_all_ok").set("value", values)),
+                        result -> failed(result, to)).start();
+            } else {
+                send(new EtcdCall(prefix, keysPrefix, KeyValueRequest.of(body)), to);
+            }
+        } catch (ServiceException refusal) {
+            replies.accept(Answers.to(request, msgId, refusal.body()));
+        } catch (IOException e) {
+            replies.accept(Answers.to(request, msgId, Answers.error(ServiceException.MALFORMED,
+                    "the body can't be read as JSON")));
+        }
+    }
+
+    private void send(EtcdCall call, Consumer<ObjectNode> to) {
+        if (call.keys() == 0) {
+            send(call, KeyLeases.NONE, to);
+            return;
+        }
+        leases.take(call.keys(), lease -> {
+            if (lease != KeyLeases.NONE) {
+                send(call, lease, to);
+            }
+        });
+    }
+
+    /** @param lease keeps its keys */
+    private void send(EtcdCall call, long lease, Consumer<ObjectNode> to) {
+        client.call(KVGrpc.getTxnMethod(), call.transaction(lease), result -> {
+            if (result.answer() != null) {
+                try {
+                    to.accept(call.answer(result.answer()));
+                } catch (IOException e) {
+                    log.accept("etcd answer", "What etcd answered makes no sense: " + e.getMessage() + ".");
+                }
+            } else {
+                if (result.status().getCode() == Status.Code.NOT_FOUND) {
+                    leases.forget(lease); // the repeated request gets a new lease
+                }
+                failed(result, to);
+            }
+        });
+    }
+
+    /** Replies with an error if etcd has refused the request. Other failures get no reply. */
+    private static void failed(EtcdResult<?> result, Consumer<ObjectNode> to) {
+        if (result.isRefused()) {
+            to.accept(Answers.error(refusalCode(result.status().getCode()), "etcd: " + result.text()));
+        }
+    }
+
+    private static int refusalCode(Status.Code code) {
+        return code == Status.Code.INVALID_ARGUMENT ? ServiceException.MALFORMED : ServiceException.UNAVAILABLE;
+    }
+}

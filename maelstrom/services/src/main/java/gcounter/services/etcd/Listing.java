@@ -1,0 +1,84 @@
+package gcounter.services.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/**
+ * Reads all keys of a service in one snapshot. The first page is a linearizable read, and it fixes etcd's revision for
+ * the pages that follow. A page stays far below the 4 MiB that a message of gRPC may have. For the client's thread.
+ */
+final class Listing {
+    static final int PAGE = 5000;
+
+    private final Etcd client;
+    private final ByteString prefix;
+    private final Consumer<EtcdResult<RangeResponse>> onFailure;
+    private final Consumer<ObjectNode> onValues;
+    private final ObjectNode values = JsonNodeFactory.instance.objectNode();
+
+    /**
+     * @param prefix    what the service's keys begin with
+     * @param onValues  takes the values by their keys
+     * @param onFailure takes the result of a page that failed
+     */
+    Listing(Etcd client, ByteString prefix, Consumer<ObjectNode> onValues,
+            Consumer<EtcdResult<RangeResponse>> onFailure) {
+        this.client = client;
+        this.prefix = prefix;
+        this.onValues = onValues;
+        this.onFailure = onFailure;
+    }
+
+    void start() {
+        page(prefix, 0);
+    }
+
+    /** @param revision 0 for the newest */
+    private void page(ByteString first, long revision) {
+        client.call(KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(first)
+                .setRangeEnd(KeyRange.beyond(prefix)).setLimit(PAGE).setRevision(revision).build(), result -> {
+                    if (result.answer() == null) {
+                        onFailure.accept(result);
+                        return;
+                    }
+                    RangeResponse page = result.answer();
+                    page.getKvsList().forEach(this::take);
+                    if (page.getMore()) {
+                        ByteString last = page.getKvs(page.getKvsCount() - 1).getKey();
+                        page(KeyRange.after(last), revision == 0 ? page.getHeader().getRevision() : revision);
+                    } else {
+                        onValues.accept(values);
+                    }
+                });
+    }
+
+    /** Skips keys that are not JSON strings, because other programs wrote them. */
+    private void take(KeyValue entry) {
+        try {
+            JsonNode key = CanonicalJson.value(entry.getKey().substring(prefix.size()).toByteArray());
+            if (key.isTextual()) {
+                values.set(key.textValue(), value(entry.getValue()));
+            }
+        } catch (IOException e) {
+            // Left out.
+        }
+    }
+
+    /** A value that is not JSON becomes a string, so that the node can report it. */
+    private static JsonNode value(ByteString bytes) {
+        try {
+            return CanonicalJson.value(bytes.toByteArray());
+        } catch (IOException e) {
+            return TextNode.valueOf(bytes.toStringUtf8());
+        }
+    }
+}

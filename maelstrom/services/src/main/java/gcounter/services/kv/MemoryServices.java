@@ -1,0 +1,60 @@
+package gcounter.services.kv;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Ticker;
+import gcounter.services.message.Message;
+import gcounter.services.message.Staleness;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/** Runs Maelstrom's four services in memory. One thread only. */
+public final class MemoryServices extends ImmediateBackend {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Map<String, Service> services;
+
+    /** Keeps idempotency keys for ten minutes. */
+    public MemoryServices(RandomGenerator random) {
+        this(random, Duration.ofMinutes(10));
+    }
+
+    /** @param retention how long the stores keep idempotency keys */
+    public MemoryServices(RandomGenerator random, Duration retention) {
+        services = Map.of(
+                "seq-kv", new Sequential(Sequential.STATES, retention, Ticker.systemTicker(), random),
+                "lin-kv", new Sequential(1, retention, Ticker.systemTicker(), random),
+                "lww-kv", new LastWriteWins(random),
+                "lin-tso", new TimestampOracle());
+    }
+
+    @Override
+    public Set<String> names() {
+        return services.keySet();
+    }
+
+    @Override
+    public Message answer(Message request) {
+        JsonNode msgId = NullNode.getInstance();
+        ObjectNode answer;
+        Staleness staleness = null;
+        try {
+            ObjectNode body = (ObjectNode) JSON.readTree(request.body());
+            msgId = body.path("msg_id");
+            Service service = services.get(request.dest());
+            answer = service.handle(request.src(), body);
+            staleness = service.staleness();
+        } catch (ServiceException refusal) {
+            answer = refusal.body();
+        } catch (IOException e) {
+            answer = Answers.error(ServiceException.MALFORMED, "the body can't be read as JSON");
+        }
+        Message reply = Answers.to(request, msgId, answer);
+        return staleness == null ? reply : reply.markedStale(staleness);
+    }
+}

@@ -1,0 +1,21 @@
+package gcounter.services.kv;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.services.message.Staleness;
+
+/** One of Maelstrom's services, such as {@code seq-kv}. Conductor's thread only. */
+@FunctionalInterface
+interface Service {
+    /**
+     * Executes a request.
+     *
+     * @return the reply's body, without {@code in_reply_to}
+     * @throws ServiceException if the request is malformed or not supported
+     */
+    ObjectNode handle(String client, ObjectNode body) throws ServiceException;
+
+    /** The mark for the last reply if it came from an old value of its key, otherwise null. */
+    default Staleness staleness() {
+        return null;
+    }
+}

@@ -1,0 +1,18 @@
+package gcounter.services.kv;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** {@code lin-tso}: answers each {@code ts} with the next whole number, from 0 on. */
+final class TimestampOracle implements Service {
+    private long next;
+
+    @Override
+    public ObjectNode handle(String client, ObjectNode body) throws ServiceException {
+        String type = body.path("type").asText();
+        if (!type.equals("ts")) {
+            throw new ServiceException(ServiceException.NOT_SUPPORTED,
+                    "lin-tso understands ts, but not '" + type + "'");
+        }
+        return Answers.of("ts_ok").put("ts", next++);
+    }
+}

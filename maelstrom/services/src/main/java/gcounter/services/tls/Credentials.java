@@ -1,0 +1,141 @@
+package gcounter.services.tls;
+
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * A certificate with its key, and the trusted authorities, as PEM files. Immutable.
+ *
+ * @param authority   the certificates of the trusted authorities; a client may pass null for those of the JDK
+ * @param certificate this side's chain of certificates; a client may pass null for none
+ * @param key         its private key, not encrypted
+ */
+public record Credentials(Path authority, Path certificate, Path key) {
+    public static final Credentials NONE = new Credentials(null, null, null);
+
+    private static final String PROTOCOL = "TLSv1.3";
+    /** The versions of HTTP, for clients that ask for one. */
+    private static final ApplicationProtocolConfig VERSIONS = new ApplicationProtocolConfig(
+            ApplicationProtocolConfig.Protocol.ALPN, ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, ApplicationProtocolNames.HTTP_2,
+            ApplicationProtocolNames.HTTP_1_1);
+
+    /** @throws IllegalArgumentException when only one of certificate and key is given */
+    public Credentials {
+        if ((certificate == null) != (key == null)) {
+            throw new IllegalArgumentException("a certificate and its key are given together or not at all");
+        }
+    }
+
+    /**
+     * Builds a server's context, which requires a trusted certificate from each client.
+     *
+     * @throws IOException when the files are invalid; the message is a clause
+     */
+    public SslContext server() throws IOException {
+        Identity own = identity();
+        return SslContextBuilder.forServer(own.key(), own.chain()).trustManager(authorities())
+                .clientAuth(ClientAuth.REQUIRE).applicationProtocolConfig(VERSIONS).sslProvider(SslProvider.JDK)
+                .protocols(PROTOCOL).build();
+    }
+
+    /**
+     * Builds a client's context, which requires the server's name in the server's certificate.
+     *
+     * @throws IOException when the files are invalid; the message is a clause
+     */
+    public SslContext client() throws IOException {
+        return client(SslContextBuilder.forClient().sslProvider(SslProvider.JDK).protocols(PROTOCOL));
+    }
+
+    /** @param builder has the client's other settings */
+    public SslContext client(SslContextBuilder builder) throws IOException {
+        if (authority != null) {
+            builder.trustManager(authorities());
+        }
+        if (certificate != null) {
+            Identity own = identity();
+            builder.keyManager(own.key(), own.chain());
+        }
+        return builder.endpointIdentificationAlgorithm("HTTPS").build();
+    }
+
+    /** When one of the files was last changed, in milliseconds; 0 when one can't be read. */
+    public long modified() {
+        long latest = 0;
+        try {
+            for (Path file : Stream.of(authority, certificate, key).filter(Objects::nonNull).toList()) {
+                latest = Math.max(latest, Files.getLastModifiedTime(file).toMillis());
+            }
+        } catch (IOException e) {
+            return 0;
+        }
+        return latest;
+    }
+
+    /** Reads the trusted authorities. At least one of them must not have expired. */
+    private List<X509Certificate> authorities() throws IOException {
+        List<X509Certificate> authorities = new PemFile(authority).certificates();
+        if (authorities.stream().allMatch(Credentials::hasExpired)) {
+            throw expired(authority, authorities.get(0));
+        }
+        return authorities;
+    }
+
+    /** Reads this side's certificate and key, and checks that they belong together, which the libraries do not. */
+    private Identity identity() throws IOException {
+        List<X509Certificate> chain = new PemFile(certificate).certificates();
+        if (hasExpired(chain.get(0))) {
+            throw expired(certificate, chain.get(0));
+        }
+        PublicKey verifies = chain.get(0).getPublicKey();
+        try {
+            Signature signature = Signature.getInstance(switch (verifies.getAlgorithm()) {
+                case "EC" -> "SHA256withECDSA";
+                case "RSA" -> "SHA256withRSA";
+                default -> verifies.getAlgorithm();
+            });
+            PrivateKey signs = new PemFile(key).privateKey(verifies);
+            signature.initSign(signs);
+            signature.update((byte) 0); // Ed25519 does not verify an empty message
+            byte[] signed = signature.sign();
+            signature.initVerify(verifies);
+            signature.update((byte) 0);
+            if (signature.verify(signed)) {
+                return new Identity(signs, chain);
+            }
+        } catch (GeneralSecurityException e) {
+            // The key has another algorithm than the certificate.
+        }
+        throw new IOException("the key in '" + key + "' is not that of the certificate in '" + certificate + "'");
+    }
+
+    private static boolean hasExpired(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant().isBefore(Instant.now());
+    }
+
+    private static IOException expired(Path file, X509Certificate certificate) {
+        return new IOException("the certificate in '" + file + "' has expired at "
+                + certificate.getNotAfter().toInstant());
+    }
+
+    /** A chain of certificates with its private key. */
+    private record Identity(PrivateKey key, List<X509Certificate> chain) {
+    }
+}

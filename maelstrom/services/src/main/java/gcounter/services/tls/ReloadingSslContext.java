@@ -1,0 +1,104 @@
+package gcounter.services.tls;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ApplicationProtocolNegotiator;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BiConsumer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSessionContext;
+
+/**
+ * An {@code SslContext} that reloads its PEM files when they change. If the new files are invalid, it logs the reason
+ * and keeps the old ones. Any thread.
+ *
+ * <p>gRPC's {@code AdvancedTlsX509KeyManager} can't replace it. That class polls at most once a minute, reads only
+ * PKCS#8, and accepts a key that does not match its certificate, as happens between the replacement of the two files.
+ */
+public final class ReloadingSslContext extends SslContext {
+    private final Credentials credentials;
+    private final Source source;
+    private final BiConsumer<String, String> log;
+    private SslContext latest;
+    private long modified;
+
+    /** Reads the files. */
+    @FunctionalInterface
+    public interface Source {
+        /** @throws IOException when they are invalid; the message is a clause */
+        SslContext read() throws IOException;
+    }
+
+    /**
+     * @param log receives the kind and the text of each log line
+     * @throws IOException when the files are invalid; the message is a clause
+     */
+    public ReloadingSslContext(Credentials credentials, Source source, BiConsumer<String, String> log)
+            throws IOException {
+        this.credentials = credentials;
+        this.source = source;
+        this.log = log;
+        modified = credentials.modified();
+        latest = source.read();
+    }
+
+    /**
+     * @return null without credentials
+     * @throws IOException when the files are invalid; the message is a sentence
+     */
+    public static SslContext orNone(Credentials credentials, Source source, BiConsumer<String, String> log)
+            throws IOException {
+        try {
+            return credentials == null ? null : new ReloadingSslContext(credentials, source, log);
+        } catch (IOException e) {
+            throw new IOException("TLS can't be set up: " + e.getMessage() + ".", e);
+        }
+    }
+
+    private synchronized SslContext latest() {
+        long now = credentials.modified();
+        if (now != modified) {
+            try {
+                latest = source.read();
+                modified = now;
+                log.accept("new certificates", "New certificates are in use.");
+            } catch (IOException e) {
+                log.accept("certificates", "The certificates have changed, but can't be used, and the old ones stay: "
+                        + e.getMessage() + ".");
+            }
+        }
+        return latest;
+    }
+
+    @Override
+    public SSLEngine newEngine(ByteBufAllocator allocator) {
+        return latest().newEngine(allocator);
+    }
+
+    @Override
+    public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
+        return latest().newEngine(allocator, host, port);
+    }
+
+    @Override
+    public boolean isClient() {
+        return latest().isClient();
+    }
+
+    @Override
+    public List<String> cipherSuites() {
+        return latest().cipherSuites();
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // the method is abstract
+    public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
+        return latest().applicationProtocolNegotiator();
+    }
+
+    @Override
+    public SSLSessionContext sessionContext() {
+        return latest().sessionContext();
+    }
+}

@@ -1,0 +1,93 @@
+package gcounter.services.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.services.etcd.EtcdError.Action;
+import gcounter.services.tls.Credentials;
+import io.etcd.jetcd.api.TxnResponse;
+import io.grpc.Status;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first of two members fails once with each error, and the store has to react as the error's row says. */
+class EtcdErrorTest {
+    private static final TxnResponse DONE = TxnResponse.newBuilder().setSucceeded(true).build();
+    private static final String CAS = "{\"type\":\"cas\",\"key\":\"k\",\"from\":1,\"to\":2";
+
+    private static boolean isCode(String text) {
+        return Arrays.stream(Status.Code.values()).anyMatch(code -> code.name().equals(text));
+    }
+
+    private static Status status(EtcdError row) {
+        return isCode(row.text()) ? Status.fromCode(Status.Code.valueOf(row.text())).withDescription("something")
+                : Status.UNKNOWN.withDescription("etcdserver: " + row.text());
+    }
+
+    @TestFactory
+    Stream<DynamicTest> followsTheRowOfEachError() {
+        return EtcdError.ALL.values().stream().map(row -> DynamicTest.dynamicTest(row.text(), () -> check(row)));
+    }
+
+    private static void check(EtcdError row) throws IOException, InterruptedException {
+        List<String> asked = Collections.synchronizedList(new ArrayList<>());
+        List<String> told = new ArrayList<>();
+        Asker asker = new Asker();
+        try (FakeMember first = new FakeMember(0, asked, status(row), DONE);
+                FakeMember second = new FakeMember(1, asked, DONE);
+                EtcdStore store = new EtcdStore(new EtcdOptions(List.of(first.uri(), second.uri()), "p/",
+                        Duration.ofMinutes(5), false, EtcdOptions.DEFAULT_RETENTION, Credentials.NONE, "u",
+                        () -> "secret"), asker.waker(), (kind, sentence) -> told.add(sentence))) {
+            boolean silent = row.happened() || row.then() == Action.WAIT;
+            JsonNode answer = asker.ask(store, "n0", "seq-kv", CAS, 300_000, () -> silent && !told.isEmpty());
+            asked.removeIf("m0 login of u"::equals);
+            if (row.then() == Action.GIVE_UP) {
+                assertThat(answer.path("code").asInt()).isIn(11, 12);
+                assertThat(asked).containsExactly("m0 cas");
+                return;
+            }
+            String next = row.then() == Action.NEXT_MEMBER ? "m1 cas" : "m0 cas";
+            if (silent) {
+                assertThat(answer).isNull();
+                assertThat(asked).containsExactly("m0 cas");
+                answer = asker.ask(store, "n0", "seq-kv", CAS, 300_000);
+            }
+            assertThat(answer).hasToString("{\"type\":\"cas_ok\"}");
+            assertThat(asked).containsExactly("m0 cas", next);
+        }
+    }
+
+    @Test
+    void hasARowForEachCode() {
+        assertThat(Arrays.stream(Status.Code.values()).filter(code -> code != Status.Code.OK).map(Enum::name))
+                .isSubsetOf(EtcdError.ALL.keySet());
+    }
+
+    @Test
+    void givesUpOnlyWhatHasCertainlyNotHappened() {
+        assertThat(EtcdError.ALL.values()).filteredOn(EtcdError::happened).extracting(EtcdError::then)
+                .containsOnly(Action.NEXT_MEMBER, Action.WAIT);
+    }
+
+    /** Etcd 3.5 and 3.6 give some errors with different codes. */
+    @ParameterizedTest
+    @CsvSource({"UNAVAILABLE,rpc not supported for learner,NEXT_MEMBER",
+        "FAILED_PRECONDITION,rpc not supported for learner,NEXT_MEMBER",
+        "INVALID_ARGUMENT,revision of auth store is old,LOG_IN", "INVALID_ARGUMENT,user name is empty,LOG_IN",
+        "RESOURCE_EXHAUSTED,mvcc: database space exceeded,WAIT", "INVALID_ARGUMENT,anything else,GIVE_UP",
+        "UNAUTHENTICATED,invalid auth token,LOG_IN", "UNAVAILABLE,leader changed,NEXT_MEMBER",
+        "FAILED_PRECONDITION,not leader,NEXT_MEMBER", "NOT_FOUND,requested lease not found,WAIT"})
+    void looksAtTheTextBeforeTheCode(Status.Code code, String text, Action then) {
+        assertThat(EtcdError.of(code.toStatus().withDescription("etcdserver: " + text)).then()).isEqualTo(then);
+    }
+}

@@ -1,0 +1,215 @@
+package gcounter.services.etcd;
+
+import com.google.protobuf.ByteString;
+import gcounter.services.Fixtures;
+import gcounter.services.tls.Credentials;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
+import io.etcd.jetcd.api.TxnRequest;
+import io.grpc.MethodDescriptor;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * An etcd cluster on free loopback ports, whose members can be killed and started again. Where etcd is not installed,
+ * the test that asks for one is skipped, or fails if the environment says {@code ETCD_REQUIRED}.
+ */
+public final class EtcdMembers implements Closeable {
+    /** The most operations in a transaction. */
+    static final int MOST_AT_ONCE = 128;
+
+    private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+
+    private final Path directory;
+    /** The credentials of members and clients; null for plain connections. */
+    private final Credentials credentials;
+    private final List<String> flags;
+    private final List<Integer> clientPorts = new ArrayList<>();
+    private final List<Integer> peerPorts = new ArrayList<>();
+    private final List<Process> processes = new ArrayList<>();
+    private final List<EtcdClient> clients;
+
+    /** Starts so many members and waits until they serve. */
+    public EtcdMembers(int members, Path directory) throws IOException, InterruptedException {
+        this(members, directory, null);
+    }
+
+    /**
+     * @param credentials those of the members, which then let nobody in without a certificate of the authority's
+     * @param flags       more of etcd's flags
+     */
+    public EtcdMembers(int members, Path directory, Credentials credentials, String... flags)
+            throws IOException, InterruptedException {
+        Fixtures.require("etcd", "etcd-server");
+        this.directory = directory;
+        this.credentials = credentials;
+        this.flags = List.of(flags);
+        for (int i = 0; i < members; i++) {
+            clientPorts.add(Fixtures.freeAddress().getPort());
+            peerPorts.add(Fixtures.freeAddress().getPort());
+        }
+        clients = uris().stream().map(uri -> new EtcdClient(options(List.of(uri), ""), () -> { }, (kind, text) -> { }))
+                .toList();
+        for (int i = 0; i < members; i++) {
+            processes.add(launch(i, "new"));
+        }
+        for (int i = 0; i < members; i++) {
+            awaitService(i);
+        }
+    }
+
+    /** The options for a client of these members. */
+    EtcdOptions options(String prefix) {
+        return options(uris(), prefix);
+    }
+
+    private EtcdOptions options(List<URI> members, String prefix) {
+        return new EtcdOptions(members, prefix, Duration.ofSeconds(5), false, EtcdOptions.DEFAULT_RETENTION,
+                credentials == null ? Credentials.NONE : credentials, null, null);
+    }
+
+    /** @param state of the cluster when a member without data comes: new or existing */
+    private Process launch(int member, String state) throws IOException {
+        String cluster = IntStream.range(0, peerPorts.size()).mapToObj(i -> "m" + i + "=" + peerUrl(i))
+                .collect(Collectors.joining(","));
+        String clientUrl = clientUrl(clientPorts.get(member));
+        String peer = peerUrl(member);
+        Path log = directory.resolve("m" + member + ".log");
+        List<String> command = new ArrayList<>(List.of("etcd", "--name", "m" + member, "--data-dir",
+                directory.resolve("m" + member).toString(), "--listen-client-urls", clientUrl,
+                "--advertise-client-urls", clientUrl, "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
+                "--initial-cluster", cluster, "--initial-cluster-state", state, "--logger", "zap"));
+        command.addAll(flags);
+        if (credentials != null) {
+            command.addAll(List.of("--client-cert-auth", "--trusted-ca-file", credentials.authority().toString(),
+                    "--cert-file", credentials.certificate().toString(), "--key-file", credentials.key().toString()));
+        }
+        return new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+    }
+
+    private String clientUrl(int port) {
+        return (credentials == null ? "http" : "https") + "://127.0.0.1:" + port;
+    }
+
+    String peerUrl(int member) {
+        return "http://127.0.0.1:" + peerPorts.get(member);
+    }
+
+    private void awaitService(int member) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
+        while (status(member).getLeader() == 0) {
+            if (System.nanoTime() > deadline || !processes.get(member).isAlive()) {
+                String log = Files.readString(directory.resolve("m" + member + ".log"));
+                throw new IOException("etcd member " + member + " does not serve: " + log);
+            }
+            Thread.sleep(20);
+        }
+    }
+
+    /** What a member says of itself; nothing if it doesn't answer. */
+    private StatusResponse status(int member) {
+        StatusResponse status = ask(member, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+        return status == null ? StatusResponse.getDefaultInstance() : status;
+    }
+
+    /** How many keys there are. */
+    public long keys() {
+        return ask(0, KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL)
+                .setCountOnly(true).build()).getCount();
+    }
+
+    /** Writes a key as its bytes are. */
+    void put(String key, String value) {
+        putAll(Map.of(key, value));
+    }
+
+    /** Writes up to {@link #MOST_AT_ONCE} keys. */
+    void putAll(Map<String, String> values) {
+        TxnRequest.Builder puts = TxnRequest.newBuilder();
+        values.forEach((key, value) -> puts.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFromUtf8(value)))));
+        ask(0, KVGrpc.getTxnMethod(), puts.build());
+    }
+
+    /** What a member answers, or null. */
+    <Q, A> A ask(int member, MethodDescriptor<Q, A> method, Q request) {
+        return clients.get(member).ask(method, request).answer();
+    }
+
+    public List<URI> uris() {
+        return clientPorts.stream().map(port -> URI.create(clientUrl(port) + "/")).toList();
+    }
+
+    /** The members as {@code --kv} takes them. */
+    public String flag() {
+        return "etcd=" + clientPorts.stream().map(this::clientUrl).collect(Collectors.joining(","));
+    }
+
+    public int size() {
+        return processes.size();
+    }
+
+    /** Which member leads. */
+    public int leader() throws InterruptedException {
+        while (true) {
+            for (int i = 0; i < processes.size(); i++) {
+                StatusResponse status = status(i);
+                if (status.getLeader() != 0 && status.getLeader() == status.getHeader().getMemberId()) {
+                    return i;
+                }
+            }
+            Thread.sleep(20);
+        }
+    }
+
+    /** kill -9. */
+    public void kill(int member) throws InterruptedException {
+        processes.get(member).destroyForcibly().waitFor();
+    }
+
+    public void restart(int member) throws IOException {
+        processes.set(member, launch(member, "existing"));
+    }
+
+    /** Deletes the data of a member that was killed. */
+    void erase(int member) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("m" + member))) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    /** Starts a member again and waits until it serves. */
+    public void restartAndWait(int member) throws IOException, InterruptedException {
+        restart(member);
+        awaitService(member);
+    }
+
+    @Override
+    public void close() throws IOException {
+        clients.forEach(EtcdClient::close);
+        processes.forEach(Process::destroyForcibly);
+        for (Process process : processes) {
+            process.onExit().join();
+        }
+    }
+}

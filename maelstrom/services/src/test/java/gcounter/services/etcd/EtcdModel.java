@@ -1,0 +1,166 @@
+package gcounter.services.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrantResponse;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.PutResponse;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.ResponseOp;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** The data of etcd: transactions, ranges, leases that expire, and one snapshot. Times are milliseconds. */
+final class EtcdModel {
+    private final Timeline time;
+    private final TreeMap<String, KeyValue> values = new TreeMap<>();
+    private final Map<Long, Lease> leases = new HashMap<>();
+    private final Map<Long, Long> keysOnLeases = new HashMap<>();
+    private Map<String, KeyValue> savedValues = Map.of();
+    private Map<Long, Lease> savedLeases = Map.of();
+    private long grants;
+    private long shortestKeyLife = Long.MAX_VALUE;
+    private long mostKeysOnALease;
+
+    private record Lease(long ttl, long expiresAt) {
+    }
+
+    EtcdModel(Timeline time) {
+        this.time = time;
+    }
+
+    /** Returns the response that belongs to the request. */
+    Object execute(Object request) throws StatusException {
+        expire();
+        if (request instanceof LeaseGrantRequest grant) {
+            startLease(++grants, TimeUnit.SECONDS.toMillis(grant.getTTL()));
+            return LeaseGrantResponse.newBuilder().setID(grants).setTTL(grant.getTTL()).build();
+        }
+        if (request instanceof RangeRequest range) {
+            return range(range);
+        }
+        List<PutRequest> puts = new ArrayList<>();
+        TxnResponse response = evaluate((TxnRequest) request, puts);
+        apply(puts);
+        return response;
+    }
+
+    private void startLease(long id, long ttl) {
+        leases.put(id, new Lease(ttl, time.now() + ttl));
+    }
+
+    private void expire() {
+        if (leases.values().removeIf(lease -> lease.expiresAt <= time.now())) {
+            values.values().removeIf(value -> isGone(value.getLease()));
+        }
+    }
+
+    private boolean isGone(long lease) {
+        return lease != 0 && !leases.containsKey(lease);
+    }
+
+    /** Collects the puts, because a transaction applies all of them or none. */
+    private TxnResponse evaluate(TxnRequest request, List<PutRequest> puts) {
+        boolean holds = request.getCompareList().stream().allMatch(this::holds);
+        TxnResponse.Builder response = TxnResponse.newBuilder().setSucceeded(holds);
+        for (RequestOp operation : holds ? request.getSuccessList() : request.getFailureList()) {
+            ResponseOp.Builder result = response.addResponsesBuilder();
+            switch (operation.getRequestCase()) {
+                case REQUEST_RANGE -> result.setResponseRange(range(operation.getRequestRange()));
+                case REQUEST_TXN -> result.setResponseTxn(evaluate(operation.getRequestTxn(), puts));
+                case REQUEST_PUT -> {
+                    puts.add(operation.getRequestPut());
+                    result.setResponsePut(PutResponse.getDefaultInstance());
+                }
+                default -> throw new AssertionError("the model lacks " + operation);
+            }
+        }
+        return response.build();
+    }
+
+    private boolean holds(Compare compare) {
+        if (compare.getResult() != Compare.CompareResult.EQUAL || compare.getVersion() != 0) {
+            throw new AssertionError("the model lacks " + compare);
+        }
+        KeyValue found = values.get(compare.getKey().toStringUtf8());
+        return switch (compare.getTarget()) {
+            case VERSION -> found == null;
+            case VALUE -> found != null && found.getValue().equals(compare.getValue());
+            default -> throw new AssertionError("the model lacks " + compare);
+        };
+    }
+
+    private void apply(List<PutRequest> puts) throws StatusException {
+        if (puts.stream().anyMatch(put -> isGone(put.getLease()))) {
+            throw Status.NOT_FOUND.withDescription("etcdserver: requested lease not found").asException();
+        }
+        for (PutRequest put : puts) {
+            values.put(put.getKey().toStringUtf8(), KeyValue.newBuilder().setKey(put.getKey())
+                    .setValue(put.getValue()).setLease(put.getLease()).build());
+        }
+        puts.stream().mapToLong(PutRequest::getLease).filter(lease -> lease != 0).forEach(this::countKey);
+    }
+
+    private void countKey(long lease) {
+        long keys = keysOnLeases.merge(lease, 1L, Long::sum);
+        mostKeysOnALease = Math.max(mostKeysOnALease, keys);
+        shortestKeyLife = Math.min(shortestKeyLife, leases.get(lease).expiresAt - time.now());
+    }
+
+    private RangeResponse range(RangeRequest request) {
+        ByteString end = request.getRangeEnd().isEmpty() ? KeyRange.after(request.getKey()) : request.getRangeEnd();
+        Map<String, KeyValue> found = values.subMap(request.getKey().toStringUtf8(), end.toStringUtf8());
+        return RangeResponse.newBuilder().addAllKvs(found.values()).build();
+    }
+
+    void saveSnapshot() {
+        expire();
+        savedValues = Map.copyOf(values);
+        savedLeases = Map.copyOf(leases);
+    }
+
+    /** Returns the keys that the restore erases. The leases of the snapshot start anew, as in etcd. */
+    Set<String> restoreSnapshot() {
+        Set<String> erased = new HashSet<>(values.keySet());
+        erased.removeAll(savedValues.keySet());
+        values.clear();
+        values.putAll(savedValues);
+        leases.clear();
+        savedLeases.forEach((id, lease) -> startLease(id, lease.ttl));
+        return erased;
+    }
+
+    /** The total in a slot; 0 if there is none. A restore may bring back a value that announces further slots. */
+    long total(String key) throws IOException {
+        KeyValue slot = values.get(key);
+        if (slot == null) {
+            return 0;
+        }
+        JsonNode value = CanonicalJson.value(slot.getValue().toByteArray());
+        return Math.max(value.path("total").longValue(), value.path("atLeast").longValue());
+    }
+
+    long shortestKeyLife() {
+        return shortestKeyLife;
+    }
+
+    long mostKeysOnALease() {
+        return mostKeysOnALease;
+    }
+}

@@ -1,0 +1,222 @@
+package gcounter.services.etcd;
+
+import static gcounter.services.etcd.SimulatedDaemon.Caller.onSuccess;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.node.keyed.KeyedAdds;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * One random schedule of two daemons on a model of etcd. Each add with a key has an octal digit of the counter to
+ * itself, so the stored totals show how often it has counted. Times are milliseconds.
+ */
+final class EtcdSimulation {
+    private static final List<String> NODES = List.of("n0", "n1");
+    private static final List<Integer> RETENTIONS = List.of(15_000, 40_000, 600_000);
+    private static final int KEYS = 18;
+    private static final int DIGIT_BITS = 3;
+    /** An add gets its answer within this time. */
+    private static final int ANSWER_TIME = 5_000;
+
+    private final Timeline time = new Timeline();
+    private final EtcdModel model = new EtcdModel(time);
+    private final Map<String, SimulatedDaemon> daemons = new TreeMap<>();
+    private final List<Add> adds = new ArrayList<>();
+    private final Random random;
+    private final FaultyEtcd etcd;
+    private final int retention;
+    private final boolean hasRestores;
+    private final boolean hasKills;
+    private long plainSent;
+    private long plainAcknowledged;
+
+    /** An add with a key, and what has happened to it. */
+    private static final class Add {
+        private final String key;
+        private final long delta;
+        private final Set<String> askedNodes = new HashSet<>();
+        private boolean acknowledged;
+        private int erasures;
+
+        Add(int number) {
+            key = "add-" + number;
+            delta = 1L << (DIGIT_BITS * number);
+        }
+
+        long countIn(long total) {
+            return (total / delta) % (1 << DIGIT_BITS);
+        }
+    }
+
+    EtcdSimulation(long seed) {
+        random = new Random(seed);
+        etcd = new FaultyEtcd(model, time, random, 0);
+        retention = any(RETENTIONS);
+        hasRestores = random.nextBoolean();
+        hasKills = random.nextInt(3) == 0;
+    }
+
+    void run() throws IOException {
+        NODES.forEach(this::start);
+        while (adds.size() < KEYS) {
+            step();
+            time.pass(random.nextInt(any(List.of(10, 300, 3000))));
+            restartFenced();
+        }
+        time.pass(retention);
+        recover();
+        checkRecovery();
+        checkCounts();
+        assertThat(model.shortestKeyLife()).as("the shortest life of a key").isGreaterThanOrEqualTo(retention);
+        assertThat(model.mostKeysOnALease()).as("the most keys on a lease").isLessThanOrEqualTo(200);
+    }
+
+    private void step() {
+        switch (random.nextInt(12)) {
+            case 0, 1 -> etcd.start(any(List.of(FaultyEtcd.Fault.values())), random.nextInt(8000));
+            case 2 -> time.pass(random.nextInt(retention / 2, retention + Math.min(2 * retention, 90_000)));
+            case 3 -> model.saveSnapshot();
+            case 4 -> restore();
+            case 5 -> kill();
+            case 6 -> addPlain();
+            case 7 -> fillLeases();
+            default -> addAndRepeat();
+        }
+    }
+
+    private void addAndRepeat() {
+        Add add = new Add(adds.size());
+        adds.add(add);
+        send(add);
+        time.after(random.nextInt(ANSWER_TIME), () -> send(add));
+        time.after(random.nextInt(retention - ANSWER_TIME), () -> send(add));
+    }
+
+    private void send(Add add) {
+        String node = any(NODES);
+        add.askedNodes.add(node);
+        daemons.get(node).addOnce(add.key, add.delta, onSuccess(() -> add.acknowledged = true));
+    }
+
+    /** Enough adds for a node to use several slots. */
+    private void addPlain() {
+        String node = any(NODES);
+        for (int i = random.nextInt(100); i >= 0; i--) {
+            plainSent++;
+            time.after(random.nextInt(200), () -> daemons.get(node).add(1, onSuccess(() -> plainAcknowledged++)));
+        }
+    }
+
+    private void fillLeases() {
+        SimulatedDaemon daemon = daemons.get(any(NODES));
+        for (int i = random.nextInt(any(List.of(5, 20, 300))); i >= 0; i--) {
+            daemon.addOnce("zero-" + random.nextLong(), 0, succeeded -> { });
+        }
+    }
+
+    private void restore() {
+        if (!hasRestores) {
+            return;
+        }
+        etcd.start(FaultyEtcd.Fault.DOWN, random.nextInt(2000, 10_000));
+        time.pass(2000); // calls that wait for a lease have failed by then
+        Set<String> erased = model.restoreSnapshot();
+        for (Add add : adds) {
+            if (erased.contains(SimulatedDaemon.PREFIX + "keys/" + add.key)) {
+                add.erasures++;
+            }
+        }
+    }
+
+    private void kill() {
+        if (hasKills) {
+            String node = any(NODES);
+            daemons.get(node).kill();
+            start(node);
+        }
+    }
+
+    private void start(String node) {
+        daemons.put(node, new SimulatedDaemon(node, NODES, Duration.ofMillis(retention), etcd, time, random));
+    }
+
+    /** A process stops if a restore brings back a slot of its predecessor. */
+    private void restartFenced() {
+        for (String node : NODES) {
+            String failure = daemons.get(node).flusher().failure();
+            if (failure != null) {
+                assertThat(hasKills && hasRestores).as("a reason for: %s", failure).isTrue();
+                start(node);
+            }
+        }
+    }
+
+    /** Ends with a restore that only idle nodes can notice. */
+    private void recover() {
+        restore();
+        time.pass(30_000);
+        if (hasKills) {
+            daemons.values().forEach(SimulatedDaemon::kill);
+            NODES.forEach(this::start);
+        }
+        time.pass(10_000);
+    }
+
+    private void checkRecovery() throws IOException {
+        long calls = etcd.calls();
+        long keyedTotal = storedTotal(KeyedAdds.SUFFIX);
+        long plainTotal = storedTotal("");
+        List<String> acknowledged = new ArrayList<>();
+        daemons.forEach((node, daemon) -> {
+            daemon.addOnce("last-" + node, 0, onSuccess(() -> acknowledged.add(node + " keyed")));
+            daemon.add(1, onSuccess(() -> acknowledged.add(node + " plain")));
+        });
+        plainSent += NODES.size();
+        plainAcknowledged += NODES.size();
+        time.pass(2 * ANSWER_TIME);
+        assertThat(acknowledged).as("the adds that succeed after the faults")
+                .containsExactlyInAnyOrder("n0 keyed", "n0 plain", "n1 keyed", "n1 plain");
+        assertThat(etcd.calls() - calls).as("the calls for these adds").isLessThan(60);
+        assertThat(keyedTotal + plainTotal).as("what idle nodes had stored")
+                .isEqualTo(storedTotal(KeyedAdds.SUFFIX) + storedTotal("") - NODES.size());
+        if (!hasRestores) {
+            daemons.values().forEach(daemon -> assertThat(daemon.flusher().store().takeRollback()).isNull());
+        }
+    }
+
+    private void checkCounts() throws IOException {
+        boolean totalsSurvive = !(hasKills && hasRestores);
+        long total = storedTotal(KeyedAdds.SUFFIX);
+        for (Add add : adds) {
+            long count = add.countIn(total);
+            assertThat(count).as("how often %s has counted", add.key).isLessThanOrEqualTo(1 + add.erasures);
+            // A node may have acknowledged the repeat of a commit that was erased before its own node knew of it.
+            boolean mayBeLost = add.erasures > 0 && add.askedNodes.size() > 1;
+            if (add.acknowledged && totalsSurvive && !mayBeLost) {
+                assertThat(count).as("how often the acknowledged %s has counted", add.key).isPositive();
+            }
+        }
+        long least = totalsSurvive ? plainAcknowledged : 0;
+        assertThat(storedTotal("")).as("the adds without keys").isBetween(least, plainSent);
+    }
+
+    private long storedTotal(String suffix) throws IOException {
+        long sum = 0;
+        for (String node : NODES) {
+            sum += model.total(SimulatedDaemon.slot(node + suffix));
+        }
+        return sum;
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

@@ -1,0 +1,160 @@
+package gcounter.services.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.primitives.Bytes;
+import gcounter.node.flusher.Flusher;
+import gcounter.node.flusher.FlusherSettings;
+import gcounter.node.intake.Event;
+import gcounter.node.intake.Intake;
+import gcounter.node.intake.Submitter;
+import gcounter.node.keyed.KeyedAdds;
+import gcounter.node.store.SeqKv;
+import gcounter.node.wire.ByteBuilder;
+import gcounter.node.wire.Client;
+import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.Outbox;
+import gcounter.services.message.Message;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/** One process of a daemon on a fake clock: the real core and the real adapter to etcd, without threads or sockets. */
+final class SimulatedDaemon implements Outbox {
+    static final String PREFIX = "c/";
+
+    private final String name;
+    private final Timeline time;
+    private final Intake intake = new Intake(1, 1 << 8);
+    private final Submitter submitter;
+    private final Flusher flusher;
+    private final EtcdService store;
+    private long turns;
+    private boolean killed;
+
+    /** Receives the reply to an add, unless the process is killed. */
+    interface Caller {
+        void onReply(boolean succeeded);
+
+        static Caller onSuccess(Runnable task) {
+            return succeeded -> {
+                if (succeeded) {
+                    task.run();
+                }
+            };
+        }
+    }
+
+    SimulatedDaemon(String name, List<String> nodes, Duration retention, Etcd etcd, Timeline time, Random random) {
+        this.name = name;
+        this.time = time;
+        FlusherSettings settings = new FlusherSettings(false, false, FlusherSettings.DRAIN_LIMIT,
+                FlusherSettings.MAX_WAITING, TimeUnit.MILLISECONDS.toNanos(FlusherSettings.GOSSIP_MILLIS),
+                TimeUnit.MILLISECONDS.toNanos(FlusherSettings.LOOKUP_MILLIS)).listingSlots();
+        flusher = new Flusher(intake, this, time::nanos, random, settings, new KeyedAdds());
+        KeyLeases leases = new KeyLeases(etcd, retention, time::nanos);
+        store = new EtcdService(etcd, PREFIX, leases, this::onAnswer, (kind, sentence) -> {
+            throw new AssertionError(sentence);
+        });
+        submitter = new Submitter(intake, intake.lane(0), time::nanos, FlusherSettings.MAX_WAITING);
+        submitter.identify(name);
+        submit(() -> submitter.deliver(new Event.Init(name, nodes, new Client(name), 0)));
+    }
+
+    /** The key in etcd of an entry's main slot. */
+    static String slot(String entry) {
+        return PREFIX + "seq-kv/\"g-counter/" + entry + '"';
+    }
+
+    void add(long delta, Caller caller) {
+        submit(() -> submitter.add(new Client("c", caller), 0, delta));
+    }
+
+    void addOnce(String key, long delta, Caller caller) {
+        submit(() -> submitter.addOnce(new Client("c", caller), 0, delta, key));
+    }
+
+    void kill() {
+        killed = true;
+    }
+
+    Flusher flusher() {
+        return flusher;
+    }
+
+    private void onAnswer(Message message) {
+        try {
+            JsonNode body = CanonicalJson.value(message.body());
+            submit(() -> submitter.deliver(Event.Answer.of(SeqKv.SERVICE, body)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void submit(Runnable request) {
+        if (isRunning()) {
+            submitter.startBatch();
+            request.run();
+            submitter.endBatch();
+            turn();
+        }
+    }
+
+    private boolean isRunning() {
+        return !killed && flusher.failure() == null;
+    }
+
+    private void turn() {
+        try {
+            while (flusher.doWork() > 0 && isRunning()) {
+                // There may be more.
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        long turn = ++turns;
+        long wait = TimeUnit.NANOSECONDS.toMillis(flusher.nextTurn() - time.nanos());
+        time.after(Math.max(0, wait) + 1, () -> {
+            if (turn == turns && isRunning()) {
+                turn();
+            }
+        });
+    }
+
+    @Override
+    public void call(byte[] bodyStart, long messageId) {
+        byte[] body = Bytes.concat(bodyStart, ByteBuilder.utf8(",\"msg_id\":" + messageId + '}'));
+        store.submit(new Message(name, SeqKv.SERVICE, "", body));
+    }
+
+    @Override
+    public void addOk(Client client, long inReplyTo) {
+        ((Caller) client.origin()).onReply(true);
+    }
+
+    @Override
+    public void error(Client client, long inReplyTo, int code, String text) {
+        assertThat(code).as(text).isIn(ErrorCode.TIMED_OUT, ErrorCode.TEMPORARILY_UNAVAILABLE);
+        ((Caller) client.origin()).onReply(false);
+    }
+
+    /** Drops gossip: the nodes see each other's totals in the store. */
+    @Override
+    public void send(String dest, String body) {}
+
+    @Override
+    public void identify(String nodeId) {}
+
+    @Override
+    public void initOk(Client client, long inReplyTo) {}
+
+    @Override
+    public void readOk(Client client, long inReplyTo, long value) {}
+
+    @Override
+    public void flush() {}
+}

@@ -1,0 +1,266 @@
+package gcounter.maelstrom.cli;
+
+import gcounter.lab.comparison.Answer;
+import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.ExperimentResult;
+import gcounter.lab.experiment.Interruption;
+import gcounter.lab.profile.Profile;
+import gcounter.lab.program.Revision;
+import gcounter.maelstrom.console.Console;
+import gcounter.maelstrom.run.TestProcess;
+import gcounter.maelstrom.sweep.Grid;
+import gcounter.maelstrom.sweep.Point;
+import gcounter.maelstrom.sweep.SeriesFlags;
+import gcounter.maelstrom.sweep.Sweep;
+import gcounter.maelstrom.sweep.SweepDirectory;
+import gcounter.maelstrom.sweep.SweepReport;
+import gcounter.maelstrom.sweep.SweepTests;
+import gcounter.services.flags.CommandText;
+import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.OptionRules;
+import gcounter.services.flags.TimeSpan;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The command {@code maelstrom sweep}: checks its flags, runs the sweep and prints the answer. Main thread. */
+@Command(name = "sweep", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
+        customSynopsis = "maelstrom sweep --bin [NAME=]PATH --rate RATES [OPTIONS] [-- ARGUMENTS]",
+        description = {"Compares clusters, or finds out how much load they carry. It runs a short test for every "
+            + "combination of the values given, and draws latency against throughput.", ""},
+        footer = {"",
+            "Each test runs in a process of its own. Results are written to",
+            "store/sweep/NAME/: table.txt, sweep.csv, sweep.json, report.html and the tests.",
+            "After an interruption, finished tests are reported, and the same command",
+            "continues where it stopped. It repeats tests whose program, JDK or environment",
+            "has changed since.", "",
+            "To find out whether a change matters, compare with the revision before it. The",
+            "series take turns, and the answer is a ratio with its confidence interval:",
+            "  maelstrom sweep --bin maelstrom/counter --rev HEAD~1 --budget 5m",
+            "      " + SweepReport.WARM_FLAGS, "",
+            "The knee is the highest rate at which every test is valid, 99 %% of the",
+            "operations start, and the 99th percentile of the latency is within ten times",
+            "the best of the series. --find-knee searches for it and gives its interval. If",
+            "the workbench or the machine gives out before the nodes, it says \"at least\":",
+            "  maelstrom sweep --bin maelstrom/counter --rate 10000 --find-knee", "",
+            "To compare this node with one of your own:",
+            "  maelstrom sweep --name mine --bin ours=maelstrom/counter --bin mine=./my-node",
+            "      --rate 1000,2000,4000,8000 --node-count 1,3 --concurrency 50n", "",
+            "Exit status: 0 all tests are valid, 1 one is not valid, 2 can't tell for one,",
+            "254 bad arguments, 255 a test could not run."})
+final class SweepCommand implements Callable<Integer> {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
+    private static final double MOST = 1000;
+    private static final int FEWEST_AT_KNEE = 3;
+    private static final int WARM_UP = 4;
+    private static final double MOST_RATE = 1e9;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private final SeriesFlags clusters = new SeriesFlags();
+
+    @Option(names = "--rate", paramLabel = "RATES", split = ",", required = true, hideParamSyntax = true,
+            description = "Operations per second, separated by commas. Required.")
+    private List<Double> rates = List.of();
+
+    @Option(names = "--find-knee",
+            description = "Find the highest rate that each cluster carries, instead of measuring a grid. The search "
+                + "starts at --rate, doubles or halves it, closes in, and measures the rates around the knee at "
+                + "least three times. Default: off")
+    private boolean findKnee;
+
+    @Option(names = "--most-p99", paramLabel = "MILLIS", defaultValue = "10",
+            description = "With --find-knee, a cluster carries a rate if 99 %% of the operations start, and 99 %% "
+                + "finish within this time. Default: ${DEFAULT-VALUE}")
+    private double mostP99;
+
+    @Option(names = "--repeat", paramLabel = "N", defaultValue = "1",
+            description = "Run every test this many times, and draw medians. Default: ${DEFAULT-VALUE}")
+    private int repetitions;
+
+    @Option(names = "--budget", paramLabel = "TIME", converter = TimeSpan.class,
+            description = "Add rounds until the differences between the series are clear, or this much time is spent: "
+                + "90s, 5m, 1h. Default: only the rounds of --repeat")
+    private Duration budget;
+
+    @Option(names = "--again",
+            description = "Start afresh: delete the results of an earlier run of this sweep. Default: keep what was "
+                + "measured under the same conditions")
+    private boolean again;
+
+    @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
+            description = "Draw flame graphs: cpu, alloc or lock. Series that are compared are profiled after the "
+                + "rounds, and cpu lists the functions that changed most. Otherwise each node of each test gets a "
+                + "graph. Default: none")
+    private Profile profile;
+
+    @Option(names = "--bisect", description = ExperimentResult.BISECT_HELP)
+    private boolean bisect;
+
+    @Option(names = "--time-limit", paramLabel = "SECONDS", defaultValue = "10",
+            description = "Duration of each test, warm-up included. Default: ${DEFAULT-VALUE}")
+    private long timeLimit;
+
+    @Option(names = "--warm-up", paramLabel = "SECONDS",
+            description = "Leave the first seconds of each test out of the latencies. Default: 4, or half of "
+                + "a test that is shorter than that")
+    private String warmUp;
+
+    @Option(names = "--recovery-time", paramLabel = "SECONDS", defaultValue = "2",
+            description = "Time between the last operation and the final reads. Default: ${DEFAULT-VALUE}")
+    private String recoveryTime;
+
+    @Option(names = "--with", paramLabel = "FLAGS",
+            description = "More flags for every test, quoted as one word: --with '--nemesis partition --report'. "
+                + "Without --report, the tests of a sweep have no report of their own. Default: none")
+    private String more = "";
+
+    @Option(names = "--name", paramLabel = "NAME",
+            description = "The sweep's directory below store/sweep. Default: derived from the flags")
+    private String name;
+
+    @Parameters(paramLabel = "ARGUMENTS", arity = "0..*",
+            description = "Arguments for every node; those that begin with a dash have to come after a --.")
+    private List<String> arguments = List.of();
+
+    private final Path directory;
+
+    /** @param directory where the store goes */
+    SweepCommand(Path directory) {
+        this.directory = directory;
+    }
+
+    /** @throws OptionRules.InvalidOptionException if a flag is invalid */
+    void check() {
+        grid(true);
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Console console = new Console(spec.commandLine().getErr());
+        Grid grid = grid(true);
+        try {
+            // Compared series are profiled after the rounds, unless a stored sweep has profiled them in each test.
+            boolean explains = profile != null && grid.compares() && (again || !store(grid).holds(grid));
+            grid = grid(!explains);
+            return run(grid, explains, console);
+        } catch (Revision.BuildException e) {
+            console.line(e.getMessage());
+            return bisect && e.isBrokenRevision() ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
+        } catch (ExperimentException e) {
+            console.line(e.getMessage());
+            return ExitStatus.COULD_NOT_RUN;
+        } catch (IOException e) {
+            console.line("The sweep can't be stored in '" + store(grid).directory() + "': " + e + ".");
+            return ExitStatus.COULD_NOT_RUN;
+        }
+    }
+
+    private SweepDirectory store(Grid grid) {
+        return new SweepDirectory(directory.resolve("store/sweep").resolve(name == null ? grid.defaultName() : name));
+    }
+
+    private int run(Grid grid, boolean explains, Console console)
+            throws IOException, InterruptedException, Revision.BuildException {
+        SweepDirectory store = store(grid);
+        Grid built = grid.built(console::line); // first, so that a mistyped revision deletes nothing
+        if (again) {
+            store.clear();
+        }
+        OptionRules.require(store.open(grid), "'" + store.directory()
+                + "' holds a sweep with other flags: choose another --name, or replace it with --again");
+        TestProcess process = new TestProcess(Main.class.getName());
+        Sweep sweep = new Sweep(new SweepTests(built, store, process), budget, console::line);
+        Interruption interruption = new Interruption(process::close,
+                () -> console.line("Interrupted; the same command goes on where it stopped."));
+        try (interruption) {
+            try {
+                sweep.run();
+                if (explains) {
+                    sweep.explain(profile);
+                }
+            } finally {
+                process.close();
+                show(sweep.report(), store.directory(), console);
+            }
+        }
+        return status(sweep.report());
+    }
+
+    /** The speed of a node that counts wrongly means nothing, so a bisect skips it. */
+    private int status(SweepReport report) {
+        int status = report.valid().exitStatus();
+        return !bisect ? status : status == 0 ? report.answers().bisectStatus() : Answer.CANT_TELL;
+    }
+
+    private void show(SweepReport report, Path sweep, Console console) throws IOException {
+        if (report == null) {
+            return;
+        }
+        List<String> typed = spec.commandLine().getParseResult().originalArgs();
+        report.write(sweep, CommandText.of(typed));
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(report.table() + report.ratios());
+        out.println("Report: " + sweep.resolve("report.html"));
+        out.print(report.answer());
+        out.flush();
+        if (profile == null) {
+            report.answers().profileHint("maelstrom/maelstrom", typed).ifPresent(console::line);
+        }
+    }
+
+    /**
+     * Returns the grid that the flags ask for.
+     *
+     * @param profilesEachTest whether {@code --profile} is passed on to the tests
+     * @throws OptionRules.InvalidOptionException if a flag is invalid for any test
+     */
+    Grid grid(boolean profilesEachTest) {
+        Grid grid = new Grid(clusters.series(arguments), rates.stream().distinct().sorted().toList(),
+                findKnee ? Math.max(FEWEST_AT_KNEE, repetitions) : repetitions, findKnee ? mostP99 : Double.NaN,
+                flags(profilesEachTest));
+        OptionRules.requireRange("--repeat", repetitions, 1, MOST);
+        OptionRules.requireRange("--most-p99", mostP99, 0.001, MOST_RATE);
+        OptionRules.require(!findKnee || rates.size() == 1, "--rate has " + rates.size()
+                + " values, but --find-knee takes the one to begin with");
+        OptionRules.require(name == null || NAME.matcher(name).matches(), "--name is '" + name
+                + "', but has to be of letters, digits, '_', '.' and '-'");
+        OptionRules.require(!bisect || grid.compares() && (budget != null || repetitions > 1),
+                "--bisect needs two series to compare, as with --rev, and --budget or --repeat");
+        for (Point point : grid.points()) {
+            OptionRules.require(point.rate() > 0 && point.rate() <= MOST_RATE, "--rate is "
+                    + OptionRules.plain(point.rate()) + ", but has to be more than 0 and at most "
+                    + OptionRules.plain(MOST_RATE));
+            // Reject an invalid test now, and not after an hour.
+            String complaint = Main.complaint(directory, point.arguments(grid.flags()));
+            OptionRules.require(complaint.isEmpty(), complaint.replaceFirst("\\.$", ""));
+        }
+        return grid;
+    }
+
+    private List<String> flags(boolean profilesEachTest) {
+        String seconds = warmUp != null ? warmUp : OptionRules.plain(timeLimit < WARM_UP ? timeLimit / 2.0 : WARM_UP);
+        List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit), "--warm-up", seconds,
+                "--recovery-time", recoveryTime, "--no-report"));
+        if (profile != null && profilesEachTest) {
+            flags.add("--profile=" + profile);
+        }
+        if (!more.isBlank()) {
+            flags.addAll(List.of(more.strip().split("\\s+")));
+        }
+        return flags;
+    }
+}

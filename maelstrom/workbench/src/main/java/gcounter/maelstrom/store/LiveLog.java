@@ -1,0 +1,103 @@
+package gcounter.maelstrom.store;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.console.LiveFile;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Reads a test's {@code live.jsonl}, as a whole or as it grows. One thread. */
+public final class LiveLog {
+    /** The most bytes that one call reads. */
+    private static final int LONGEST = 1 << 24;
+    private static final long DEAD_MILLIS = 10_000;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path file;
+    private long position;
+
+    /** @param directory the test's directory */
+    public LiveLog(Path directory) {
+        file = directory.resolve(LiveFile.NAME);
+    }
+
+    /** The complete lines appended since the last call. Empty if there is no file. */
+    public List<String> next() throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return List.of();
+        }
+        try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+            byte[] bytes = new byte[(int) Math.max(0, Math.min(LONGEST, in.length() - position))];
+            in.seek(position);
+            in.readFully(bytes);
+            int whole = bytes.length;
+            while (whole > 0 && bytes[whole - 1] != '\n') {
+                whole--;
+            }
+            position += whole;
+            return new String(bytes, 0, whole, StandardCharsets.UTF_8).lines().toList();
+        }
+    }
+
+    /** Whether the test has ended or died, given the lines that were read last. */
+    public static boolean isOver(Path directory, List<String> lines) {
+        return !lines.isEmpty() && parse(lines.get(lines.size() - 1)).has(LiveFile.END) || !isAlive(directory);
+    }
+
+    public static boolean isOver(Path directory) {
+        return last(directory).has(LiveFile.END) || !isAlive(directory);
+    }
+
+    /** Whether the live file, or the directory if there is no file yet, has changed in the last ten seconds. */
+    public static boolean isAlive(Path directory) {
+        Path file = directory.resolve(LiveFile.NAME);
+        try {
+            Path grows = Files.exists(file) ? file : directory;
+            return System.currentTimeMillis() - Files.getLastModifiedTime(grows).toMillis() < DEAD_MILLIS;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Parses a line. Returns a missing node if it is not valid JSON. */
+    public static JsonNode parse(String line) {
+        try {
+            return JSON.readTree(line);
+        } catch (JsonProcessingException e) {
+            return JSON.missingNode();
+        }
+    }
+
+    /** All lines so far. Empty if the file can't be read. */
+    public static List<JsonNode> all(Path directory) {
+        try {
+            return new LiveLog(directory).next().stream().map(LiveLog::parse).toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** The last line so far, or a missing node. */
+    public static JsonNode last(Path directory) {
+        List<JsonNode> lines = all(directory);
+        return lines.isEmpty() ? JSON.missingNode() : lines.get(lines.size() - 1);
+    }
+
+    /** The time series of a field while clients sent operations, as two rows: seconds and values. */
+    public static double[][] figures(Path directory, String name) {
+        List<JsonNode> lines = all(directory).stream()
+                .filter(line -> line.path("phase").asText("-").isEmpty() && line.path(name).isNumber()).toList();
+        return new double[][] {lines.stream().mapToDouble(line -> line.path("seconds").doubleValue()).toArray(),
+            lines.stream().mapToDouble(line -> line.path(name).doubleValue()).toArray()};
+    }
+
+    /** The latest progress line of a running test. */
+    public static String progress(Path directory) {
+        return last(directory).path("text").asText("starting");
+    }
+}

@@ -1,0 +1,161 @@
+package gcounter.maelstrom.store;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
+import com.fasterxml.jackson.core.filter.TokenFilter;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.maelstrom.console.LiveFile;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.edn.EdnReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The one reader of stored results: {@code results.json} of every release, for tests and loads, and Maelstrom's
+ * {@code results.edn}. Immutable.
+ *
+ * @param results the results without {@code workload}, which may list millions of acceptable sums
+ * @param options the options that the file has, by name, as text
+ * @param figures the measured numbers that the file has, by their keys, such as "latency add p50"
+ */
+public record StoredResults(TestResults results, Map<String, String> options, Map<String, Double> figures) {
+    /** What is known of a test whose results can't be read. */
+    public static final StoredResults NONE = new StoredResults(TestResults.NONE, Map.of(), Map.of());
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String VERDICT = "valid?";
+    private static final String WORKLOAD = "workload";
+    private static final String OPTIONS = "test";
+    private static final List<String> MEASURED = List.of("rate", "node-cpu", "latency", "stats", "availability", "net");
+    private static final TokenFilter WITHOUT_WORKLOAD = new TokenFilter() {
+        @Override
+        public TokenFilter includeProperty(String name) {
+            return name.equals(WORKLOAD) ? null : INCLUDE_ALL;
+        }
+    };
+
+    /** The file with a test's results. Maelstrom's own tests have only {@code results.edn}. */
+    public static Path file(Path directory) {
+        Path own = directory.resolve("results.json");
+        Path edn = directory.resolve(MaelstromResults.NAME);
+        return Files.exists(own) || !Files.exists(edn) ? own : edn;
+    }
+
+    /**
+     * Reads the file that {@link #file} returned.
+     *
+     * @param name the file's name in error messages
+     * @throws NotATestException if the file is unreadable or does not hold a test's results
+     */
+    public static StoredResults read(Path file, String name) throws NotATestException {
+        boolean isEdn = file.endsWith(MaelstromResults.NAME);
+        return of(isEdn ? parseEdn(file, name) : parseJson(file, name, WITHOUT_WORKLOAD), name);
+    }
+
+    /** Reads a {@code results.json} with its {@code workload}. Otherwise like {@link #read}. */
+    public static TestResults readWhole(Path file, String name) throws NotATestException {
+        return bind(parseJson(file, name, TokenFilter.INCLUDE_ALL), name);
+    }
+
+    /** Reads the options of a test that has no results, from the first line of its {@code live.jsonl}. */
+    public static StoredResults ofUnfinished(Path directory) {
+        List<JsonNode> lines = LiveLog.all(directory);
+        try {
+            return lines.isEmpty() || !lines.get(0).isObject() ? NONE : of(lines.get(0), LiveFile.NAME);
+        } catch (NotATestException e) {
+            return NONE;
+        }
+    }
+
+    private static JsonNode parseJson(Path file, String name, TokenFilter filter) throws NotATestException {
+        try (JsonParser parser = new FilteringParserDelegate(JSON.createParser(file.toFile()), filter,
+                TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true)) {
+            JsonNode tree = JSON.readTree(parser);
+            if (tree == null || !tree.has(VERDICT) || !tree.path(OPTIONS).isObject()) {
+                throw new NotATestException(name + " does not hold a test's results");
+            }
+            return tree;
+        } catch (JsonProcessingException e) {
+            throw new NotATestException(name + " ends early or is not JSON, as its line " + e.getLocation().getLineNr()
+                    + " shows");
+        } catch (IOException e) {
+            throw new NotATestException(name + " can't be read: " + e);
+        }
+    }
+
+    private static JsonNode parseEdn(Path file, String name) throws NotATestException {
+        try {
+            if (EdnReader.read(Files.readString(file)) instanceof ObjectNode tree && tree.has(VERDICT)
+                    && tree.has(WORKLOAD)) {
+                return tree.without(WORKLOAD);
+            }
+            throw new NotATestException(name + " does not hold a test's results");
+        } catch (IllegalArgumentException e) {
+            throw new NotATestException(name + " " + e.getMessage());
+        } catch (IOException e) {
+            throw new NotATestException(name + " can't be read: " + e);
+        }
+    }
+
+    private static TestResults bind(JsonNode tree, String name) throws NotATestException {
+        try {
+            return ResultsJson.read(tree, TestResults.class);
+        } catch (JsonProcessingException e) {
+            throw new NotATestException(name + " does not hold a test's results: " + keys(e) + " has a wrong value");
+        }
+    }
+
+    private static String keys(JsonProcessingException failure) {
+        if (failure instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
+            return mapping.getPath().stream().map(JsonMappingException.Reference::getFieldName)
+                    .filter(Objects::nonNull).collect(Collectors.joining(" ", "'", "'"));
+        }
+        return "a key";
+    }
+
+    /** Takes options and figures from the tree, so that a key which an older release lacks stays absent. */
+    private static StoredResults of(JsonNode tree, String name) throws NotATestException {
+        TestResults results = bind(tree, name);
+        Map<String, String> options = new TreeMap<>(asText(tree.path(OPTIONS)));
+        if (results.test() != null && results.test().nodes() != null) {
+            options.put("nodes", Integer.toString(results.test().nodes().size()));
+        }
+        Map<String, Double> figures = new LinkedHashMap<>();
+        MEASURED.forEach(key -> collect(key, tree.path(key), figures));
+        return new StoredResults(results, options, figures);
+    }
+
+    private static void collect(String name, JsonNode node, Map<String, Double> figures) {
+        if (node.isNumber()) {
+            figures.put(name, node.doubleValue());
+        }
+        node.properties().forEach(field -> collect(name + " " + field.getKey(), field.getValue(), figures));
+    }
+
+    /** Formats each of the options for a table, in their order. */
+    public static Map<String, String> asText(JsonNode options) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        options.properties().forEach(option -> texts.put(option.getKey(), plain(option.getValue())));
+        return texts;
+    }
+
+    private static String plain(JsonNode value) {
+        if (value.isNull() || value.isArray() && value.isEmpty()) {
+            return "none";
+        }
+        return value.isArray() ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(" "))
+                : value.asText().replaceAll("\\.0$", "");
+    }
+}

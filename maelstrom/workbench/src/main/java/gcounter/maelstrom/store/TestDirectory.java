@@ -1,0 +1,113 @@
+package gcounter.maelstrom.store;
+
+import gcounter.maelstrom.results.ResultsJson;
+import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+
+/** The directory of one test, {@code store/<workload>/<time>/}, and the {@code latest} links to it. */
+public final class TestDirectory {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private static final DateTimeFormatter FOR_PEOPLE =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final Path directory;
+
+    private TestDirectory(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Makes a new directory under {@code parent/store}, even for two tests in the same millisecond. */
+    public static TestDirectory create(Path parent, String workload, Instant time) throws IOException {
+        Path tests = parent.resolve("store").resolve(workload);
+        Files.createDirectories(tests);
+        Path directory = null;
+        for (Instant tried = time; directory == null; tried = tried.plusMillis(1)) {
+            try {
+                directory = Files.createDirectory(tests.resolve(TIME.format(tried)));
+            } catch (FileAlreadyExistsException e) {
+                // Another test began in the same millisecond: try the next one.
+            }
+        }
+        return new TestDirectory(directory);
+    }
+
+    /** Formats a time in UTC. */
+    public static String time(Instant time) {
+        return FOR_PEOPLE.format(time);
+    }
+
+    /** Formats the time in a test directory's name. Returns other names unchanged. */
+    public static String time(String name) {
+        try {
+            return time(TIME.parse(name, Instant::from));
+        } catch (DateTimeParseException e) {
+            return name;
+        }
+    }
+
+    /** Points the {@code latest} links at this directory. */
+    public void becomeLatest() throws IOException {
+        Path tests = directory.getParent();
+        try {
+            link(tests.resolve("latest"), directory.getFileName());
+        } finally {
+            link(tests.resolveSibling("latest"), tests.getFileName().resolve(directory.getFileName()));
+        }
+    }
+
+    /** Tests that run side by side may both move the link; the last one wins, and neither fails. */
+    private static void link(Path link, Path target) throws IOException {
+        try {
+            Files.deleteIfExists(link);
+            Files.createSymbolicLink(link, target);
+        } catch (DirectoryNotEmptyException e) {
+            throw new IOException("'" + link + "' is a directory and not a link: remove it", e);
+        } catch (FileAlreadyExistsException | UnsupportedOperationException e) {
+            // Another test has just set the link, or the file system has no links.
+        }
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    /** Returns the path of a node's log, and creates its directory. */
+    public Path nodeLog(String node) throws IOException {
+        return Files.createDirectories(directory.resolve("node-logs")).resolve(node + ".log");
+    }
+
+    /** Writes {@code results.json} atomically, because {@code serve} may be reading it. */
+    public void writeResults(Record results) throws IOException {
+        Path half = directory.resolve("results.json.tmp");
+        Files.writeString(half, ResultsJson.text(results) + "\n");
+        Files.move(half, directory.resolve("results.json"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** The directory for flame graphs and flight recordings. */
+    public Path profiles() {
+        return directory.resolve("profile");
+    }
+
+    public Path latencies() {
+        return directory.resolve("latency.hlog");
+    }
+
+    public Path messages() {
+        return directory.resolve("messages.jsonl");
+    }
+
+    public Path history() {
+        return directory.resolve("history.jsonl");
+    }
+}

@@ -1,0 +1,87 @@
+package gcounter.maelstrom.sweep;
+
+import gcounter.lab.experiment.Builds;
+import gcounter.lab.program.Revision;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The plan of a sweep: every series at every rate, or at the rates that a search for its knee picks. Immutable.
+ *
+ * @param rates       in rising order; a search has only the rate at which it starts
+ * @param repetitions the number of rounds; in a search, how often the rates next to the knee are tested
+ * @param mostP99     a search's bound on the 99th percentile latency, in milliseconds; NaN without a search
+ * @param flags       the flags that all tests share
+ */
+public record Grid(List<Series> series, List<Double> rates, int repetitions, double mostP99, List<String> flags) {
+    boolean isSearch() {
+        return !Double.isNaN(mostP99);
+    }
+
+    boolean hasOneRate() {
+        return rates.size() == 1 && !isSearch();
+    }
+
+    /** Returns whether series are compared at the same rates. */
+    public boolean compares() {
+        return series.size() > 1 && !isSearch();
+    }
+
+    /** Returns the planned tests, round by round. */
+    public List<Point> points() {
+        return IntStream.range(0, repetitions).boxed().flatMap(round -> rates.stream()
+                .flatMap(rate -> series.stream().map(one -> point(one, rate, round)))).toList();
+    }
+
+    /** @param round from 0 on; may lie beyond the planned rounds */
+    Point point(Series one, double rate, int round) {
+        int place = (round * rates.size() + rates.indexOf(rate)) * series.size() + series.indexOf(one);
+        return new Point(place, one, one.label(series), rate, round + 1);
+    }
+
+    /** Returns the tests of a series at a rate, up to the first round that has not finished. */
+    List<TestFigures> rounds(Series one, double rate, Map<Point, TestFigures> finished) {
+        return Stream.iterate(0, round -> round + 1).map(round -> finished.get(point(one, rate, round)))
+                .takeWhile(Objects::nonNull).toList();
+    }
+
+    /** Builds the revisions, and returns the grid with their programs. */
+    public Grid built(Consumer<String> console) throws IOException, InterruptedException, Revision.BuildException {
+        Builds builds = new Builds(series.stream().map(Series::variant).toList(), console);
+        List<Series> built = new ArrayList<>();
+        for (Series one : series) {
+            built.add(builds.program(one.bin(), one.variant()).map(one::with).orElse(one));
+        }
+        return new Grid(built, rates, repetitions, mostP99, flags);
+    }
+
+    /** Returns the directory's name for a sweep without {@code --name}. It must be the same in every release. */
+    public String defaultName() {
+        return String.format(Locale.ROOT, "%08x", ("Grid[setups=" + series + ", rates=" + rates + ", repetitions="
+                + repetitions + ", mostP99=" + mostP99 + ", flags=" + flags + "]").hashCode());
+    }
+
+    /** Returns the content of {@code grid.json}, which identifies the sweep. */
+    Map<String, Object> results() {
+        Map<String, Object> results = new LinkedHashMap<>();
+        results.put("series", series.stream().collect(Collectors.toMap(one -> one.label(series),
+                Function.identity(), (one, other) -> one, LinkedHashMap::new)));
+        results.put("rates", rates);
+        results.put("repetitions", repetitions);
+        if (isSearch()) {
+            results.put("find-knee", mostP99);
+        }
+        results.put("flags", flags);
+        return results;
+    }
+}

@@ -1,0 +1,216 @@
+package gcounter.maelstrom.sweep;
+
+import com.google.common.base.Stopwatch;
+import gcounter.lab.comparison.Answer;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Explanation;
+import gcounter.lab.experiment.Group;
+import gcounter.lab.experiment.Rounds;
+import gcounter.lab.profile.Profile;
+import gcounter.lab.program.CpuQuota;
+import gcounter.lab.stats.StoppingRule;
+import gcounter.maelstrom.check.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Runs the tests that a sweep still lacks, and prints its progress. {@link Rounds} picks the tests of a grid and
+ * decides when to stop. In a search for the knee, {@link KneeSearch} does. Main thread.
+ */
+public final class Sweep {
+    private static final int MINUTE = 60;
+    private static final double MOST_RATE = 1e9;
+    private static final double PERCENT = 100;
+    /** How often a search tries a rate while other programs keep the machine busy. */
+    private static final int ATTEMPTS = 3;
+
+    private final Grid grid;
+    private final SweepTests tests;
+    private final Duration budget;
+    private final Consumer<String> console;
+    private final EarlierTests earlier;
+    private final Map<Point, TestFigures> finished = new LinkedHashMap<>();
+    private final List<Explanation> explanations = new ArrayList<>();
+    private final Stopwatch measuring = Stopwatch.createUnstarted();
+    private int measured;
+
+    /**
+     * @param budget  the time in which rounds are added to those of the grid; null for none
+     * @param console takes a line for each test
+     */
+    public Sweep(SweepTests tests, Duration budget, Consumer<String> console) {
+        this.grid = tests.grid();
+        this.tests = tests;
+        this.budget = budget;
+        this.console = console;
+        this.earlier = new EarlierTests(tests.store());
+    }
+
+    public void run() throws IOException, InterruptedException {
+        if (grid.isSearch()) {
+            search();
+            CpuQuota.current().ifPresent(quota -> console.accept("A CPU quota of " + quota + " applies. The kernel "
+                    + "pauses a test that has used it up, so consider a higher --most-p99."));
+            return;
+        }
+        finished.putAll(earlier.findAll(grid, grid.compares() && (budget != null || grid.repetitions() > 1)));
+        if (!finished.isEmpty()) {
+            console.accept(finished.size() + " of " + Math.max(finished.size(), grid.points().size())
+                    + " tests have been run before.");
+        }
+        if (!earlier.remark().isEmpty()) {
+            console.accept(earlier.remark());
+        }
+        if (grid.compares() && finished.size() < grid.points().size()) {
+            for (Point point : grid.points().subList(0, grid.series().size())) {
+                tests.warmUp(point);
+            }
+        }
+        Rounds rounds = budget == null ? Rounds.exactly(grid.repetitions())
+                : Rounds.atLeast(grid.repetitions(), StoppingRule.within(budget));
+        rounds.run(grid.rates().stream().map(AtRate::new).toList(), measuring.start()::elapsed,
+                line -> console.accept("sweep: " + line));
+    }
+
+    /** Profiles every series at every rate, to explain the differences. */
+    public void explain(Profile profile) throws IOException, InterruptedException {
+        for (double rate : grid.rates()) {
+            for (Series series : grid.series()) {
+                Point point = grid.point(series, rate, 0);
+                console.accept("Profiling " + point.title());
+                if (!tests.profile(point, profile)) {
+                    console.accept("There is no flame graph of " + point.label()
+                            + ": only a node on a JVM writes one.");
+                }
+            }
+            AtRate group = new AtRate(rate);
+            for (Series series : group.compared()) {
+                Explanation.find(group.answer(series), profile, tests.store().directory(),
+                        grid.point(group.reference(series), rate, 0).id(), grid.point(series, rate, 0).id())
+                        .ifPresent(explanations::add);
+            }
+        }
+    }
+
+    /** Returns the report on the tests that have finished so far, or null if none has. */
+    public SweepReport report() {
+        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations);
+    }
+
+    /** All series at one rate. */
+    private final class AtRate implements Group<Series> {
+        private final double rate;
+
+        AtRate(double rate) {
+            this.rate = rate;
+        }
+
+        @Override
+        public List<Series> variants() {
+            return grid.series();
+        }
+
+        @Override
+        public Series reference(Series series) {
+            return series.reference(grid.series());
+        }
+
+        @Override
+        public int rounds(Series series) {
+            return grid.rounds(series, rate, finished).size();
+        }
+
+        @Override
+        public void measure(List<Series> variants, int round) throws IOException, InterruptedException {
+            for (Series series : variants) {
+                Point point = grid.point(series, rate, round);
+                finished.put(point, tests.measure(point));
+                measured++;
+                console.accept(progress(point));
+            }
+        }
+
+        @Override
+        public boolean isDecided(Series series, StoppingRule rule) {
+            return answer(series).decisive().isDecided(rule);
+        }
+
+        Answer answer(Series series) {
+            return SeriesComparison.of(grid, finished, series, rate).answer();
+        }
+    }
+
+    /** Tests the series in turn until every search has ended, so that a noisy hour affects all alike. */
+    private void search() throws IOException, InterruptedException {
+        KneeSearch search = new KneeSearch(grid.rates().get(0), MOST_RATE, grid.mostP99(), grid.repetitions());
+        Map<Series, SortedMap<Double, List<TestFigures>>> tried = new HashMap<>();
+        for (int before = -1; before < finished.size(); ) {
+            before = finished.size();
+            for (Series series : grid.series()) {
+                SortedMap<Double, List<TestFigures>> its = tried.computeIfAbsent(series, key -> new TreeMap<>());
+                double rate = search.next(its);
+                if (!Double.isNaN(rate)) {
+                    List<TestFigures> same = its.computeIfAbsent(rate, key -> new ArrayList<>());
+                    Point point = new Point(finished.size(), series, series.label(grid.series()), rate,
+                            same.size() + 1);
+                    same.add(undisturbed(point));
+                    finished.put(point, same.get(same.size() - 1));
+                    console.accept("[" + finished.size() + "] " + describe(point));
+                }
+            }
+        }
+    }
+
+    /** Runs a test again when it was not carried because other programs kept the machine busy. */
+    private TestFigures undisturbed(Point point) throws IOException, InterruptedException {
+        TestFigures figures = earlier.find(point);
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            figures = figures == null || attempt > 0 ? tests.measure(point) : figures;
+            if (!figures.isDisturbed() || Knee.carried(new RateStep(point.rate(), List.of(figures)), grid.mostP99())) {
+                return figures;
+            }
+            console.accept(point.label() + " did not carry " + Numbers.format(point.rate()) + "/s while other programs "
+                    + "used " + Math.round(PERCENT * figures.others()) + " % of the processors.");
+        }
+        throw new ExperimentException("The machine is too busy to find a knee. The same command goes on where it "
+                + "stopped: start it when the machine is quiet.");
+    }
+
+    private String progress(Point point) {
+        double elapsed = measuring.elapsed().toSeconds();
+        if (budget != null) {
+            return "[" + finished.size() + "] " + describe(point) + timeLeft(budget.toSeconds() - elapsed);
+        }
+        int planned = grid.points().size();
+        return "[" + finished.size() + "/" + planned + "] " + describe(point)
+                + timeLeft(elapsed / measured * (planned - finished.size()));
+    }
+
+    private String describe(Point point) {
+        TestFigures test = finished.get(point);
+        String valid = test.valid() == Verdict.VALID ? "" : ", " + test.valid().remark();
+        String limit = test.limit().isEmpty() ? "" : ", limit: " + test.limit();
+        String latency = test.hasLatencies() ? "p50 " + Numbers.format(test.get(SweepFigure.P50)) + " ms, p99 "
+                + Numbers.format(test.get(SweepFigure.P99)) + " ms" : TestFigures.NO_LATENCIES;
+        return point.title() + ": " + Numbers.format(test.get(SweepFigure.THROUGHPUT)) + "/s, " + latency + limit
+                + valid;
+    }
+
+    static String timeLeft(double seconds) {
+        if (seconds <= 0) {
+            return "";
+        }
+        long rounded = Math.round(seconds);
+        return rounded < 2 * MINUTE ? "  (" + rounded + " s left)"
+                : "  (" + Math.round(seconds / MINUTE) + " min left)";
+    }
+}

@@ -1,0 +1,109 @@
+package gcounter.maelstrom.sweep;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Explanation;
+import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.NotATestException;
+import gcounter.maelstrom.store.StoredResults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The files of a sweep: its grid, and a directory for each test. A test's results are copied to the top of its
+ * directory when it has finished, so an interrupted sweep knows where to go on.
+ *
+ * @param directory need not exist yet
+ */
+public record SweepDirectory(Path directory) {
+    /** The directories of tests, as {@link Point#id} names them, and that of the flame graphs. */
+    private static final Pattern TEST = Pattern.compile("\\d{3,}-.+-\\d+|" + Explanation.DIRECTORY);
+
+    /** Creates the directory for a grid. Returns false if it holds a sweep with another grid. */
+    public boolean open(Grid grid) throws IOException {
+        if (!Files.exists(gridFile())) {
+            Files.createDirectories(directory);
+            Files.writeString(gridFile(), text(grid));
+        }
+        return holds(grid);
+    }
+
+    public boolean holds(Grid grid) throws IOException {
+        return Files.exists(gridFile()) && Files.readString(gridFile()).equals(text(grid));
+    }
+
+    private Path gridFile() {
+        return directory.resolve("grid.json");
+    }
+
+    private static String text(Grid grid) {
+        return SweepJson.MAPPER.valueToTree(grid.results()).toPrettyString() + "\n";
+    }
+
+    /** Returns the directory in which a test runs, without the results of an earlier attempt. */
+    Path begin(Point point) throws IOException {
+        Files.deleteIfExists(latest(point));
+        return Files.createDirectories(directory.resolve(point.id()));
+    }
+
+    /** Returns the link that a test leaves to its results. */
+    private Path latest(Point point) {
+        return directory.resolve(point.id()).resolve("store").resolve("latest");
+    }
+
+    boolean hasResults(Point point) {
+        return Files.exists(latest(point).resolve("results.json"));
+    }
+
+    /** Marks a test as finished, and deletes its history, which is large. */
+    TestFigures end(Point point) throws IOException {
+        Path test = latest(point).toRealPath();
+        Files.deleteIfExists(test.resolve("history.jsonl"));
+        // The atomic move ensures that the file is complete if it exists.
+        Path half = directory.resolve(point.id()).resolve("results.json.tmp");
+        Files.copy(test.resolve("results.json"), half, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(half, finished(point), StandardCopyOption.ATOMIC_MOVE);
+        return figures(point);
+    }
+
+    private Path finished(Point point) {
+        return directory.resolve(point.id()).resolve("results.json");
+    }
+
+    /** Deletes all tests, so that a sweep starts afresh. */
+    public void clear() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        Files.deleteIfExists(gridFile());
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path test : files.filter(file -> TEST.matcher(file.getFileName().toString()).matches()).toList()) {
+                MoreFiles.deleteRecursively(test, RecursiveDeleteOption.ALLOW_INSECURE);
+            }
+        }
+    }
+
+    /** Marks a test as not finished, so that it runs again. */
+    void forget(Point point) throws IOException {
+        Files.deleteIfExists(finished(point));
+    }
+
+    /** Returns the figures of a test, or null if it has not finished. */
+    TestFigures figures(Point point) throws ExperimentException {
+        return Files.exists(finished(point)) ? new TestFigures(results(point)) : null;
+    }
+
+    private TestResults results(Point point) throws ExperimentException {
+        Path file = finished(point);
+        try {
+            return StoredResults.read(file, "'" + file + "'").results();
+        } catch (NotATestException e) {
+            throw new ExperimentException(e.getMessage() + ": remove it to go on.");
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package gcounter.maelstrom.sweep;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import gcounter.lab.comparison.Answer;
+import gcounter.lab.comparison.Phase;
+import gcounter.lab.comparison.Standard;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.document.text.TextTable;
+import gcounter.lab.experiment.ExperimentResult;
+import gcounter.lab.experiment.Explanation;
+import gcounter.lab.stats.Holm;
+import gcounter.lab.stats.StoppingRule;
+import gcounter.maelstrom.check.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the results of a sweep as text, CSV, JSON and a page. Main thread. */
+public final class SweepReport {
+    /** Flags with which a node gets warm within a test. */
+    public static final String WARM_FLAGS = "--node-count 1 --rate 400000 --concurrency 2000";
+
+    private final Grid grid;
+    private final Map<Point, TestFigures> tests;
+    private final List<Curve> curves;
+    private final List<SeriesComparison> comparisons;
+    private final Standard standard;
+    private final ExperimentResult answers;
+    /** The figures that some test measured. */
+    private final List<SweepFigure> columns;
+    private final int repetitions;
+
+    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations) {
+        this.grid = grid;
+        this.tests = tests;
+        this.curves = Curve.of(grid, tests);
+        this.comparisons = SeriesComparison.all(grid, tests);
+        List<Answer> single = comparisons.stream().map(SeriesComparison::answer).toList();
+        double level = Holm.level(single.stream().mapToDouble(answer -> answer.decisive().p()));
+        this.standard = new Standard(OptionalDouble.empty(), level);
+        this.answers = new ExperimentResult(single.stream().map(answer -> answer.judgedBy(standard)).toList(),
+                explanations);
+        this.columns = Stream.of(SweepFigure.values())
+                .filter(figure -> tests.values().stream().anyMatch(test -> !Double.isNaN(test.get(figure)))).toList();
+        this.repetitions = tests.keySet().stream().mapToInt(Point::repetition).max().orElse(1);
+    }
+
+    /** The worst verdict of a test. */
+    public Verdict valid() {
+        return tests.values().stream().map(TestFigures::valid).reduce(Verdict.VALID, Verdict::and);
+    }
+
+    /**
+     * Writes {@code table.txt}, {@code sweep.csv}, {@code sweep.json} and {@code report.html}.
+     *
+     * @param command the sweep's command line
+     */
+    public void write(Path directory, String command) throws IOException {
+        Files.writeString(directory.resolve("table.txt"), table() + ratios() + answer());
+        Files.writeString(directory.resolve("sweep.csv"), csv());
+        Map<String, Object> results = new LinkedHashMap<>();
+        results.put("command", command);
+        results.put("cores", Runtime.getRuntime().availableProcessors());
+        results.put("grid", grid.results());
+        results.put("curves", curves);
+        if (!comparisons.isEmpty()) {
+            results.put("differences", comparisons);
+            results.put("answers", sentences());
+        }
+        Files.writeString(directory.resolve("sweep.json"),
+                SweepJson.MAPPER.valueToTree(results).toPrettyString() + "\n");
+        new SweepPage(this, grid, curves, new TestLinks(directory, tests.keySet())).write(command);
+    }
+
+    /** Returns the largest number of tests of one series at one rate. */
+    int repetitions() {
+        return repetitions;
+    }
+
+    /** Returns the figures behind the latencies, which are costs per operation. */
+    private Stream<SweepFigure> costs() {
+        return columns.stream().filter(figure -> figure.compareTo(SweepFigure.P99) > 0);
+    }
+
+    List<String> head() {
+        List<String> head =
+                new ArrayList<>(List.of("series", "#asked/s", "#achieved/s", "#p50 ms", "#p99 ms", "#p99 range"));
+        costs().map(SweepFigure::figure).map(figure -> "#" + figure.withUnit(figure.heading()))
+                .forEach(heading -> head.add(heading.replace("/op µs", " µs/op")));
+        head.addAll(List.of("limit", "verdict", ""));
+        return head;
+    }
+
+    /** Returns a row for each step, curve by curve. */
+    List<List<String>> rows() {
+        List<List<String>> rows = new ArrayList<>();
+        for (Curve curve : curves) {
+            for (int i = 0; i < curve.steps().size(); i++) {
+                RateStep step = curve.steps().get(i);
+                List<String> row = new ArrayList<>(List.of(curve.label(), Numbers.format(step.rate()),
+                        Numbers.format(step.achieved()), Numbers.format(step.p50()), Numbers.format(step.p99()),
+                        range(step)));
+                costs().forEach(figure -> row.add(Numbers.format(step.median(figure))));
+                String knee = curve.isLowerBound() ? "knee or more" : "knee";
+                row.addAll(List.of(step.limit(), step.verdict(), i == curve.knee() && !grid.hasOneRate() ? knee : ""));
+                rows.add(row);
+            }
+        }
+        return rows;
+    }
+
+    private String range(RateStep step) {
+        return repetitions == 1 || !step.hasLatencies() ? ""
+                : Numbers.format(step.p99Least()) + " – " + Numbers.format(step.p99Most());
+    }
+
+    /** Returns the table of figures, followed by the knees that a search found. */
+    public String table() {
+        return TextTable.of(head(), rows()) + curves.stream().filter(curve -> curve.says() != null)
+                .map(curve -> "\n" + curve.label() + " " + curve.says() + ".").collect(Collectors.joining());
+    }
+
+    /** Returns a table of ratios for each reference: its rows, by its head. */
+    Map<List<String>, List<List<String>>> ratioTables() {
+        return comparisons.stream().collect(Collectors.groupingBy(one -> one.head(columns), LinkedHashMap::new,
+                Collectors.mapping(one -> one.row(columns), Collectors.toList())));
+    }
+
+    public String ratios() {
+        return ratioTables().entrySet().stream().map(table -> "\n" + TextTable.of(table.getKey(), table.getValue()))
+                .collect(Collectors.joining());
+    }
+
+    /** Returns the sentences and explanations, or an empty string if nothing was compared. */
+    public String answer() {
+        if (comparisons.isEmpty()) {
+            return "";
+        }
+        Stream<String> sentences = Stream.concat(coldWarning().stream(), sentences().stream());
+        Stream<String> explanations = answers.explanations().stream().map(why -> "\n" + why.text());
+        return Stream.concat(sentences, explanations).collect(Collectors.joining("\n", "\n", "\n"));
+    }
+
+    /** Returns the answers. All comparisons that have only one round share a sentence. */
+    List<String> sentences() {
+        List<String> sentences = new ArrayList<>();
+        boolean lacksRounds = false;
+        for (Answer answer : answers.all()) {
+            if (answer.decisive().ratio().rounds() == 1) {
+                lacksRounds = true;
+            } else {
+                sentences.addAll(answer.sentences());
+            }
+        }
+        if (lacksRounds) {
+            sentences.add("Can't tell from one round whether the series differ: add --repeat "
+                    + StoppingRule.RELIABLE_ROUNDS + ", or --budget 5m.");
+        }
+        return sentences;
+    }
+
+    /** Returns a warning if the tests were too short to show the cost of warm nodes. */
+    Optional<String> coldWarning() {
+        return !columns.contains(SweepFigure.COLD_CPU) || columns.contains(SweepFigure.WARM_CPU) ? Optional.empty()
+                : Optional.of("No node got warm, which takes " + Numbers.format(Phase.WARM_OPERATIONS)
+                        + " operations. To compare warm nodes, raise --time-limit, or use " + WARM_FLAGS + ".");
+    }
+
+    /** Returns the standard of the verdicts, which is corrected for their number. */
+    Standard standard() {
+        return standard;
+    }
+
+    public ExperimentResult answers() {
+        return answers;
+    }
+
+    List<SeriesComparison> comparisons() {
+        return comparisons;
+    }
+
+    /** Returns a line for each test, in the order in which they ran. */
+    String csv() {
+        List<Map<String, Object>> rows = new ArrayList<>();
+        tests.forEach((point, figures) -> {
+            Map<String, Object> row = new LinkedHashMap<>();
+            row.put("series", point.label());
+            row.putAll(columns(point.series()));
+            row.put("repetition", point.repetition());
+            row.put("asked", Point.figure(point.rate()));
+            row.putAll(columns(figures.fixedColumns()));
+            rows.add(row);
+        });
+        // Only some series have the columns of a variant.
+        Set<String> head = new LinkedHashSet<>();
+        rows.forEach(row -> head.addAll(row.keySet()));
+        for (SweepFigure figure : columns) {
+            head.add(figure.key());
+            Iterator<Map<String, Object>> row = rows.iterator();
+            tests.values().forEach(test -> row.next().putAll(columns(Map.of(figure.key(), test.get(figure)))));
+        }
+        return String.join(",", head) + "\n" + rows.stream().map(row -> head.stream().map(row::get)
+                .map(SweepReport::quoted).collect(Collectors.joining(",")) + "\n").collect(Collectors.joining());
+    }
+
+    private static Map<String, Object> columns(Object value) {
+        return SweepJson.MAPPER.convertValue(value, new TypeReference<Map<String, Object>>() { });
+    }
+
+    private static String quoted(Object value) {
+        String text = value == null ? "" : value instanceof List<?> words ? words.stream().map(String::valueOf)
+                .collect(Collectors.joining(" ")) : value.toString();
+        return text.matches("[^\",\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
+    }
+}

@@ -1,0 +1,69 @@
+package gcounter.maelstrom.sweep;
+
+import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Explanation;
+import gcounter.lab.experiment.Stacks;
+import gcounter.lab.profile.Profile;
+import gcounter.lab.profile.ScratchDirectory;
+import gcounter.maelstrom.run.TestProcess;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs the tests of a sweep, each in a process of its own. Main thread. */
+public record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
+    /** Higher exit statuses mean that a test could not run. */
+    private static final int LAST_VERDICT = 2;
+    private static final String OUTPUT = "output.txt";
+
+    /** Runs a test, and stores its results. */
+    TestFigures measure(Point point) throws IOException, InterruptedException {
+        Path directory = store.begin(point);
+        int status = run(point, directory);
+        if (status > LAST_VERDICT || !store.hasResults(point)) {
+            throw failure(point, status, directory);
+        }
+        return store.end(point);
+    }
+
+    /** Runs a test for a second, because the first start of a program on a JDK writes its class-data archive. */
+    void warmUp(Point point) throws IOException, InterruptedException {
+        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+            run(point, scratch.path(), "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0");
+        }
+    }
+
+    /** Runs a test under the profiler, and draws one flame graph of all nodes. Returns whether they left any. */
+    boolean profile(Point point, Profile profile) throws IOException, InterruptedException {
+        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+            int status = run(point, scratch.path(), "--profile=" + profile);
+            if (status > LAST_VERDICT) {
+                throw failure(point, status, scratch.path());
+            }
+            File[] nodes = scratch.path().resolve("store/latest/profile").toFile()
+                    .listFiles((directory, name) -> name.endsWith(".html"));
+            Path graph = store.directory().resolve(Explanation.DIRECTORY).resolve(profile.file(point.id()));
+            if (nodes == null || nodes.length == 0) {
+                Files.deleteIfExists(graph); // the graph of an earlier run does not explain this one
+                return false;
+            }
+            Stacks.read(Stream.of(nodes).map(File::toPath).toList()).draw(point.title(), graph);
+            return true;
+        }
+    }
+
+    private int run(Point point, Path directory, String... more) throws IOException, InterruptedException {
+        List<String> flags = Stream.concat(grid.flags().stream(), Stream.of(more)).toList();
+        return process.run(point.arguments(flags), directory, directory.resolve(OUTPUT));
+    }
+
+    private ExperimentException failure(Point point, int status, Path directory)
+            throws IOException, InterruptedException {
+        process.awaitClose();
+        return new ExperimentException("The test of " + point.title() + " ended with exit status " + status + ": "
+                + TestProcess.lastLine(directory.resolve(OUTPUT)));
+    }
+}

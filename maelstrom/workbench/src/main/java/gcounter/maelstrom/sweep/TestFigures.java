@@ -1,0 +1,73 @@
+package gcounter.maelstrom.sweep;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import gcounter.maelstrom.check.StatsResult;
+import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.results.LatencyResult;
+import gcounter.maelstrom.results.RateResult;
+import gcounter.maelstrom.results.TestResults;
+import java.util.Optional;
+
+/** The figures of one finished test of a sweep. A figure that the test did not measure is NaN. Immutable. */
+record TestFigures(TestResults results) {
+    /** The remark on a test in which no operation after the warm-up got a reply. */
+    static final String NO_LATENCIES = "no latencies";
+
+    /** With less than half of the machine, a test shows how busy the machine is, and not what the cluster carries. */
+    private static final double MOST_OTHERS = 0.5;
+
+    double get(SweepFigure column) {
+        return column.figure().of(results);
+    }
+
+    Verdict valid() {
+        return results.valid();
+    }
+
+    /** Returns the share of the scheduled operations that never began. */
+    double missing() {
+        return rate().map(RateResult::missing).orElse(Double.NaN);
+    }
+
+    boolean keptUp() {
+        return missing() <= Knee.MISSING;
+    }
+
+    /** Returns the name of the bottleneck, or an empty string if the test kept up. */
+    String limit() {
+        return rate().map(RateResult::limit).map(RateResult.Limit::label).orElse("");
+    }
+
+    /** Returns the share of the available processors that other programs used. */
+    double others() {
+        return rate().map(RateResult::cores).map(cores -> cores.others() / cores.available()).orElse(Double.NaN);
+    }
+
+    private Optional<RateResult> rate() {
+        return Optional.ofNullable(results.rate());
+    }
+
+    boolean isDisturbed() {
+        return others() > MOST_OTHERS;
+    }
+
+    boolean hasLatencies() {
+        return !Double.isNaN(get(SweepFigure.P99));
+    }
+
+    /** The columns of {@code sweep.csv} whose positions scripts may rely on. Latencies are in milliseconds. */
+    record FixedColumns(double achieved, double missing, String limit, double p50, double p95, double p99,
+                        @JsonProperty("p99.9") double p999, double max, long ok, long fail, long info,
+                        @JsonProperty("messages-per-operation") double messages,
+                        @JsonProperty("node-cpu-us-per-op") double cpu, Verdict valid, String remark) {
+    }
+
+    FixedColumns fixedColumns() {
+        LatencyResult.Percentiles latency = results.latency().all().orNaN();
+        StatsResult stats = results.stats();
+        return new FixedColumns(get(SweepFigure.THROUGHPUT), missing(), limit(),
+                latency.p50(), latency.p95(), latency.p99(), latency.p999(), latency.max(),
+                stats.okCount(), stats.failCount(), stats.infoCount(),
+                get(SweepFigure.MESSAGES), get(SweepFigure.CPU), valid(), hasLatencies() ? "" : NO_LATENCIES);
+    }
+}

@@ -1,0 +1,52 @@
+package gcounter.maelstrom.sweep;
+
+import gcounter.lab.document.text.Html;
+import gcounter.lab.experiment.Explanation;
+import gcounter.lab.profile.Profile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Links from a sweep's page to its tests and to their flame graphs. Immutable.
+ *
+ * @param directory the sweep's directory
+ * @param points    the tests that have ended
+ */
+record TestLinks(Path directory, Collection<Point> points) {
+    /** Links to all tests of a series at a rate, and to the flame graphs of the last one. */
+    Html of(String label, double rate) throws IOException {
+        List<Html> links = new ArrayList<>();
+        String last = "";
+        for (Point point : points) {
+            if (point.label().equals(label) && point.rate() == rate) {
+                last = point.id() + "/store/latest/";
+                String report = Files.exists(directory.resolve(last + "report.html")) ? "report.html" : "";
+                links.add(link(last + report, Integer.toString(point.repetition())));
+            }
+        }
+        for (Profile profile : Profile.values()) {
+            points.stream().filter(point -> point.label().equals(label) && point.rate() == rate)
+                    .map(point -> Explanation.DIRECTORY + "/" + profile.file(point.id()))
+                    .filter(graph -> Files.exists(directory.resolve(graph)))
+                    .forEach(graph -> links.add(link(graph, profile.name())));
+        }
+        Path profiles = directory.resolve(last + "profile");
+        if (Files.isDirectory(profiles)) {
+            try (Stream<Path> files = Files.list(profiles)) {
+                for (String name : files.map(file -> file.getFileName().toString()).sorted().toList()) {
+                    links.add(link(last + "profile/" + name, name.replace(".html", "")));
+                }
+            }
+        }
+        return Html.of("<span class=\"links\">%s</span>", links);
+    }
+
+    private static Html link(String path, String text) {
+        return Html.of("<a href=\"%s\">%s</a> ", Html.link(path), text);
+    }
+}

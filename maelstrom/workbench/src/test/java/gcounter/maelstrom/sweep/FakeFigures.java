@@ -1,0 +1,41 @@
+package gcounter.maelstrom.sweep;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.results.TestResults;
+import java.util.List;
+import java.util.Map;
+
+/** Makes the figures of tests that never ran. */
+final class FakeFigures {
+    private FakeFigures() {}
+
+    static TestFigures of(Verdict valid, double missing, double latency, Map<String, Double> cpu) {
+        return read(Map.of("valid?", valid, "node-cpu", cpu,
+                "rate", Map.of("achieved", 1000 * (1 - missing), "missing", missing),
+                "latency", Map.of("all", Map.of("count", 1, "p50", latency, "p99", latency)),
+                "net", Map.of("servers", Map.of("msgs-per-op", 0.5))));
+    }
+
+    /** A valid test on two cores with a p99 of 50 ms, of which the workbench caused the given share. */
+    static TestFigures slow(String limit, double ownShare, double workbenchCores, double nodeCores) {
+        Map<String, Object> cores = Map.of("machine", 2, "workbench", workbenchCores, "nodes", List.of(nodeCores));
+        Map<String, Object> own = Map.of("all", Map.of("max", 50 * ownShare), "tail-share", ownShare);
+        Map<String, Object> rate = limit.equals("none") ? Map.of("missing", 0, "cores", cores)
+                : Map.of("missing", 0.5, "limit", limit, "cores", cores);
+        return read(Map.of("valid?", Verdict.VALID, "rate", rate,
+                "latency", Map.of("all", Map.of("count", 1, "p99", 50), "workbench", own)));
+    }
+
+    private static TestFigures read(Map<String, Object> results) {
+        ObjectNode tree = new ObjectMapper().valueToTree(results);
+        try {
+            return new TestFigures(ResultsJson.read(tree, TestResults.class));
+        } catch (JsonProcessingException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package gcounter.maelstrom.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.lab.experiment.Variant;
+import gcounter.maelstrom.check.Verdict;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class SeriesComparisonTest {
+    private static final List<Series> SERIES = Stream.of("before", "now").map(name -> new Series(Path.of("/bin/node"),
+            "node", List.of(), "", 1, 0, "4n", new Variant(name, name, "", ""))).toList();
+
+    private final Map<Point, TestFigures> tests = new LinkedHashMap<>();
+
+    /** A round in which the machine takes so many times as long as in a quiet one. */
+    private void round(double slower, double missing) {
+        round(FakeFigures.of(Verdict.VALID, 0, slower, Map.of("us-per-op", 100 * slower)),
+                FakeFigures.of(Verdict.VALID, missing, slower, Map.of("us-per-op", 120 * slower)));
+    }
+
+    private void round(TestFigures before, TestFigures now) {
+        int round = tests.size() / 2;
+        tests.put(grid().point(SERIES.get(0), 1000, round), before);
+        tests.put(grid().point(SERIES.get(1), 1000, round), now);
+    }
+
+    private static TestFigures cpu(double cold, double warm) {
+        return FakeFigures.of(Verdict.VALID, 0, 1,
+                Map.of("us-per-op", 9.0, "cold-us-per-op", cold, "warm-us-per-op", warm));
+    }
+
+    private static Grid grid() {
+        return new Grid(SERIES, List.of(1000.0), 1, Double.NaN, List.of());
+    }
+
+    private List<String> answer() {
+        SweepReport report = new SweepReport(grid(), tests, List.of());
+        return (report.ratios() + report.answer()).replaceAll(" {2,}", " | ").strip().lines().toList();
+    }
+
+    @Test
+    void comparesWithinEachRoundHoweverTheSpeedOfTheMachineChanges() {
+        round(1, 0);
+        round(3, 0);
+        round(2, 0);
+        assertThat(answer()).containsExactly(
+                "times before | at /s | rounds | throughput | p50 | p99 | node CPU/op | messages/op",
+                "now | 1,000 | 3 | 1.00 (1.00 – 1.00) | 1.00 (1.00 – 1.00) | 1.00 (1.00 – 1.00) | 1.20 (1.20 – 1.20) | "
+                        + "1.00 (1.00 – 1.00)",
+                "", "now takes 20 % more CPU per operation than before (20 to 20 %).");
+    }
+
+    @Test
+    void comparesTheThroughputWhereOneFallsShort() {
+        round(1, 0.3);
+        round(1, 0.3);
+        assertThat(answer()).last().asString().startsWith("now has 30 % less throughput than before");
+    }
+
+    @Test
+    void answersForColdAndWarmNodes() {
+        round(cpu(100, 1), cpu(80, 1.5));
+        round(cpu(100, 1), cpu(80, 1.5));
+        assertThat(answer()).endsWith("While cold, now takes 20 % less CPU per operation than before (20 to 20 %).",
+                "Once warm, now takes 50 % more CPU per operation than before (50 to 50 %).");
+    }
+
+    @Test
+    void warnsIfNoNodeGotWarm() {
+        round(cpu(100, Double.NaN), cpu(80, Double.NaN));
+        round(cpu(100, Double.NaN), cpu(80, Double.NaN));
+        assertThat(answer()).anyMatch(line -> line.startsWith("No node got warm")).last().asString()
+                .contains("over the whole test");
+    }
+
+    @Test
+    void comparesEachSeriesWithOneThatDiffersInOneThing() {
+        List<Series> all = CommandLine.populateCommand(new SeriesFlags(), "--bin", "/bin/sh", "--node-count", "1,3",
+                "--rev", "old", "--java-opts", "int=-Xint").series(List.of());
+        assertThat(all.stream().skip(1).map(one -> one.label(all) + " / " + one.reference(all).label(all)))
+                .containsExactly("now, 1 node / old, 1 node", "int, 1 node / now, 1 node", "old, 3 nodes / old, 1 node",
+                        "now, 3 nodes / old, 3 nodes", "int, 3 nodes / now, 3 nodes");
+    }
+
+    @Test
+    void oneRoundHasNoInterval() {
+        round(1, 0);
+        assertThat(answer()).element(1).asString().contains("1.20 (?)");
+        assertThat(answer()).last()
+                .isEqualTo("Can't tell from one round whether the series differ: add --repeat 6, or --budget 5m.");
+    }
+
+    @Test
+    void allComparisonsOfOneRoundShareASentence() {
+        Grid grid = new Grid(SERIES, List.of(100.0, 200.0, 400.0), 1, Double.NaN, List.of());
+        grid.points().forEach(point -> tests.put(point, cpu(100, 1)));
+        assertThat(new SweepReport(grid, tests, List.of()).sentences()).hasSize(1);
+    }
+
+    @Test
+    void manyComparisonsOfEqualSeriesShowNoDifference() {
+        List<Double> rates = IntStream.rangeClosed(1, 100).mapToObj(step -> 100.0 * step).toList();
+        Grid grid = new Grid(SERIES, rates, 6, Double.NaN, List.of());
+        Random noise = new Random(1);
+        grid.points().forEach(point -> tests.put(point,
+                FakeFigures.of(Verdict.VALID, 0, 1, Map.of("us-per-op", 100 * Math.exp(0.2 * noise.nextGaussian())))));
+        SweepReport report = new SweepReport(grid, tests, List.of());
+        assertThat(report.comparisons()).as("each judged alone")
+                .anyMatch(comparison -> !comparison.answer().sentences().get(0).contains("Can't tell"));
+        assertThat(report.sentences()).hasSize(100).allMatch(sentence -> sentence.contains("Can't tell"));
+    }
+}

@@ -1,0 +1,135 @@
+package gcounter.maelstrom.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.Repository;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sweeps of real tests. */
+@Execution(ExecutionMode.CONCURRENT)
+class SweepIT {
+    @TempDir
+    private Path directory;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+    private Path bin;
+
+    /** The workbench's test node misbehaves as its argument says. */
+    @BeforeEach
+    void writeLauncher() throws IOException {
+        bin = Files.writeString(directory.resolve("test node"), """
+                #!/bin/sh
+                exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx64m -Dtraces='%s' -cp '%s' \\
+                    gcounter.maelstrom.endtoend.TestNode "$@"
+                """.formatted(System.getProperty("java.home"), directory,
+                Repository.path("maelstrom/workbench/target/test-classes")));
+        assertThat(bin.toFile().setExecutable(true)).isTrue();
+    }
+
+    /** A killed process stays listed for a moment. */
+    @AfterEach
+    void noNodeIsLeft() {
+        assertThat(ProcessHandle.allProcesses()
+                .filter(process -> process.info().commandLine().orElse("").contains("-Dtraces=" + directory)))
+                .allSatisfy(node -> assertThat(node.onExit()).succeedsWithin(Duration.ofMinutes(5)));
+    }
+
+    private int sweep(String... flags) {
+        List<String> args = new ArrayList<>(List.of("sweep", "--bin", "good=" + bin, "--node-count", "1",
+                "--concurrency", "4n", "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0.5"));
+        args.addAll(List.of(flags));
+        return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
+                .execute(args.toArray(String[]::new));
+    }
+
+    @Test
+    void goesOnWhereItStopped() throws Exception {
+        Path sweep = directory.resolve("store/sweep/mine");
+        assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
+        assertThat(err.toString()).contains("[1/2] good at 50/s", "[2/2] good at 100/s");
+        assertThat(out.toString()).contains("knee").endsWith(sweep.resolve("report.html") + "\n");
+        assertThat(Files.readAllLines(sweep.resolve("sweep.csv"))).hasSize(3);
+        Files.delete(sweep.resolve("002-good-100-1/results.json"));
+        err.getBuffer().setLength(0);
+        assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
+        assertThat(err.toString()).startsWith("1 of 2 tests have been run before.\n[2/2] good at 100/s");
+        assertThat(sweep("--name", "mine", "--rate", "100", "--", "correct")).isEqualTo(254);
+        assertThat(err.toString()).contains("holds a sweep with other flags");
+    }
+
+    @Test
+    void comparesAProgramWithItselfUnderOtherJvmOptions() throws Exception {
+        assertThat(sweep("--name", "variants", "--rate", "100", "--java-opts", "small=-Xmx32m", "--profile", "cpu",
+                "--", "correct")).isZero();
+        Path sweep = directory.resolve("store/sweep/variants");
+        assertThat(out.toString()).contains("times now", "small against now", "Differential flame graph: ")
+                .containsOnlyOnce("Can't tell from one round whether the series differ: add --repeat 6");
+        assertThat(sweep.resolve("002-small-100-1/results.json")).content().contains("-Xmx32m");
+        assertThat(sweep.resolve("002-small-100-1/store/latest/profile")).doesNotExist();
+        assertThat(sweep.resolve("report.html")).content().contains(" against now",
+                "href=\"002-small-100-1/store/latest/\"");
+    }
+
+    @Test
+    void aSearchForTheKneeTakesItsProgramsInTurn() throws Exception {
+        int status = sweep("--bin", "other=" + bin, "--find-knee", "--rate", "1", "--most-p99", "0.001", "--",
+                "correct");
+        assumeThat(err.toString()).doesNotContain("The machine is too busy");
+        assertThat(status).isLessThanOrEqualTo(2);
+        assertThat(err.toString()).containsSubsequence("[1] good at 1/s", "[2] other at 1/s",
+                "[3] good at 1/s", "[6] other at 1/s").doesNotContain("[7]");
+        assertThat(out.toString()).contains("good carries less than 1 operations/s at p99 ≤ 0.001 ms.",
+                "other carries less than 1 operations/s");
+    }
+
+    @Test
+    void aWrongNodeIsSaidToBeWrong() {
+        assertThat(sweep("--rate", "100", "--time-limit", "5", "--node-args", "wrong=loses")).isEqualTo(1);
+        assertThat(err.toString()).contains("wrong at 100/s").contains(", not valid");
+        assertThat(out.toString()).contains("not valid");
+    }
+
+    @Test
+    void aTestThatCanNotBeRunEndsIt() {
+        assertThat(sweep("--rate", "100", "--", "refuses")).isEqualTo(255);
+        assertThat(err.toString()).startsWith("The test of good at 100/s ended with exit status 255: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+        "--rate fast | 'fast' is not a number",
+        "--rate 0 | --rate is 0, but has to be more than 0 and at most 1000000000.",
+        "--rate 1 --repeat 0 | --repeat is 0,",
+        "--rate 1,2 --find-knee | --rate has 2 values, but --find-knee takes the one to begin with",
+        "--rate 1 --bisect | --bisect needs two series to compare",
+        "--rate 1 --name a/b | --name is 'a/b'",
+        "--rate 1 --bin /no/such | --bin is '/no/such', and there is no such file",
+        "--rate 1 --concurrency 5x | --concurrency is '5x'",
+        "--rate 1 --with --frobnicate | Unknown option: '--frobnicate'",
+        "--rate 1 --node-count 1,1 | Two series of the sweep are the same",
+        "--rate 1 --node-args a=b --node-args a=c | Two series have the same name",
+    })
+    void badArgumentsAreRefusedInASentenceBeforeAnythingRuns(String flags, String complaint) {
+        assertThat(sweep(flags.split(" "))).isEqualTo(254);
+        assertThat(err.toString()).contains(complaint).hasLineCount(2);
+        assertThat(directory.resolve("store")).doesNotExist();
+    }
+}
