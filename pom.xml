@@ -53,6 +53,8 @@
     <!-- -DskipTests skips all tests; -DskipITs skips only the end-to-end tests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
+    <!-- A passing test prints nothing: its output goes to a file in target/surefire-reports or failsafe-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Newer JDKs warn that AssertJ's Byte Buddy uses Unsafe. Older JDKs don't know the option. -->
     <test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</test.jvm>
     <argLine>${test.jvm}</argLine>
@@ -333,6 +335,16 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
+          <configuration>
+            <properties>
+              <!-- Unit tests have a thread for each core. End-to-end tests wait most of the time, so seven run at once.
+                   More would only make each other late. -->
+              <configurationParameters>
+                junit.jupiter.execution.parallel.config.strategy=fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism=7
+              </configurationParameters>
+            </properties>
+          </configuration>
           <executions>
             <execution>
               <goals>

@@ -147,6 +147,7 @@
                   <skip>false</skip>
                   <includes>
                     <include>gcounter/testkit/**</include>
+                    <include>junit-platform.properties</include>
                   </includes>
                 </configuration>
               </execution>

@@ -93,18 +93,6 @@
         <!-- Listed after the shade plugin, because it renames the shaded jar. -->
         <artifactId>maven-antrun-plugin</artifactId>
       </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <properties>
-            <!-- Unit test classes share no state, so they run in parallel. End-to-end tests opt in. -->
-            <configurationParameters>
-              junit.jupiter.execution.parallel.mode.classes.default=concurrent
-              junit.jupiter.execution.parallel.config.strategy=dynamic
-            </configurationParameters>
-          </properties>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 
@@ -125,7 +113,7 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
-        <!-- Starts etcd, issues certificates, and has JUnit's settings. -->
+        <!-- Starts etcd, and issues certificates. -->
         <dependency>
           <groupId>gcounter</groupId>
           <artifactId>maelstrom-services</artifactId>

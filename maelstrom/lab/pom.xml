@@ -77,20 +77,6 @@
         <filtering>true</filtering>
       </resource>
     </resources>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <properties>
-            <!-- Unit test classes share no state, so they run in parallel. End-to-end tests opt in. -->
-            <configurationParameters>
-              junit.jupiter.execution.parallel.mode.classes.default=concurrent
-              junit.jupiter.execution.parallel.config.strategy=dynamic
-            </configurationParameters>
-          </properties>
-        </configuration>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>

@@ -30,7 +30,7 @@ public final class Programs {
 
     private static Path finished(Process writer, Path file) throws IOException {
         try {
-            if (writer.waitFor() != 0) {
+            if (Await.exit(writer) != 0) {
                 throw new IOException("can't write " + file);
             }
             return file;

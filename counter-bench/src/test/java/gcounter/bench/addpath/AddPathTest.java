@@ -3,6 +3,7 @@ package gcounter.bench.addpath;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.wire.Client;
+import gcounter.testkit.Await;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,7 @@ class AddPathTest {
             assertThat(total).isGreaterThanOrEqualTo(drained);
         }
         for (Thread handler : handlers) {
-            handler.join();
+            Await.end(handler);
         }
         assertThat(total).isEqualTo(drained).isEqualTo((long) HANDLERS * ADDS / DELTAS * (1 + 2 + 3));
     }

@@ -3,6 +3,7 @@ package gcounter.bench.baseline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.Home;
+import gcounter.testkit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -26,7 +27,7 @@ class BaselineArchiveIT {
         node.environment().putAll(Map.of("COUNTER_JAVA_OPTS", "-Xlog:class+load:file=classes.log",
                 "GCOUNTER_AWAIT_ARCHIVE", "1", "XDG_CACHE_HOME", directory.toString()));
 
-        assertThat(node.start().waitFor()).isZero();
+        assertThat(Await.exit(node.start())).isZero();
         assertThat(Files.readAllLines(directory.resolve("classes.log")))
                 .filteredOn(line -> line.contains("." + ownClass + " source: "))
                 .singleElement().asString().endsWith("shared objects file");

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.testkit.Await;
+import gcounter.testkit.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -34,7 +37,8 @@ class BaselineNodeIT {
         "locked-node;3;partition,kill,loss,duplicate", "mutex-node;3;partition,kill,loss,duplicate",
         "cas-per-add-node;3;partition,kill,loss", "commit-node;1;pause"})
     void countsThroughFaults(String node, String n, String faults) throws Exception {
-        List<String> command = new ArrayList<>(List.of(java(), "-XX:+UseSerialGC", "-jar", WORKBENCH.toString()));
+        List<String> command = new ArrayList<>(List.of(java(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-jar", WORKBENCH.toString()));
         String seed = Long.toString(Long.getLong("seed", new Random().nextLong()));
         command.addAll(List.of("test", "--bin", HOME.resolve("counter-bench/" + node).toString(), "--node-count", n,
                 "--rate", "200", "--concurrency", "2n", "--time-limit", "4", "--recovery-time", "5", "--latency", "2",
@@ -42,11 +46,11 @@ class BaselineNodeIT {
         Path log = directory.resolve("log");
         ProcessBuilder test = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        int exit = test.start().waitFor();
+        int exit = Await.exit(test.start());
         if (exit == 1 && faultsLeftNoTime()) {
             // The check can't decide with many large adds in doubt.
             test.command().addAll(List.of("--time-limit", "60", "--deltas", "small"));
-            exit = test.start().waitFor();
+            exit = Await.exit(test.start(), Duration.ofSeconds(60));
         }
         assertThat(exit).as(() -> "--seed " + seed + "\n" + read(log)).isZero();
     }
@@ -62,13 +66,11 @@ class BaselineNodeIT {
     void launchersSayWhatIsMissing() throws Exception {
         Path bench = Files.createDirectories(directory.resolve("a house/counter-bench"));
         for (String node : List.of("locked-node", "mutex-node", "cas-per-add-node", "commit-node", "floor-node")) {
-            // If this JVM wrote the file, a process that another test starts might hold it open, and it could not run.
-            assertThat(new ProcessBuilder("cp", HOME.resolve("counter-bench/" + node).toString(), bench.toString())
-                    .inheritIO().start().waitFor()).isZero();
+            Programs.copy(HOME.resolve("counter-bench/" + node), bench.resolve(node));
             Path link = Files.createSymbolicLink(directory.resolve("link to " + node), bench.resolve(node));
             Process process = new ProcessBuilder(link.toString()).redirectErrorStream(true).start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor()).isEqualTo(1);
+            assertThat(Await.exit(process)).isEqualTo(1);
             assertThat(output).startsWith(node + ": the node is not built").contains("a house").hasLineCount(1);
         }
     }
@@ -80,7 +82,7 @@ class BaselineNodeIT {
                 .redirectErrorStream(true).start();
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .matches(node + " 1\\..*\n");
-        assertThat(process.waitFor()).isZero();
+        assertThat(Await.exit(process)).isZero();
     }
 
     private static String java() {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.NodeRig;
 import gcounter.node.intake.IdleStrategy;
+import gcounter.testkit.Await;
 import java.io.OutputStream;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,9 +46,7 @@ class DutyCycleTest {
 
         node.read(NodeRig.line("c0", "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}"));
         dutyCycle.serve();
-        while (claim == null) {
-            Thread.sleep(1);
-        }
+        Await.value("the claim", () -> claim, Objects::nonNull);
         node.read(NodeRig.line("seq-kv", "{\"type\":\"cas_ok\",\"in_reply_to\":" + claim + "}"));
         dutyCycle.serve();
         Random random = new Random(2);
@@ -65,16 +65,14 @@ class DutyCycleTest {
         }
         awaitReplies(requests);
         dutyCycle.end(DutyCycle.End.FINISH);
-        thread.join();
+        Await.end(thread);
         assertThat(replies.get()).isEqualTo(requests);
         assertThat(failure.get()).isNull();
     }
 
     /** A lost wake-up shows here: nothing else would make the flusher look before its next timer, far away. */
     private void awaitReplies(long count) throws InterruptedException {
-        while (replies.get() < count) {
-            Thread.sleep(0, 10_000);
-        }
+        Await.value(count + " replies", replies::get, seen -> seen >= count);
         assertThat(replies.get()).isEqualTo(count);
     }
 

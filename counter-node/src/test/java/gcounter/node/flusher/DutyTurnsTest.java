@@ -8,6 +8,7 @@ import gcounter.node.NodeRig;
 import gcounter.node.intake.Event;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.intake.Intake;
+import gcounter.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -81,7 +82,7 @@ class DutyTurnsTest {
         sleeper.join(50);
         assertThat(sleeper.isAlive()).isTrue();
         intake.doorbell().ring();
-        sleeper.join();
+        Await.end(sleeper);
     }
 
     @Test
@@ -91,7 +92,7 @@ class DutyTurnsTest {
         out.broken = true;
         init();
         dutyCycle.serve();
-        thread.join();
+        Await.end(thread);
         assertThat(failure.get()).isEqualTo("stdout can't be written: broken");
     }
 
@@ -118,7 +119,7 @@ class DutyTurnsTest {
         dutyCycle.serve();
         await(() -> out.count("\"cas\"") > 1);
         dutyCycle.end(DutyCycle.End.NO_INPUT);
-        thread.join();
+        Await.end(thread);
     }
 
     @Test
@@ -129,7 +130,7 @@ class DutyTurnsTest {
         awaitSleep(thread);
         fence();
         dutyCycle.serve();
-        thread.join();
+        Await.end(thread);
         assertThat(failure.get()).contains("no slot of this counter");
     }
 
@@ -150,7 +151,7 @@ class DutyTurnsTest {
         thread.join(1_200); // longer than an end may take
         assertThat(thread.isAlive()).isTrue();
         dutyCycle.end(DutyCycle.End.FINISH);
-        thread.join();
+        Await.end(thread);
     }
 
     @Test
@@ -158,7 +159,7 @@ class DutyTurnsTest {
         Thread thread = start();
         awaitSleep(thread);
         dutyCycle.end(DutyCycle.End.FINISH);
-        thread.join();
+        Await.end(thread);
     }
 
     @Test
@@ -269,21 +270,17 @@ class DutyTurnsTest {
         return thread;
     }
 
-    private static void awaitSleep(Thread thread) throws InterruptedException {
-        while (thread.getState() != Thread.State.TIMED_WAITING) {
-            Thread.sleep(1);
-        }
+    private static void awaitSleep(Thread thread) {
+        Await.value("a sleeping flusher", thread::getState, Thread.State.TIMED_WAITING::equals);
     }
 
     private static void assertRung(Thread sleeper) throws InterruptedException {
-        sleeper.join(TimeUnit.MINUTES.toMillis(5));
+        sleeper.join(Await.DEADLINE_MILLIS);
         assertThat(sleeper.isAlive()).as("still asleep").isFalse();
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(1);
-        }
+    private void await(BooleanSupplier condition) {
+        Await.until("the flusher's turn", condition::getAsBoolean, out::text);
     }
 
     private void init() {

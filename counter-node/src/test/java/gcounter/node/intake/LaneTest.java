@@ -3,6 +3,7 @@ package gcounter.node.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.wire.Client;
+import gcounter.testkit.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -59,7 +60,7 @@ class LaneTest {
             intake.release();
         }
         for (Thread thread : threads) {
-            thread.join();
+            Await.end(thread);
         }
         assertThat(intake.sum()).isEqualTo(drained[0]);
         assertThat(intake.isEmpty()).isTrue();
@@ -85,7 +86,7 @@ class LaneTest {
         assertThat(handler.isAlive()).as("the handler waits with its last add").isTrue();
         assertThat(lane.onTheWay()).isEqualTo(SMALL);
         intake.release();
-        handler.join();
+        Await.end(handler);
         assertThat(intake.drain(event -> { }, (from, id, readAt, delta) -> { }, SMALL)).isOne();
         assertThat(intake.sum()).isEqualTo(SMALL + 1);
     }
@@ -106,7 +107,7 @@ class LaneTest {
         assertThat(handler.isAlive()).as("the handler waits").isTrue();
         intake.drain(event -> { }, (from, id, readAt, delta) -> { }, SMALL / 2 - 1);
         intake.release();
-        handler.join();
+        Await.end(handler);
         lane.startBatch();
         assertThat(lane.onTheWay()).isEqualTo(SMALL / 2);
     }
@@ -164,16 +165,14 @@ class LaneTest {
         Thread sleeper = new Thread(() -> intake.doorbell().sleep(TimeUnit.HOURS.toNanos(1), () -> false));
         sleeper.setDaemon(true);
         sleeper.start();
-        while (sleeper.getState() != Thread.State.TIMED_WAITING) {
-            Thread.sleep(1);
-        }
+        Await.value("a sleeping thread", sleeper::getState, Thread.State.TIMED_WAITING::equals);
         Thread handler = new Thread(work);
         handler.setDaemon(true);
         handler.start();
-        sleeper.join();
+        Await.end(sleeper);
         intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 1024);
         intake.release();
-        handler.join();
+        Await.end(handler);
     }
 
     @Test
@@ -207,7 +206,7 @@ class LaneTest {
             drained += intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 1024);
             intake.release();
         }
-        handler.join();
+        Await.end(handler);
         assertThat(intake.sum()).isEqualTo(rounds);
     }
 }

@@ -3,6 +3,7 @@ package gcounter.node.launcher;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Await;
 import gcounter.testkit.Repository;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,13 +15,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests that a node's memory stays bounded if nobody reads its output, or if the store is silent. */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // a blocked pipe can't be interrupted
 class BackPressureIT {
     private static final int REQUESTS = 500_000;
     private static final int ADDS = 300_000;
@@ -53,7 +52,7 @@ class BackPressureIT {
             assertThat(out.readLine()).contains("\"type\":\"read_ok\"");
             replies++;
         }
-        writer.join();
+        Await.end(writer);
     }
 
     /** The error replies together are larger than the heap, and all fall due while nobody reads the output. */

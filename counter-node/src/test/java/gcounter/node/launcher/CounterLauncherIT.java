@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
 import gcounter.testkit.Repository;
 import java.io.BufferedReader;
@@ -52,13 +53,13 @@ class CounterLauncherIT {
         Files.createSymbolicLink(dir.resolve("link two"), dir.resolve("link one"));
 
         Process unbuilt = start(dir.resolve("link two"), List.of());
-        assertThat(unbuilt.waitFor()).isEqualTo(1);
+        assertThat(Await.exit(unbuilt)).isEqualTo(1);
         assertThat(stderr(unbuilt)).contains("the node is not built").contains("counter-node-app.jar").contains("mvn")
                 .hasLineCount(1);
 
         Files.copy(JAR, home.resolve("counter-node/target/counter-node-app.jar"));
         Process help = start(dir.resolve("link two"), List.of("--help"));
-        assertThat(help.waitFor()).isZero();
+        assertThat(Await.exit(help)).isZero();
         assertThat(stdout(help)).contains("--ack").contains("--gossip-interval").contains("300");
     }
 
@@ -67,7 +68,7 @@ class CounterLauncherIT {
         for (List<String> arguments : List.of(List.of("--nonsense"), List.of("--ack", "maybe"),
                 List.of("--max-waiting", "0"), List.of("--gossip-interval", "many"), List.of("stray"))) {
             Process node = start(LAUNCHER, arguments);
-            assertThat(node.waitFor()).as("%s", arguments).isEqualTo(2);
+            assertThat(Await.exit(node)).as("%s", arguments).isEqualTo(2);
             assertThat(stderr(node)).as("%s", arguments).startsWith("counter: ").hasLineCount(1)
                     .contains(arguments.get(arguments.size() - 1)).doesNotContain("Exception");
             assertThat(stdout(node)).isEmpty();
@@ -81,7 +82,7 @@ class CounterLauncherIT {
         send(in, INIT);
         send(in, message("c1", "\"type\":\"add\",\"delta\":3,\"msg_id\":2"));
         in.close();
-        assertThat(node.waitFor()).isZero();
+        assertThat(Await.exit(node)).isZero();
         List<JsonNode> output = messages(node);
         assertThat(output.get(0).get("body").get("type").textValue()).isEqualTo("init_ok");
         // The add can't be confirmed any more, and its client is told so rather than left alone.
@@ -96,7 +97,7 @@ class CounterLauncherIT {
         BufferedReader out = node.inputReader(UTF_8);
         assertThat(out.readLine()).contains("init_ok");
         node.toHandle().destroy(); // Process.destroy would close our end of its pipes as well
-        assertThat(node.waitFor()).isEqualTo(143);
+        assertThat(Await.exit(node)).isEqualTo(143);
         assertThat(stderr(node)).isEmpty();
     }
 
@@ -115,7 +116,7 @@ class CounterLauncherIT {
         send(in, message("seq-kv", "\"type\":\"read_ok\",\"value\":{\"owner\":\"thief\",\"total\":0},\"in_reply_to\":"
                 + read.get("body").get("msg_id")));
         assertThat(next(out, "error").get("body").get("code").intValue()).isEqualTo(13);
-        assertThat(node.waitFor()).isEqualTo(1);
+        assertThat(Await.exit(node)).isEqualTo(1);
         assertThat(stderr(node)).hasLineCount(1).contains("another process has claimed");
     }
 
@@ -136,7 +137,7 @@ class CounterLauncherIT {
         send(in, message("c1", "\"type\":\"read\",\"msg_id\":77"));
         assertThat(next(out, "read_ok").get("body").get("in_reply_to").intValue()).isEqualTo(77);
         in.close();
-        assertThat(node.waitFor()).isZero();
+        assertThat(Await.exit(node)).isZero();
         String stderr = stderr(node);
         assertThat(stderr).contains("skipped a line of 3145728 bytes").contains("nonsense 0");
         assertThat(stderr.lines().count()).as("warnings are limited").isLessThan(200);

@@ -8,6 +8,7 @@ import gcounter.daemon.server.Log;
 import gcounter.daemon.server.MemoryStore;
 import gcounter.services.Fixtures;
 import gcounter.services.kv.Backend;
+import gcounter.testkit.Await;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.Socket;
@@ -155,7 +156,7 @@ class DaemonIT {
             }
             assertThat(good.read("good")).isEqualTo(300);
             notReading.close();
-            asking.join();
+            Await.end(asking);
         }
     }
 
@@ -194,9 +195,7 @@ class DaemonIT {
         try (Daemons cluster = new Daemons(2)) {
             cluster.start("n0", "old");
             cluster.start("n1", "new");
-            while (!cluster.told.toString().contains("its_cluster=old")) {
-                Thread.sleep(20);
-            }
+            Await.value("the refusal", cluster.told::toString, log -> log.contains("its_cluster=old"));
             assertThat(cluster.told).noneMatch(line -> line.contains("There is a connection to a peer"));
             try (Talker earlier = new Talker(cluster.address("n1"), "n1")) {
                 earlier.send("{\"src\":\"n0\",\"body\":{\"type\":\"ping\"}}\n");
@@ -237,9 +236,7 @@ class DaemonIT {
 
     private static void awaitValue(Daemons daemons, String node, long value) throws Exception {
         try (Talker talker = new Talker(daemons.address(node), node)) {
-            while (talker.read("reader") != value) {
-                Thread.sleep(20);
-            }
+            Await.value("the value " + value, () -> talker.read("reader"), read -> read == value);
         }
     }
 }

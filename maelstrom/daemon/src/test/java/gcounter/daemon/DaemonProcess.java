@@ -2,13 +2,13 @@ package gcounter.daemon;
 
 import com.google.common.net.HostAndPort;
 import gcounter.services.tls.Credentials;
+import gcounter.testkit.Await;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** A daemon in a process of its own, which can be killed, paused, and started again. */
 public final class DaemonProcess {
@@ -52,7 +52,7 @@ public final class DaemonProcess {
 
     /** kill -9. */
     public void kill() throws InterruptedException {
-        process.destroyForcibly().waitFor();
+        Await.exit(process.destroyForcibly());
     }
 
     /** Pauses it with SIGSTOP. */
@@ -63,25 +63,21 @@ public final class DaemonProcess {
     }
 
     private void signal(String name) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
+        Await.exit(new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start());
     }
 
     /** Sends SIGTERM, and returns the exit status. */
     public int stop() throws IOException, InterruptedException {
         process.destroy();
-        if (!process.waitFor(5, TimeUnit.MINUTES)) {
-            throw new IOException("the daemon does not end: " + log());
-        }
+        Await.until("the daemon's end", () -> !process.isAlive(), this::log);
         return process.exitValue();
     }
 
     /** Waits until it listens at an address. */
     public void awaitListening(HostAndPort address) throws IOException, InterruptedException {
-        while (!listens(address)) {
-            if (!process.isAlive()) {
-                throw new IOException("the daemon has ended: " + log());
-            }
-            Thread.sleep(50);
+        Await.until("a daemon at " + address, () -> listens(address) || !process.isAlive(), this::log);
+        if (!process.isAlive()) {
+            throw new IOException("the daemon has ended: " + log());
         }
     }
 

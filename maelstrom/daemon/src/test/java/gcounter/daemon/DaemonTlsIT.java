@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
+import gcounter.testkit.Await;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,9 +79,7 @@ class DaemonTlsIT {
             assertThat(impostor.line()).isNull();
             assertThat(friend.read("friend")).isZero();
             peer.send(gossip);
-            while (friend.read("friend") != 9) {
-                Thread.sleep(10);
-            }
+            Await.value("the value 9", () -> friend.read("friend"), read -> read == 9);
         }
     }
 
@@ -92,9 +92,7 @@ class DaemonTlsIT {
         try (Talker only = talker(client); Talker peer = talker(n1)) {
             assertThat(only.read("only")).isZero();
             peer.send("{\"src\":\"n1\",\"dest\":\"n0\",\"body\":{\"type\":\"gossip\",\"totals\":{\"n1\":9}}}\n");
-            while (only.read("only") != 9) {
-                Thread.sleep(10);
-            }
+            Await.value("the value 9", () -> only.read("only"), read -> read == 9);
         }
     }
 
@@ -110,9 +108,7 @@ class DaemonTlsIT {
             replace(after.certificate(), own.certificate());
             replace(after.key(), own.key());
             SslContext client = trusting(next.issue("client"));
-            while (heard(client) == null) {
-                Thread.sleep(100);
-            }
+            Await.value("an answer", () -> heard(client), Objects::nonNull);
             assertThat(heard(old)).as("of the old authority").isNull();
             assertThat(before.read("before")).as("who was there stays").isEqualTo(5);
         }

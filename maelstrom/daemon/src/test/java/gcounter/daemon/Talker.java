@@ -3,6 +3,7 @@ package gcounter.daemon;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.net.HostAndPort;
+import gcounter.testkit.Await;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public final class Talker implements Closeable {
         this.node = node;
         this.socket = socket;
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(300_000);
+        socket.setSoTimeout(Await.DEADLINE_MILLIS);
         in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
     }
 

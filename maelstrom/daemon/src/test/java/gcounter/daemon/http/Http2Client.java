@@ -2,6 +2,7 @@ package gcounter.daemon.http;
 
 import com.google.common.net.HostAndPort;
 import gcounter.services.tls.Credentials;
+import gcounter.testkit.Await;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
@@ -68,12 +69,12 @@ final class Http2Client implements AutoCloseable {
                         new HttpObjectAggregator(1 << 20), new Receiver(answer));
             }
         }).open().sync().getNow().writeAndFlush(request);
-        return answer.orTimeout(5, TimeUnit.MINUTES);
+        return answer.orTimeout(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Done once the other side has said that it takes no more requests. */
     CompletableFuture<Void> goAway() {
-        return goAway.orTimeout(5, TimeUnit.MINUTES);
+        return goAway.orTimeout(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override

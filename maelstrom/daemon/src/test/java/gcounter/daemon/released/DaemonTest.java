@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.Daemons;
+import gcounter.testkit.Await;
 import gcounter.testkit.Release;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -61,7 +62,7 @@ class DaemonTest {
         try (Socket socket = new Socket(address.getHost(), address.getPort());
                 BufferedReader in = new BufferedReader(
                         new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
-            socket.setSoTimeout(300_000);
+            socket.setSoTimeout(Await.DEADLINE_MILLIS);
             for (Iterator<String> lines = release.lines("lines.jsonl").iterator(); lines.hasNext();) {
                 String request = lines.next();
                 socket.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));

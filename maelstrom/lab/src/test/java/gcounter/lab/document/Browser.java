@@ -1,17 +1,14 @@
 package gcounter.lab.document;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.testkit.Await;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.stream.Stream;
@@ -35,9 +32,6 @@ import org.openqa.selenium.logging.LoggingPreferences;
 public final class Browser implements AutoCloseable {
     private static final String MISSING =
             "chromium and chromedriver are not on the PATH; on Debian: apt-get install chromium chromium-driver";
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
-    /** Each look keeps two other processes busy. */
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FLAWS = """
             const all = (css, within = document) => [...within.querySelectorAll(css)];
@@ -189,11 +183,7 @@ public final class Browser implements AutoCloseable {
     }
 
     public void await(BooleanSupplier condition, String what) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what + " in\n" + driver.getPageSource()).isLessThan(deadline);
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-        }
+        Await.until(what, condition::getAsBoolean, driver::getPageSource);
     }
 
     /** What a script complained of, or a policy forbade. */

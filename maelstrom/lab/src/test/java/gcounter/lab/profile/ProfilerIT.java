@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import gcounter.testkit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,7 +67,7 @@ class ProfilerIT {
                     Profiler.unpack(profile, scratch.path()).option("known", stacks),
                     "-cp", "target/test-classes", Known.class.getName()).start();
             assertThat(process.getInputStream()).isEmpty();
-            assertThat(process.waitFor()).isZero();
+            assertThat(Await.exit(process)).isZero();
             return Files.readAllLines(stacks).stream().filter(line -> line.contains(method))
                     .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1))).sum();
         }

@@ -2,6 +2,7 @@ package gcounter.lab.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Await;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,7 @@ class CpuClockTest {
             }
         });
         worker.start();
-        worker.join();
+        Await.end(worker);
         ProcessHandle self = ProcessHandle.current();
         long atLeast = self.info().totalCpuDuration().orElseThrow().toNanos();
         assertThat(new CpuClock(self).read().total()).isGreaterThanOrEqualTo(atLeast);

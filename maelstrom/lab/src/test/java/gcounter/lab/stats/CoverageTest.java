@@ -7,11 +7,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates experiments, and counts how often the 95 % interval holds the true ratio. */
+@Execution(ExecutionMode.CONCURRENT)
 class CoverageTest {
     private static final int EXPERIMENTS = 10_000;
     private static final long SEED = 1;

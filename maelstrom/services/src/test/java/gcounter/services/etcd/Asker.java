@@ -1,10 +1,13 @@
 package gcounter.services.etcd;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
+import gcounter.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +27,13 @@ final class Asker {
 
     Runnable waker() {
         return waker::release;
+    }
+
+    /** The answer without its {@code in_reply_to}. Fails if there is none before the deadline. */
+    JsonNode ask(Backend store, String client, String service, String openBody) throws InterruptedException {
+        JsonNode answer = ask(store, client, service, openBody, Await.DEADLINE_MILLIS);
+        assertThat(answer).as("the answer of %s to %s", service, openBody).isNotNull();
+        return answer;
     }
 
     /** The answer without its {@code in_reply_to}, or null when none came in so many milliseconds. */

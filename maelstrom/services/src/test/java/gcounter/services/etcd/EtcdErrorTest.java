@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.services.etcd.EtcdError.Action;
 import gcounter.services.tls.Credentials;
+import gcounter.testkit.Await;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Status;
 import java.io.IOException;
@@ -49,7 +50,8 @@ class EtcdErrorTest {
                         Duration.ofMinutes(5), false, EtcdOptions.DEFAULT_RETENTION, Credentials.NONE, "u",
                         () -> "secret"), asker.waker(), (kind, sentence) -> told.add(sentence))) {
             boolean silent = row.happened() || row.then() == Action.WAIT;
-            JsonNode answer = asker.ask(store, "n0", "seq-kv", CAS, 300_000, () -> silent && !told.isEmpty());
+            JsonNode answer = asker.ask(store, "n0", "seq-kv", CAS, Await.DEADLINE_MILLIS,
+                    () -> silent && !told.isEmpty());
             asked.removeIf("m0 login of u"::equals);
             if (row.then() == Action.GIVE_UP) {
                 assertThat(answer.path("code").asInt()).isIn(11, 12);
@@ -60,7 +62,7 @@ class EtcdErrorTest {
             if (silent) {
                 assertThat(answer).isNull();
                 assertThat(asked).containsExactly("m0 cas");
-                answer = asker.ask(store, "n0", "seq-kv", CAS, 300_000);
+                answer = asker.ask(store, "n0", "seq-kv", CAS);
             }
             assertThat(answer).hasToString("{\"type\":\"cas_ok\"}");
             assertThat(asked).containsExactly("m0 cas", next);

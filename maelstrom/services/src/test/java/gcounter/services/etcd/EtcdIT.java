@@ -43,7 +43,7 @@ class EtcdIT {
                 String body = body(random);
                 for (String service : List.of("lin-kv", "seq-kv")) {
                     JsonNode expected = asker.ask(model, service, "lin-kv", keyOf(service, body), 1);
-                    JsonNode answer = asker.ask(store, "n0", service, keyOf(service, body), 300_000);
+                    JsonNode answer = asker.ask(store, "n0", service, keyOf(service, body));
                     assertThat(withoutText(answer)).as(body).isEqualTo(withoutText(expected));
                 }
             }
@@ -90,15 +90,15 @@ class EtcdIT {
     @Test
     void whatIsToBeErasedIsErasedAndNothingElse() throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory); EtcdStore kept = store(members, "b/", false)) {
-            asker.ask(kept, "n0", "lin-kv", "{\"type\":\"write\",\"key\":1,\"value\":1", 300_000);
+            asker.ask(kept, "n0", "lin-kv", "{\"type\":\"write\",\"key\":1,\"value\":1");
             EtcdStore erased = store(members, "a/", true);
-            asker.ask(erased, "n0", "lin-kv", "{\"type\":\"write\",\"key\":1,\"value\":1", 300_000);
+            asker.ask(erased, "n0", "lin-kv", "{\"type\":\"write\",\"key\":1,\"value\":1");
             erased.close();
             String read = "{\"type\":\"read\",\"key\":1";
             try (EtcdStore empty = store(members, "a/", false)) {
-                assertThat(asker.ask(empty, "n0", "lin-kv", read, 300_000).path("code").asInt()).isEqualTo(20);
+                assertThat(asker.ask(empty, "n0", "lin-kv", read).path("code").asInt()).isEqualTo(20);
             }
-            assertThat(asker.ask(kept, "n0", "lin-kv", read, 300_000).path("value").asInt()).isEqualTo(1);
+            assertThat(asker.ask(kept, "n0", "lin-kv", read).path("value").asInt()).isEqualTo(1);
         }
     }
 
@@ -106,7 +106,7 @@ class EtcdIT {
     void listsAllKeysOfAServiceHoweverManyThereAre() throws Exception {
         int keys = 2 * Listing.PAGE + 1;
         try (EtcdMembers members = new EtcdMembers(1, directory); EtcdStore store = store(members, "a/", false)) {
-            asker.ask(store, "n0", "lin-kv", "{\"type\":\"write\",\"key\":\"other\",\"value\":1", 300_000);
+            asker.ask(store, "n0", "lin-kv", "{\"type\":\"write\",\"key\":\"other\",\"value\":1");
             assertThat(list(store)).as("of another service").isEmpty();
             members.put("a/seq-kv/no text", "1");
             members.put("a/seq-kv/\"k\"", "no JSON");
@@ -122,7 +122,7 @@ class EtcdIT {
     }
 
     private JsonNode list(EtcdStore store) throws InterruptedException {
-        return asker.ask(store, "n0", "seq-kv", "{\"type\":\"read_all\"", 300_000).path("value");
+        return asker.ask(store, "n0", "seq-kv", "{\"type\":\"read_all\"").path("value");
     }
 
     /** Counts by compare-and-swap, with retries. After a lost reply, it reads the value. */
@@ -130,7 +130,7 @@ class EtcdIT {
     void nothingIsLostOrDoneTwiceWhenMembersAreKilled() throws Exception {
         try (EtcdMembers members = new EtcdMembers(3, directory);
                 EtcdStore store = store(members, "c/", false, Duration.ofSeconds(1))) {
-            asker.ask(store, "n0", "seq-kv", "{\"type\":\"write\",\"key\":1,\"value\":0", 300_000);
+            asker.ask(store, "n0", "seq-kv", "{\"type\":\"write\",\"key\":1,\"value\":0");
             for (int i = 0; i < 150; i++) {
                 if (i == 50) {
                     members.kill(members.leader());
@@ -143,7 +143,7 @@ class EtcdIT {
                 swap(store, i);
             }
             for (int i = 0; i < 150; i++) {
-                JsonNode repeated = asker.ask(store, "n0", "seq-kv", cas(150, i), 300_000);
+                JsonNode repeated = asker.ask(store, "n0", "seq-kv", cas(150, i));
                 assertThat(repeated.path("value").path("k" + i).asInt()).as(repeated.toString()).isEqualTo(1);
             }
         }

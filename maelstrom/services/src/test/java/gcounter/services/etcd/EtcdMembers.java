@@ -3,6 +3,7 @@ package gcounter.services.etcd;
 import com.google.protobuf.ByteString;
 import gcounter.services.Fixtures;
 import gcounter.services.tls.Credentials;
+import gcounter.testkit.Await;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
@@ -114,13 +115,12 @@ public final class EtcdMembers implements Closeable {
     }
 
     private void awaitService(int member) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-        while (status(member).getLeader() == 0) {
-            if (System.nanoTime() > deadline || !processes.get(member).isAlive()) {
-                String log = Files.readString(directory.resolve("m" + member + ".log"));
-                throw new IOException("etcd member " + member + " does not serve: " + log);
-            }
-            Thread.sleep(20);
+        Process process = processes.get(member);
+        Path log = directory.resolve("m" + member + ".log");
+        Await.until("etcd member " + member, () -> status(member).getLeader() != 0 || !process.isAlive(),
+                () -> Files.readString(log));
+        if (!process.isAlive()) {
+            throw new IOException("etcd member " + member + " has ended: " + Files.readString(log));
         }
     }
 
@@ -168,21 +168,19 @@ public final class EtcdMembers implements Closeable {
     }
 
     /** Which member leads. */
-    public int leader() throws InterruptedException {
-        while (true) {
-            for (int i = 0; i < processes.size(); i++) {
-                StatusResponse status = status(i);
-                if (status.getLeader() != 0 && status.getLeader() == status.getHeader().getMemberId()) {
-                    return i;
-                }
-            }
-            Thread.sleep(20);
-        }
+    public int leader() {
+        List<StatusResponse> all = Await.value("a leader", () -> IntStream.range(0, size()).mapToObj(this::status)
+                .toList(), statuses -> statuses.stream().anyMatch(EtcdMembers::leads));
+        return IntStream.range(0, size()).filter(member -> leads(all.get(member))).findFirst().orElseThrow();
+    }
+
+    private static boolean leads(StatusResponse status) {
+        return status.getLeader() != 0 && status.getLeader() == status.getHeader().getMemberId();
     }
 
     /** kill -9. */
     public void kill(int member) throws InterruptedException {
-        processes.get(member).destroyForcibly().waitFor();
+        Await.exit(processes.get(member).destroyForcibly());
     }
 
     public void restart(int member) throws IOException {
@@ -209,7 +207,7 @@ public final class EtcdMembers implements Closeable {
         clients.forEach(EtcdClient::close);
         processes.forEach(Process::destroyForcibly);
         for (Process process : processes) {
-            process.onExit().join();
+            process.onExit().orTimeout(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS).join();
         }
     }
 }

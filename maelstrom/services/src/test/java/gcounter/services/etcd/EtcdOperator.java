@@ -1,6 +1,7 @@
 package gcounter.services.etcd;
 
 import com.google.protobuf.ByteString;
+import gcounter.testkit.Await;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
@@ -101,10 +102,13 @@ public final class EtcdOperator {
 
     /** Etcd refuses to change its members until the others have been connected for some seconds. */
     private <Q> void insist(MethodDescriptor<Q, ?> method, Q request, Callable<Boolean> isDone) throws Exception {
-        while (!isDone.call()) {
-            result(members.uris(), method, request);
-            Thread.sleep(100);
-        }
+        Await.until("the effect of " + method.getBareMethodName(), () -> {
+            boolean done = isDone.call();
+            if (!done) {
+                result(members.uris(), method, request);
+            }
+            return done;
+        }, () -> result(members.uris(), method, request));
     }
 
     /** Stores large values until etcd has no room for more, and refuses to write. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
+import gcounter.testkit.Await;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthUserAddRequest;
@@ -44,7 +45,7 @@ class EtcdSecurityIT {
     }
 
     private JsonNode write(EtcdStore store) throws InterruptedException {
-        return asker.ask(store, "n0", "lin-kv", WRITE, 300_000);
+        return asker.ask(store, "n0", "lin-kv", WRITE);
     }
 
     private EtcdStore store(EtcdOptions options) {
@@ -76,7 +77,7 @@ class EtcdSecurityIT {
         try (EtcdMembers members = new EtcdMembers(1, directory, authority.issue("etcd"));
                 EtcdStore store = store(options(members, authority.certificate(), stranger.certificate(),
                         stranger.key()))) {
-            assertThat(asker.ask(store, "n0", "lin-kv", WRITE, 300_000, () -> !told.isEmpty())).isNull();
+            assertThat(asker.ask(store, "n0", "lin-kv", WRITE, Await.DEADLINE_MILLIS, () -> !told.isEmpty())).isNull();
             Files.move(known.certificate(), stranger.certificate(), StandardCopyOption.REPLACE_EXISTING);
             Files.move(known.key(), stranger.key(), StandardCopyOption.REPLACE_EXISTING);
             JsonNode answer = null;

@@ -8,6 +8,7 @@ import com.google.common.net.HostAndPort;
 import com.google.protobuf.ByteString;
 import gcounter.services.Fixtures;
 import gcounter.services.tls.Credentials;
+import gcounter.testkit.Await;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
@@ -69,7 +70,7 @@ class EtcdStoreTest {
         if (store == null) {
             store = new EtcdStore(options(), asker.waker(), (kind, sentence) -> told.add(sentence));
         }
-        return asker.ask(store, "n0", service, openBody, 300_000, silence);
+        return asker.ask(store, "n0", service, openBody, Await.DEADLINE_MILLIS, silence);
     }
 
     private static TxnResponse.Builder response(long revision) {

@@ -1,6 +1,7 @@
 package gcounter.services.tls;
 
 import gcounter.services.Fixtures;
+import gcounter.testkit.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ public final class TestAuthority {
         Process process = new ProcessBuilder(("openssl " + arguments).split(" ")).directory(directory.toFile())
                 .redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
+        if (Await.exit(process) != 0) {
             throw new IOException("openssl " + arguments + ": " + said);
         }
     }

@@ -6,6 +6,7 @@ import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
+import gcounter.testkit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -126,7 +127,7 @@ class OtherChecksTest {
         Path percentiles = directory.resolve("percentiles");
         Thread tool = new HistogramLogProcessor(new String[] {"-i", file.toString(), "-o", percentiles.toString()});
         tool.start();
-        tool.join();
+        Await.end(tool);
         assertThat(Files.readString(percentiles.resolveSibling("percentiles.hgrm")))
                 .containsPattern("Total count +=  +1\\]");
     }

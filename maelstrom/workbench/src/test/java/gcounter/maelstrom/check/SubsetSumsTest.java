@@ -2,7 +2,7 @@ package gcounter.maelstrom.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import gcounter.testkit.Await;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.TreeSet;
@@ -66,7 +66,7 @@ class SubsetSumsTest {
         for (int count : new int[] {41, 60, 200}) {
             long[] amounts = amounts(count, 36);
             long sum = some(amounts);
-            Assertions.assertTimeoutPreemptively(Duration.ofMinutes(5), () ->
+            Assertions.assertTimeoutPreemptively(Await.DEADLINE, () ->
                     assertThat(new SubsetSums(amounts).canMake(sum)).isEqualTo(SubsetSums.Answer.YES));
         }
     }
@@ -86,7 +86,7 @@ class SubsetSumsTest {
         long[] amounts = Arrays.stream(amounts(60, 20)).map(amount -> 1000 * amount).toArray();
         amounts[59] = 1;
         long sum = some(amounts) / 1000 * 1000 + 2;
-        Assertions.assertTimeoutPreemptively(Duration.ofMinutes(5), () ->
+        Assertions.assertTimeoutPreemptively(Await.DEADLINE, () ->
                 assertThat(new SubsetSums(amounts).canMake(sum)).isEqualTo(SubsetSums.Answer.UNKNOWN));
     }
 }

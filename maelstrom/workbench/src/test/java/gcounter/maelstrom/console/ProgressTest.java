@@ -3,6 +3,7 @@ package gcounter.maelstrom.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import gcounter.testkit.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ class ProgressTest {
                  asked.countDown();
                  return SNAPSHOT;
              })) {
-            assertThat(asked.await(5, TimeUnit.MINUTES)).isTrue();
+            assertThat(asked.await(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS)).isTrue();
             assertThat(progress).isNotNull();
         }
     }

@@ -6,6 +6,7 @@ import com.google.common.net.HostAndPort;
 import gcounter.daemon.DaemonProcess;
 import gcounter.maelstrom.cli.Main;
 import gcounter.services.tls.Credentials;
+import gcounter.testkit.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The command {@code load} on a thread of its own, so that a test can do things to the cluster meanwhile. */
@@ -26,6 +28,7 @@ final class BackgroundLoad implements AutoCloseable {
     private final StringWriter err = new StringWriter();
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final Future<Integer> exit;
+    private final int seconds;
 
     /**
      * @param seconds how long it adds and reads
@@ -33,6 +36,7 @@ final class BackgroundLoad implements AutoCloseable {
      */
     BackgroundLoad(Map<String, HostAndPort> nodes, Credentials client, int seconds, Path directory,
             List<String> flags) {
+        this.seconds = seconds;
         List<String> arguments = new ArrayList<>(List.of("load", "--time-limit", Integer.toString(seconds),
                 "--recovery-time", "5"));
         arguments.addAll(flags);
@@ -44,9 +48,8 @@ final class BackgroundLoad implements AutoCloseable {
 
     /** Waits until all nodes serve, and the first requests go out. */
     void awaitBegin() throws InterruptedException {
-        while (!err.toString().contains("The counter stands at 0.") && !exit.isDone()) {
-            Thread.sleep(50);
-        }
+        Await.value("the load's start", err::toString,
+                text -> text.contains("The counter stands at 0.") || exit.isDone());
     }
 
     /** Whether it has ended, which before its time means that it has failed. */
@@ -59,7 +62,7 @@ final class BackgroundLoad implements AutoCloseable {
      * minds late replies as well, which a busy machine has.
      */
     boolean isExact() throws Exception {
-        exit.get();
+        exit.get(seconds + Await.DEADLINE.toSeconds(), TimeUnit.SECONDS);
         JsonNode found = results().path("workload");
         return !found.path("final-reads").isEmpty() && found.path("errors").isEmpty()
                 && Stream.of("reads-going-down", "reads-below-own-adds", "reads-above-all-adds")

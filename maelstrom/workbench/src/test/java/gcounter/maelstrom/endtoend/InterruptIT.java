@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.store.LiveLog;
+import gcounter.testkit.Await;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,16 +36,17 @@ class InterruptIT extends WorkbenchTest {
 
     /** Waits for a test that has some answers. */
     private void awaitAnswers(Process process) throws Exception {
-        long answers = 0;
-        while (answers < 20) {
-            assertThat(process.isAlive()).as("the workbench runs").isTrue();
-            Thread.sleep(50);
-            Path tests = directory.resolve("store/g-counter");
-            if (Files.isDirectory(tests)) {
-                try (Stream<Path> test = Files.list(tests)) {
-                    answers = test.mapToLong(one -> LiveLog.last(one).path("ok").longValue()).sum();
-                }
-            }
+        Await.value("20 answers", this::answers, answers -> answers >= 20 || !process.isAlive());
+        assertThat(process.isAlive()).as("the workbench runs").isTrue();
+    }
+
+    private long answers() throws Exception {
+        Path tests = directory.resolve("store/g-counter");
+        if (!Files.isDirectory(tests)) {
+            return 0;
+        }
+        try (Stream<Path> test = Files.list(tests)) {
+            return test.mapToLong(one -> LiveLog.last(one).path("ok").longValue()).sum();
         }
     }
 
@@ -53,7 +55,7 @@ class InterruptIT extends WorkbenchTest {
         Process process = start("--profile", "cpu", "--", "correct");
         awaitAnswers(process);
         process.destroy();
-        assertThat(process.waitFor()).isEqualTo(128 + SIGTERM);
+        assertThat(Await.exit(process)).isEqualTo(128 + SIGTERM);
         assertThat(directory.resolve("output")).content().contains("Can't tell: This is a partial report, because",
                 "\noperations  ", "\nrate ", "\nadds ").doesNotContain("ended with", "\tat ");
         assertThat(temporary).isEmptyDirectory();
@@ -67,7 +69,7 @@ class InterruptIT extends WorkbenchTest {
         Process process = start("--no-report", "--", "goes-down");
         awaitAnswers(process);
         process.destroy();
-        assertThat(process.waitFor()).isEqualTo(128 + SIGTERM);
+        assertThat(Await.exit(process)).isEqualTo(128 + SIGTERM);
         assertThat(directory.resolve("output")).content().contains("Not valid: Read ", "\nThis is a partial report");
         assertThat(workbench.results().path("partial").booleanValue()).isTrue();
     }

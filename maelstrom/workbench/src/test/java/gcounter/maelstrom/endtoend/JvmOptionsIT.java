@@ -3,6 +3,7 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.program.JvmOptions;
+import gcounter.testkit.Await;
 import gcounter.testkit.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +106,7 @@ class JvmOptionsIT {
         ProcessBuilder version = new ProcessBuilder(Repository.path("maelstrom/" + launcher).toString(), "--version")
                 .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(output.toFile());
         version.environment().putAll(environment);
-        int status = version.start().waitFor();
+        int status = Await.exit(version.start());
         assertThat(status).as(Files.readString(output)).isZero();
         return List.of(Files.readString(directory.resolve("jvm.xml")).split("</?args>")[1].split("\\s+"));
     }

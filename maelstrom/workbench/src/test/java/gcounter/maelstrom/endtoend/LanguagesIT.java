@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.Await;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -67,7 +68,7 @@ class LanguagesIT {
         Path program = directory.resolve("counter");
         Process build = new ProcessBuilder("go", "build", "-o", program.toString(),
                 NODES.resolve("go").resolve("counter.go").toString()).inheritIO().start();
-        assertThat(build.waitFor()).isZero();
+        assertThat(Await.exit(build)).isZero();
         counts(program);
     }
 

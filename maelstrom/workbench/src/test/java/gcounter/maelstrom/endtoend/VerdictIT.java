@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -210,15 +210,11 @@ class VerdictIT extends WorkbenchTest {
         assertThat(workbench.run("stubborn", "--time-limit", "1")).isZero();
         nobodyIsLeft();
         assertThat(workbench.run("family", "--time-limit", "1")).isZero();
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-        while (anySleeps() && System.nanoTime() < deadline) {
-            Thread.sleep(20); // what was killed takes a moment to go
-        }
-        assertThat(anySleeps()).isFalse();
+        Await.value("the end of the nodes' children", VerdictIT::sleepers, List::isEmpty);
     }
 
-    private static boolean anySleeps() {
+    private static List<ProcessHandle> sleepers() {
         return ProcessHandle.allProcesses()
-                .anyMatch(child -> child.info().commandLine().orElse("").endsWith("sleep 1234"));
+                .filter(child -> child.info().commandLine().orElse("").endsWith("sleep 1234")).toList();
     }
 }

@@ -15,6 +15,7 @@ import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.web.WebServer;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
+import gcounter.testkit.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -90,11 +91,8 @@ class LoadIT {
             Future<Integer> exit = other.submit(() -> Main.commandLine(directory).setOut(new PrintWriter(out))
                     .setErr(new PrintWriter(new StringWriter())).execute("load", "--connect",
                             "n0=" + daemons.address("n0"), "--time-limit", "3", "--recovery-time", "0.5"));
-            String page = get(web);
-            while (!page.contains("op/s  p50") && !exit.isDone()) {
-                Thread.sleep(50);
-                page = get(web);
-            }
+            String page = Await.value("live figures", () -> get(web),
+                    seen -> seen.contains("op/s  p50") || exit.isDone());
             assertThat(page).contains("class=\"card\"").contains("counterd n0=" + daemons.address("n0"));
             assertThat(exit.get()).as(out::toString).isZero();
             assertThat(get(web)).doesNotContain("class=\"card\"").contains("<td class=\"state\">valid</td>");
@@ -121,9 +119,7 @@ class LoadIT {
                     () -> load(Map.of("n0", wire.address()), null, 2, 3, true).run());
             for (int i = 0; i < 3; i++) {
                 wire.cutAt("\"add\"");
-                while (!wire.isCut() && !finding.isDone()) {
-                    Thread.sleep(10);
-                }
+                Await.until("an add on the wire", () -> wire.isCut() || finding.isDone(), () -> told);
                 wire.heal();
             }
             LoadResults results = finding.get();
@@ -154,9 +150,7 @@ class LoadIT {
     private void assertNoWay(LoadRun load, String why) throws Exception {
         told.clear();
         Future<LoadResults> finding = other.submit(load::run);
-        while (told.isEmpty() && !finding.isDone()) {
-            Thread.sleep(10);
-        }
+        Await.until("a reason", () -> !told.isEmpty() || finding.isDone(), () -> told);
         assertThat(told).singleElement().asString().startsWith("Waiting for n0 at ").contains(why);
         assertThat(finding).isNotDone();
     }
@@ -175,9 +169,7 @@ class LoadIT {
     void saysForWhomItWaits() throws Exception {
         try (Daemons daemons = new Daemons(1)) {
             Future<LoadResults> finding = other.submit(() -> load(daemons, 1, 2, null, 0.5).run());
-            while (told.isEmpty()) {
-                Thread.sleep(10);
-            }
+            Await.until("a reason", () -> !told.isEmpty(), () -> told);
             daemons.start("n0");
             assertThat(finding.get().valid()).isEqualTo(Verdict.VALID);
             assertThat(told).first().asString()
@@ -191,9 +183,7 @@ class LoadIT {
         try (Daemons daemons = new Daemons(1)) {
             daemons.start("n0");
             Future<?> adding = other.submit(() -> {
-                while (told.stream().noneMatch(line -> line.startsWith("The counter stands"))) {
-                    Thread.sleep(10);
-                }
+                Await.value("the load's start", told::toString, lines -> lines.contains("The counter stands"));
                 try (Talker talker = new Talker(daemons.address("n0"), "n0")) {
                     return talker.add("somebody else", 5);
                 }

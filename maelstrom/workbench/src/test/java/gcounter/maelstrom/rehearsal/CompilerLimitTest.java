@@ -2,6 +2,7 @@ package gcounter.maelstrom.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Await;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class CompilerLimitTest {
         Process process = new ProcessBuilder(java, option, "-Djava.io.tmpdir=" + temporary, "-cp",
                 System.getProperty("java.class.path"), Probe.class.getName()).start();
         List<String> lines = process.inputReader().lines().toList();
-        assertThat(process.waitFor()).isZero();
+        assertThat(Await.exit(process)).isZero();
         assertThat(temporary).isEmptyDirectory();
         return lines;
     }

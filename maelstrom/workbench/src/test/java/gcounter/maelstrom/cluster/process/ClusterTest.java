@@ -2,6 +2,7 @@ package gcounter.maelstrom.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,11 +54,10 @@ class ClusterTest {
 
     /** Waits for an event of this kind. */
     private void await(Class<? extends NodeEvent> kind) {
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-        while (events.stream().noneMatch(kind::isInstance) && System.nanoTime() < deadline) {
-            inbox.await(TimeUnit.MILLISECONDS.toNanos(100));
+        Await.until("a " + kind.getSimpleName(), () -> {
             inbox.drain(events::add);
-        }
+            return events.stream().anyMatch(kind::isInstance);
+        }, () -> events);
         assertThat(events).filteredOn(kind::isInstance).hasSize(1);
         events.removeIf(kind::isInstance);
     }

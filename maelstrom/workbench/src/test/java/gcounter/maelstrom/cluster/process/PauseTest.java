@@ -1,13 +1,11 @@
 package gcounter.maelstrom.cluster.process;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import gcounter.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,11 +39,7 @@ class PauseTest {
     /** Waits until exactly these processes are stopped. */
     private void expectStopped(int... places) throws Exception {
         List<Long> expected = pids(places);
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-        while (!stopped().equals(expected) && System.nanoTime() < deadline) {
-            Thread.sleep(5);
-        }
-        assertThat(stopped()).isEqualTo(expected);
+        Await.value("these stopped processes: " + expected, this::stopped, expected::equals);
     }
 
     private List<Long> stopped() throws IOException {
@@ -72,7 +66,7 @@ class PauseTest {
 
     @Test
     void ignoresProcessesThatHaveExited() throws Exception {
-        sleepers.get(1).destroyForcibly().waitFor();
+        Await.exit(sleepers.get(1).destroyForcibly());
         List<Long> pids = pids(1, 0);
         sleepers.set(1, new ProcessBuilder("sleep", "600").start());
         Pause pause = new Pause(pids);

@@ -3,6 +3,7 @@ package gcounter.maelstrom.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import gcounter.testkit.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
@@ -11,9 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class StdinWriterTest {
     @Test
     void everythingArrivesInOrderAndTheStreamIsClosed() throws Exception {
@@ -26,10 +25,10 @@ class StdinWriterTest {
                 writer.current().number(i).text("\n");
                 writer.flush();
             }
-            while (writer.current().length() > 0) {
+            Await.value("an empty buffer", () -> {
                 writer.flush();
-                Thread.yield();
-            }
+                return writer.current().length();
+            }, length -> length == 0);
             writer.close();
         });
         feeder.start();
@@ -39,8 +38,8 @@ class StdinWriterTest {
             expected.append(i).append('\n');
         }
         assertThat(read).isEqualTo(expected.toString());
-        thread.join();
-        feeder.join();
+        Await.end(thread);
+        Await.end(feeder);
     }
 
     @Test
@@ -58,7 +57,7 @@ class StdinWriterTest {
         thread.start();
         writer.current().text("x");
         writer.flush();
-        stuck.await();
+        assertThat(stuck.await(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS)).as("a blocked write").isTrue();
         for (int i = 0; i < 100_000; i++) {
             writer.current().text("0123456789");
             writer.flush();
@@ -66,7 +65,7 @@ class StdinWriterTest {
         assertThat(writer.current().length()).isGreaterThan(500_000);
         writer.close();
         over.countDown();
-        thread.join();
+        Await.end(thread);
     }
 
     @Test
@@ -80,11 +79,9 @@ class StdinWriterTest {
         StdinWriter writer = new StdinWriter(broken);
         Thread thread = new Thread(writer);
         thread.start();
-        while (!hasDrained(writer)) {
-            Thread.yield();
-        }
+        Await.until("a drained writer", () -> hasDrained(writer), () -> writer.current().length() + " bytes");
         writer.close();
-        thread.join();
+        Await.end(thread);
     }
 
     private static boolean hasDrained(StdinWriter writer) {
