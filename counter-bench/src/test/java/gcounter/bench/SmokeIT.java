@@ -2,8 +2,10 @@ package gcounter.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.TestSize;
 import java.util.Collection;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -21,18 +23,26 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * add paths have to have counted right.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@ResourceLock(SmokeIT.JMH)
 public class SmokeIT {
-    /** Keeps runs in this JVM apart: JMH has one state for each benchmark, in a static field. */
+    /** Keeps the runs of the add path in this JVM apart: JMH has one state for each benchmark, in a static field. */
     public static final String JMH = "JMH";
+
+    /** With a small window, each node first gets a hundred thousand adds, one at a time. */
+    private static final String WINDOW = TestSize.of("1024", "64");
 
     @BeforeAll
     static void severalAtOnce() {
         System.setProperty("jmh.ignoreLock", "true"); // it would keep others from spoiling the figures
     }
 
+    @Test
+    @ResourceLock(JMH)
+    void theAddPathsRun() throws RunnerException {
+        everyBenchmarkRuns("addpath");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"addpath", "wholenode.Store", "wholenode.Idle", "wholenode.Node", "wholenode.OneAdd",
+    @ValueSource(strings = {"wholenode.Store", "wholenode.Idle", "wholenode.Node", "wholenode.OneAdd",
         "wholenode.Cold", "wholenode.Flood", "wholenode.Arrival", "parser"})
     void everyBenchmarkRuns(String question) throws RunnerException {
         Collection<RunResult> results = new Runner(new OptionsBuilder()
@@ -41,7 +51,7 @@ public class SmokeIT {
                 .param("mix", "mixed")
                 .param("burst", "64")
                 .param("storeMicros", "100")
-                .param("window", question.endsWith("Flood") ? "1024" : "64")
+                .param("window", question.endsWith("Flood") ? "1024" : WINDOW)
                 .param("cores", "all")
                 .param("rate", "200")
                 .param("requests", "90")

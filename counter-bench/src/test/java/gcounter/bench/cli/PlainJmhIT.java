@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
+import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plain JMH is the specification: {@code bench run} runs the same cases, with the same JVM options. */
+@Thorough
 class PlainJmhIT {
     private static final String FIXTURES = """
             package mine;
@@ -51,8 +54,8 @@ class PlainJmhIT {
                 classPath));
         command.addAll(List.of(arguments));
         Path log = directory.resolve("log");
-        int status = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(log.toFile()).start().waitFor();
+        int status = Await.exit(new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(log.toFile()).start());
         assertThat(status).as(Files.readString(log)).isZero();
     }
 

@@ -6,6 +6,8 @@ import gcounter.bench.SmokeIT;
 import gcounter.bench.jmh.results.Environment;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
+import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -73,6 +75,7 @@ class RunIT {
     }
 
     @Test
+    @Thorough
     void wholeNodesTakeTurnsInOneFork() throws Exception {
         assertThat(bench("run", "NodeBenchmark", "-p", "node=counter,mutex", "-p", "mix=mixed", "-p", "window=64", "-f",
                 "1", "-wi", "0", "-i", "2", "-r", "50ms", "--out", directory.toString(), "-p", "options=--slots 1",
@@ -120,7 +123,7 @@ class RunIT {
 
     private void git(String arguments) throws Exception {
         String command = "git -c user.name=test -c user.email=test@localhost -c commit.gpgsign=false " + arguments;
-        assertThat(new ProcessBuilder(command.split(" ")).directory(directory.toFile()).start().waitFor()).isZero();
+        assertThat(Await.exit(new ProcessBuilder(command.split(" ")).directory(directory.toFile()).start())).isZero();
     }
 
     @Test

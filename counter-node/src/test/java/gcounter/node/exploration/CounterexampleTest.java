@@ -6,14 +6,16 @@ import gcounter.node.MutatedNode;
 import gcounter.node.Mutation;
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.FlusherSettings;
+import gcounter.testkit.TestSize;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Removes each safeguard from the source, and finds the shortest schedule that then breaks a promise. Adds with keys
@@ -26,13 +28,18 @@ class CounterexampleTest {
     @TempDir
     private Path directory;
 
+    private static List<Mutation> safeguards() {
+        EnumSet<Mutation> leftOut = EnumSet.of(Mutation.SURVEY_SKIPS_ITS_KEYED_SLOT, Mutation.KEYS_ARE_NOT_COMPARED,
+                Mutation.KEYS_IN_A_SECOND_OPERATION, Mutation.NO_FENCE, Mutation.REPEATS_ACKNOWLEDGED_BEFORE_THE_FENCE,
+                Mutation.REPEATS_ACKNOWLEDGED_UNSEEN, Mutation.DOUBT_WITH_KEYS, Mutation.VALUES_RECUR,
+                Mutation.NEW_NAME_SKIPS_THE_SLOTS, Mutation.DEPARTED_NODES_DO_NOT_COUNT, Mutation.COMMITS_BESIDE_KEYS,
+                Mutation.SLOTS_USED_BESIDE_EARLIER_VERSIONS, Mutation.LAST_TURN_LEAVES_REQUESTS,
+                Mutation.CLOCK_STANDS_STILL_IN_A_TURN, Mutation.READS_COUNT_AS_WAITING_ADDS);
+        return TestSize.sample(3, List.copyOf(EnumSet.complementOf(leftOut)));
+    }
+
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE,
-            names = {"SURVEY_SKIPS_ITS_KEYED_SLOT", "KEYS_ARE_NOT_COMPARED", "KEYS_IN_A_SECOND_OPERATION", "NO_FENCE",
-            "REPEATS_ACKNOWLEDGED_BEFORE_THE_FENCE", "REPEATS_ACKNOWLEDGED_UNSEEN",
-            "DOUBT_WITH_KEYS", "VALUES_RECUR", "NEW_NAME_SKIPS_THE_SLOTS", "DEPARTED_NODES_DO_NOT_COUNT",
-            "COMMITS_BESIDE_KEYS", "SLOTS_USED_BESIDE_EARLIER_VERSIONS", "LAST_TURN_LEAVES_REQUESTS",
-            "CLOCK_STANDS_STILL_IN_A_TURN", "READS_COUNT_AS_WAITING_ADDS"})
+    @MethodSource("safeguards")
     void findsAScheduleThatNeeds(Mutation safeguard) throws Exception {
         MutatedNode node = safeguard.in(directory);
         try (URLClassLoader loader = (bounds(safeguard).slots() > 1 ? node.eager() : node).load()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.MutatedNode;
 import gcounter.node.NodeRig;
+import gcounter.testkit.TestSize;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Visits all states that two nodes can reach within the bounds, and checks the promises in each. It prints how many
- * there were. The ordinary bounds fit into a build; the large ones take some minutes:
+ * there were. A thorough build has the ordinary bounds, and a quick one
+ * smaller ones; the large ones take some minutes:
  *
  * <pre>mvn -pl counter-node test -Dtest=ExplorationTest -Dexploration=large -DargLine=-Xmx4g</pre>
  */
@@ -25,6 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ExplorationTest {
     private static final boolean LARGE = System.getProperty("exploration", "").equals("large");
     private static final long MOST_STATES = 40_000_000;
+
+    private static final List<Bounds> SMALL = List.of(
+            new Bounds(NodeRig.DURABLE, 1, 1, 2, false, 4, 1, 0, List.of(), 0),
+            new Bounds(NodeRig.FRESH, 1, 1, 1, false, 6, 1, 0, List.of(), 0),
+            new Bounds(NodeRig.DURABLE, 1, 0, 2, true, 4, 0, 0, List.of(), 0),
+            new Bounds(NodeRig.DURABLE, 1, 0, 1, false, 3, 0, 1, List.of(4000), 1));
 
     private static final List<Bounds> ORDINARY = List.of(
             // A kill at any moment, and adds to either process.
@@ -52,6 +60,9 @@ class ExplorationTest {
             Bounds.twoSlots(NodeRig.FRESH, 2, 1, 1, false, 0, Bounds.CLAIMED),
             Bounds.twoSlots(NodeRig.DURABLE, 2, 0, 2, true, 0, Bounds.MAIN_CLAIMED));
 
+    private static final List<Bounds> SMALL_OF_TWO_SLOTS = List.of(
+            Bounds.twoSlots(NodeRig.DURABLE, 2, 0, 2, false, 0, Bounds.CLAIMED));
+
     private static final List<Bounds> MORE_OF_TWO_SLOTS = List.of(
             Bounds.twoSlots(NodeRig.DURABLE, 2, 1, 2, true, 0, Bounds.MAIN_CLAIMED));
 
@@ -60,8 +71,8 @@ class ExplorationTest {
 
     @Test
     void keepsItsPromisesUnderEverySchedule() {
-        long states = explore(LARGE ? MORE : ORDINARY);
-        assertThat(states).as("distinct states").isGreaterThan(LARGE ? 10_000_000 : 1_000_000);
+        long states = explore(LARGE ? MORE : TestSize.of(SMALL, ORDINARY));
+        assertThat(states).as("distinct states").isGreaterThan(LARGE ? 10_000_000 : TestSize.of(40_000, 1_000_000));
     }
 
     @Test
@@ -69,13 +80,14 @@ class ExplorationTest {
         try (URLClassLoader loader = new MutatedNode(directory).eager().load()) {
             Method explore = loader.loadClass(ExplorationTest.class.getName()).getDeclaredMethod("exploreTwoSlots");
             explore.setAccessible(true);
-            assertThat((long) explore.invoke(null)).as("distinct states").isGreaterThan(LARGE ? 500_000 : 100_000);
+            assertThat((long) explore.invoke(null)).as("distinct states")
+                    .isGreaterThan(LARGE ? 500_000 : TestSize.of(2_500, 100_000));
         }
     }
 
     /** Run with the classes of the eager node. */
     static long exploreTwoSlots() {
-        return explore(LARGE ? MORE_OF_TWO_SLOTS : TWO_SLOTS);
+        return explore(LARGE ? MORE_OF_TWO_SLOTS : TestSize.of(SMALL_OF_TWO_SLOTS, TWO_SLOTS));
     }
 
     private static long explore(List<Bounds> all) {

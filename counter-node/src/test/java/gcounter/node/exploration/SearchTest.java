@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gcounter.node.NodeRig;
+import gcounter.testkit.TestSize;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SearchTest {
+    private static final List<Bounds> TINY = List.of(
+            new Bounds(NodeRig.DURABLE, 1, 1, 2, false, 3, 1, 0, List.of(), 0));
     private static final List<Bounds> SMALL = List.of(
             new Bounds(NodeRig.DURABLE, 1, 1, 2, false, 5, 1, 0, List.of(), 0),
             new Bounds(NodeRig.DURABLE, 1, 1, 2, true, 3, 1, 0, List.of(), 0),
@@ -16,7 +19,7 @@ class SearchTest {
 
     @Test
     void visitsEveryStateWithFewerSteps() {
-        for (Bounds bounds : SMALL) {
+        for (Bounds bounds : TestSize.of(TINY, SMALL)) {
             Search reduced = search(bounds, true);
             Search whole = search(bounds, false);
             assertThat(reduced.states()).as("states within %s", bounds).isEqualTo(whole.states())

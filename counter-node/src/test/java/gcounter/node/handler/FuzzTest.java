@@ -8,6 +8,7 @@ import gcounter.node.NodeRig;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
 import gcounter.node.wire.LineFramer;
+import gcounter.testkit.TestSize;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,11 +22,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Mutated lines by the hundred thousand through the real handler, with valid requests between them: every valid one is
+ * Mutated lines by the thousand through the real handler, with valid requests between them: every valid one is
  * answered once, whatever stood around it, and the value is what was acknowledged. A failure names its seed.
  */
 class FuzzTest {
-    private static final int LINES = 150_000;
+    private static final int LINES = TestSize.of(10_000, 150_000);
     private static final byte[] ENCODING_MARKS = {0, '{', (byte) 0xFE, (byte) 0xFF};
     private static final long SEED = Long.getLong("fuzz.seed", 20_261);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
+import gcounter.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * seeds are fixed.
  */
 class ConvergenceTest {
+    private static final int SEEDS = TestSize.of(1, 5);
     private static final int SECONDS = 30;
     private static final int NOBODY = -1;
 
@@ -35,7 +37,7 @@ class ConvergenceTest {
     @ParameterizedTest
     @CsvSource({"3, 0.9", "5, 1.1", "20, 1.9"})
     void spreadsAnAddWithinASecond(int count, double messagesPerOperation) {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed = 1; seed <= SEEDS; seed++) {
             start(count, new Random(seed));
             messages = 0;
             long slowest = load(new Random(seed));
@@ -48,7 +50,7 @@ class ConvergenceTest {
     @ParameterizedTest
     @CsvSource({"3", "5", "20"})
     void spreadsAnAddWithinASecondWithoutTheRelay(int count) {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed = 1; seed <= SEEDS; seed++) {
             start(count, new Random(seed));
             load(new Random(seed));
             dead = 0;

@@ -7,16 +7,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.FlusherSettings;
+import gcounter.testkit.TestSize;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Whatever the store does for 20 minutes, a node holds no more than its bounds and writes nothing to stderr. It is back
+ * Whatever the store does for minutes, a node holds no more than its bounds and writes nothing to stderr. It is back
  * at work within a second. Meanwhile clients send more requests than may wait.
  */
 class OutageTest {
-    private static final int MINUTES = 20;
+    private static final int MINUTES = TestSize.of(4, 20);
     private static final double APART = 16;
     /** The part of the requests that are reads. In 4 s, more than may wait come of both kinds. */
     private static final double READS = 0.5;

@@ -3,13 +3,16 @@ package gcounter.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.Mutation;
+import gcounter.testkit.TestSize;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Removes each safeguard from the node's source, runs random schedules until one breaks a promise, and prints that
@@ -24,11 +27,15 @@ class SafeguardsTest {
     @TempDir
     private Path directory;
 
+    private static List<Mutation> safeguards() {
+        EnumSet<Mutation> leftOut = EnumSet.of(Mutation.FAILED_CAS_IS_BELIEVED, Mutation.DOUBT_IS_BELIEVED,
+                Mutation.CLAIM_BELIEVES_WHAT_IS_OLDER, Mutation.SURVEY_SKIPS_ITS_OWN_SLOT,
+                Mutation.OTHER_SLOTS_TAKEN_FROM_A_SUCCESSOR, Mutation.OTHER_SLOTS_ARE_READ_AND_NOT_FENCED);
+        return TestSize.sample(3, List.copyOf(EnumSet.complementOf(leftOut)));
+    }
+
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE,
-            names = {"FAILED_CAS_IS_BELIEVED", "DOUBT_IS_BELIEVED", "CLAIM_BELIEVES_WHAT_IS_OLDER",
-            "SURVEY_SKIPS_ITS_OWN_SLOT", "OTHER_SLOTS_TAKEN_FROM_A_SUCCESSOR",
-            "OTHER_SLOTS_ARE_READ_AND_NOT_FENCED"})
+    @MethodSource("safeguards")
     void failsWithout(Mutation safeguard) throws Exception {
         try (URLClassLoader loader = safeguard.in(directory).load()) {
             Method search = loader.loadClass(SafeguardsTest.class.getName())

@@ -3,23 +3,27 @@ package gcounter.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs hundreds of random schedules. A failure names its seed; {@code doc/testing.md} says how to repeat it. */
+/** Runs random schedules. A failure names its seed; {@code doc/testing.md} says how to repeat it. */
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@Timeout(value = 1, unit = TimeUnit.HOURS) // for long searches; on a fake clock, nothing waits
 class SimulationTest {
     static final long FIRST_SEED = Long.getLong("simulation.seed", 1);
-    static final int SCHEDULES = Integer.getInteger("simulation.count", 500);
+    static final int SCHEDULES = Integer.getInteger("simulation.count", TestSize.of(20, 500));
 
     @ParameterizedTest
     @EnumSource

@@ -7,6 +7,8 @@ import com.google.common.net.HostAndPort;
 import gcounter.services.Fixtures;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
+import gcounter.testkit.Await;
+import gcounter.testkit.TestSize;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufAllocator;
@@ -38,7 +40,7 @@ import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * As many clients as a daemon admits make it hold all the memory they can, and read nothing. The daemon has to keep
@@ -48,7 +50,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WorstClientsIT {
     private static final int CLIENTS = Integer.getInteger("worst.clients", 100);
     private static final int HEAP_MIB = Integer.getInteger("worst.heap", 64);
-    private static final int SECONDS = Integer.getInteger("worst.seconds", 2);
+    private static final int SECONDS = Integer.getInteger("worst.seconds", TestSize.of(1, 2));
     private static final String GET = "GET /openapi.json HTTP/1.1\r\nHost: a\r\n";
     private static final String READ = "\"type\":\"read\"";
     private static final int HEADERS = 1;
@@ -127,8 +129,12 @@ class WorstClientsIT {
         }
     }
 
+    private static List<Behaviour> behaviours() {
+        return TestSize.sample(2, List.of(Behaviour.values()));
+    }
+
     @ParameterizedTest
-    @EnumSource(Behaviour.class)
+    @MethodSource("behaviours")
     void theDaemonKeepsServing(Behaviour behaviour) throws Exception {
         List<String> flags = new ArrayList<>(List.of("--listen", lines.toString(), "--http", http.toString(),
                 "--health", health.toString(), "--max-clients", Integer.toString(CLIENTS + 1)));
@@ -151,7 +157,7 @@ class WorstClientsIT {
                 misbehave(behaviour, tls);
                 assertThat(good.ping()).as("while they are connected").contains("pong");
                 disconnect();
-                awaitRelease();
+                Await.until("the release of the clients' memory", this::hasReleased, daemon::log);
                 if (hasStore) {
                     assertThat(good.add("good", 1).path("type").asText()).isEqualTo("add_ok");
                     assertThat(good.read("good")).isEqualTo(1);
@@ -170,18 +176,14 @@ class WorstClientsIT {
         channels.stream().map(Channel::close).toList().forEach(ChannelFuture::awaitUninterruptibly);
     }
 
-    /** Waits until the daemon has released all that the disconnected clients held. */
-    private void awaitRelease() throws IOException, InterruptedException {
-        while (true) {
-            try {
-                if (Fixtures.metric(health, "clients") == 1 && Fixtures.metric(health, "waiting_adds") == 0
-                        && Fixtures.metric(health, "client_memory_bytes") < 25_000) {
-                    return;
-                }
-            } catch (IOException e) {
-                assertThat(daemon.isAlive()).as(daemon.log()).isTrue(); // on a busy machine, it reports a stall
-            }
-            Thread.sleep(50);
+    /** Whether the daemon has released all that the disconnected clients held. */
+    private boolean hasReleased() throws IOException {
+        try {
+            return Fixtures.metric(health, "clients") == 1 && Fixtures.metric(health, "waiting_adds") == 0
+                    && Fixtures.metric(health, "client_memory_bytes") < 25_000;
+        } catch (IOException e) {
+            assertThat(daemon.isAlive()).as(daemon.log()).isTrue(); // on a busy machine, it reports a stall
+            return false;
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.RatioVerdict;
+import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ class PropertiesTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, 30);
+        return LongStream.range(0, TestSize.of(5, 30));
     }
 
     private <T> T any(List<T> values) {

@@ -1,15 +1,17 @@
 package gcounter.daemon.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.DaemonProcess;
 import gcounter.services.Fixtures;
 import gcounter.services.etcd.EtcdMembers;
+import gcounter.testkit.Await;
 import gcounter.testkit.Release;
+import gcounter.testkit.TestSize;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,7 +21,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A daemon continues from the keys that two nodes of a release left in etcd. Each had added 4 with a key. The nodes of
@@ -45,23 +48,20 @@ class StoredKeysIT {
         }
     }
 
-    /** Asks until somebody listens and is ready. */
-    private void awaitReady(URI address, DaemonProcess daemon) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(address.resolve("/readyz")).build();
-        while (true) {
-            try {
-                if (client.send(request, BodyHandlers.discarding()).statusCode() == 200) {
-                    return;
-                }
-            } catch (ConnectException e) {
-                assertThat(daemon.isAlive()).as(daemon.log()).isTrue();
-            }
-            Thread.sleep(50);
-        }
+    private void awaitReady(HostAndPort address, DaemonProcess daemon) throws IOException, InterruptedException {
+        daemon.awaitListening(address);
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/readyz")).build();
+        Await.until("a ready daemon", () -> client.send(request, BodyHandlers.discarding()).statusCode() == 200,
+                daemon::log);
+    }
+
+    private static List<Arguments> releases() {
+        return TestSize.sample(1, List.of(arguments(Release.E64FC9B, 4008), arguments(Release.E353EC9, 4008),
+                arguments(Release.CA01803, 6008), arguments(Release.R20E1B48, 4008), arguments(Release.B89B819, 14)));
     }
 
     @ParameterizedTest
-    @CsvSource({"B89B819,14", "CA01803,6008", "R20E1B48,4008", "E353EC9,4008", "E64FC9B,4008"})
+    @MethodSource("releases")
     void countOn(Release release, long stored) throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory)) {
             restore(release, members);
@@ -71,7 +71,7 @@ class StoredKeysIT {
             daemon.start();
             try {
                 URI adds = URI.create("http://" + address + "/v1/counter/add");
-                awaitReady(adds, daemon);
+                awaitReady(address, daemon);
                 assertThat(post(adds, "{\"delta\":4,\"key\":\"invoice-n1\"}").body()).isEqualTo("{\"added\":4}");
                 assertThat(post(adds, "{\"delta\":5,\"key\":\"invoice-n0\"}").statusCode()).isEqualTo(422);
                 assertThat(post(adds, "{\"delta\":2}").body()).isEqualTo("{\"added\":2}");

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import gcounter.services.kv.Backend;
 import gcounter.services.tls.Credentials;
+import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
@@ -54,7 +56,7 @@ class EtcdKeysIT {
     }
 
     private JsonNode ask(Backend store, String openBody) throws InterruptedException {
-        return asker.ask(store, "n0", "seq-kv", openBody, 300_000);
+        return asker.ask(store, "n0", "seq-kv", openBody);
     }
 
     private static void assertDone(JsonNode answer) {
@@ -106,13 +108,13 @@ class EtcdKeysIT {
             Asker second = new Asker();
             EtcdStore other = store(members, second, EtcdOptions.DEFAULT_RETENTION);
             assertDone(ask(one, create("n0", 0, "")));
-            assertDone(second.ask(other, "n1", "seq-kv", create("n1", 0, ""), 300_000));
+            assertDone(second.ask(other, "n1", "seq-kv", create("n1", 0, "")));
             int[] totals = new int[2];
             for (int i = 0; i < 100; i++) {
                 long asked = asker.submit(one, "n0", "seq-kv", cas("n0", totals[0], totals[0] + 1, "\"k" + i + "\":1"));
                 JsonNode there = second.ask(other, "n1", "seq-kv",
-                        cas("n1", totals[1], totals[1] + 1, "\"k" + i + "\":1"), 300_000);
-                JsonNode here = asker.await(one, asked, 300_000, () -> false);
+                        cas("n1", totals[1], totals[1] + 1, "\"k" + i + "\":1"));
+                JsonNode here = asker.await(one, asked, Await.DEADLINE_MILLIS, () -> false);
                 assertThat(List.of(here.path("code").asInt(), there.path("code").asInt())).as("round " + i)
                         .containsExactlyInAnyOrder(0, KNOWN);
                 totals[here.path("code").asInt() == 0 ? 0 : 1]++;
@@ -122,16 +124,14 @@ class EtcdKeysIT {
     }
 
     @Test
+    @Thorough
     void aKeyIsForgottenAfterItsTimeAndNotBefore() throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory);
                 EtcdStore store = store(members, asker, Duration.ofSeconds(2))) {
             long put = System.nanoTime();
             assertDone(ask(store, create("n0", 1, "\"k\":1")));
-            JsonNode answer;
-            do {
-                Thread.sleep(50);
-                answer = ask(store, cas("n0", 1, 2, "\"k\":1"));
-            } while (answer.path("code").asInt() == KNOWN);
+            JsonNode answer = Await.value("the key's expiry", () -> ask(store, cas("n0", 1, 2, "\"k\":1")),
+                    reply -> reply.path("code").asInt() != KNOWN);
             assertDone(answer);
             assertThat(System.nanoTime() - put).isGreaterThan(TimeUnit.SECONDS.toNanos(2));
         }
@@ -145,7 +145,7 @@ class EtcdKeysIT {
                     .setKey(ByteString.copyFromUtf8("c/keys/a")).build()).getKvs(0).getLease();
             members.ask(0, LeaseGrpc.getLeaseRevokeMethod(), LeaseRevokeRequest.newBuilder().setID(lease).build());
             String next = cas("n0", 1, 2, "\"b\":1");
-            assertThat(asker.ask(store, "n0", "seq-kv", next, 300_000,
+            assertThat(asker.ask(store, "n0", "seq-kv", next, Await.DEADLINE_MILLIS,
                     () -> !told.isEmpty())).as("not carried out").isNull();
             assertDone(ask(store, next));
             assertDone(ask(store, cas("n0", 2, 3, "\"c\":1")));

@@ -1,15 +1,19 @@
 package gcounter.services.etcd;
 
+import gcounter.testkit.TestSize;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Runs {@code -Detcd.schedules} random schedules of each simulation, from {@code -Detcd.seed} on. */
+@Timeout(value = 1, unit = TimeUnit.HOURS) // for long searches; on a fake clock, nothing waits
 class EtcdSimulationTest {
     private static final long FIRST_SEED = Long.getLong("etcd.seed", 1);
 
     @Test
     void countsEachKeyOnceAndRecoversFromEveryFault() throws IOException {
-        for (long seed = FIRST_SEED; seed < end(200); seed++) {
+        for (long seed = FIRST_SEED; seed < end(TestSize.of(15, 200)); seed++) {
             try {
                 new EtcdSimulation(seed).run();
             } catch (AssertionError | RuntimeException e) {
@@ -20,7 +24,7 @@ class EtcdSimulationTest {
 
     @Test
     void recoversWhileItsClientsGoOn() throws IOException {
-        for (long seed = FIRST_SEED; seed < end(25); seed++) {
+        for (long seed = FIRST_SEED; seed < end(TestSize.of(2, 25)); seed++) {
             RecoverySimulation simulation = new RecoverySimulation(seed);
             try {
                 simulation.run();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ class CorrectNodesTest {
     @ParameterizedTest
     @MethodSource("toleratedFaults")
     void isValid(Design design, Set<FaultKind> faults) throws IOException {
-        for (int seed = 0; seed < Seeds.times(4); seed++) {
+        for (int seed = 0; seed < Seeds.times(TestSize.of(1, 4)); seed++) {
             Setup setup = new Setup(design, Set.of(), faults, seed);
             TestResults results = new Simulation(setup).run();
             assertThat(results.valid()).as("%s: %s", setup, results.workload().reason()).isEqualTo(Verdict.VALID);

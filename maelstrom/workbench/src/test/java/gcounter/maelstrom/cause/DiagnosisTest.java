@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,15 +20,20 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node with one mistake gets its own cause, and never another one. */
 @Execution(ExecutionMode.CONCURRENT)
 class DiagnosisTest {
     private static final int FAILURES = Seeds.times(10);
 
+    private static List<Mistake> mistakes() {
+        return TestSize.sample(6, List.of(Mistake.values()));
+    }
+
     /** Some mistakes show in only one test of ten. So it tries seeds until enough tests have failed. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("mistakes")
     void aMistakeGetsItsOwnCause(Mistake mistake) throws IOException {
         List<CauseResult> causes = new ArrayList<>();
         for (int seed = 0; causes.size() < FAILURES && seed < 30 * FAILURES; seed++) {

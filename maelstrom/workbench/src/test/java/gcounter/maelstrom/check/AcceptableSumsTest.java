@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gcounter.maelstrom.check.SubsetSums.Answer;
-import java.time.Duration;
+import gcounter.testkit.Await;
+import gcounter.testkit.TestSize;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,7 @@ class AcceptableSumsTest {
             all += delta;
         }
         long total = all;
-        Assertions.assertTimeoutPreemptively(Duration.ofMinutes(5), () -> {
+        Assertions.assertTimeoutPreemptively(Await.DEADLINE, () -> {
             AcceptableSums sums = new AcceptableSums(0, uncertain);
             assertThat(sums.isExact()).isFalse();
             assertThat(sums.contains(0)).isEqualTo(Answer.YES);
@@ -95,7 +96,7 @@ class AcceptableSumsTest {
 
     @Test
     void widenedRangesStillHoldEverySum() {
-        for (int round = 0; round < 3; round++) {
+        for (int round = 0; round < TestSize.of(1, 3); round++) {
             Map<Long, Integer> uncertain = new HashMap<>();
             long some = 0;
             for (int i = 0; i < 40; i++) {

@@ -9,6 +9,7 @@ import gcounter.services.Fixtures;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
+import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(1)
 class ChaosIT {
     private static final int NODES = 3;
-    private static final int SECONDS = Integer.getInteger("chaos.seconds", 10);
+    private static final int SECONDS = Integer.getInteger("chaos.seconds", TestSize.of(4, 10));
     private static final long SEED = Long.getLong("chaos.seed", 1);
 
     @TempDir
@@ -95,9 +96,7 @@ class ChaosIT {
             }
             assertThat(load.isExact()).as(() -> summary(load)).isTrue();
             assertThat(load.results().path("stats").path("ok-count").asLong()).as(() -> summary(load)).isPositive();
-            if (Integer.getInteger("chaos.seconds") != null) {
-                System.out.println(summary(load));
-            }
+            System.out.println(summary(load));
         }
     }
 

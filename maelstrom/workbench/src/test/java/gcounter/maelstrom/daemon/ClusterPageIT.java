@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.daemon.cli.Counterd;
 import gcounter.maelstrom.cli.Main;
 import gcounter.services.Fixtures;
+import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,11 +30,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
+@Order(1)
+@Thorough
 class ClusterPageIT {
     private static final Path PAGE = Path.of("../daemon/doc/cluster.md");
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
     private static final int MACHINES = 3;
-    private static final int PATIENCE_SECONDS = 90;
+    /** How long the page's check runs, with the time that it allows for recovery. */
+    private static final Duration CHECK_TIME = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
@@ -64,7 +70,7 @@ class ClusterPageIT {
         writeLauncher("counterd", Counterd.class);
         writeLauncher("maelstrom", Main.class);
 
-        assertThat(shell(0, blocks.get(1)).waitFor()).as(this::output).isZero();
+        assertThat(Await.exit(shell(0, blocks.get(1)))).as(this::output).isZero();
         for (int machine = 0; machine < MACHINES; machine++) {
             shell(machine, start + "wait");
         }
@@ -77,7 +83,7 @@ class ClusterPageIT {
             shell(machine, startEtcd + "wait");
             await(machine, "https://$HERE:2379/health");
         }
-        assertThat(check.waitFor()).as(this::output).isZero();
+        assertThat(Await.exit(check, CHECK_TIME)).as(this::output).isZero();
     }
 
     private void writeLauncher(String name, Class<?> main) throws IOException {
@@ -119,8 +125,7 @@ class ClusterPageIT {
     private void await(int machine, String request) throws IOException, InterruptedException {
         Process curl = shell(machine, "until curl -sf --cacert ca.pem --cert client.pem --key client.key " + request
                 + "; do sleep 0.5; done");
-        assertThat(curl.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS))
-                .as(() -> "n" + machine + " answers " + request + '\n' + output()).isTrue();
+        Await.until("n" + machine + " to answer " + request, () -> !curl.isAlive(), this::output);
     }
 
     private String output() {

@@ -10,6 +10,8 @@ import gcounter.services.etcd.EtcdMembers;
 import gcounter.services.etcd.EtcdOperator;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
+import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -38,11 +40,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Three daemons and three members of etcd under load, while operators do their work on them. The sum has to be exact.
  * Etcd requires certificates, and the first operation turns on its users as well.
  * For longer than the few seconds that a build allows: {@code mvn -pl maelstrom -am verify -Dit.test=OperationsIT
- * -Dfailsafe.failIfNoSpecifiedTests=false -Doperations.seconds=300}, and {@code -Doperations.seed} for another order.
+ * -Dthorough -Dfailsafe.failIfNoSpecifiedTests=false -Doperations.seconds=300}, and {@code -Doperations.seed} for
+ * another order.
  * {@code -Doperations.released} takes the {@code maelstrom-app.jar} of another release, for upgrades and rollbacks.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Thorough
 class OperationsIT {
     private static final int NODES = 3;
     private static final int SECONDS = Integer.getInteger("operations.seconds", 15);
@@ -142,8 +146,8 @@ class OperationsIT {
             }
             int which = round.size() % NODES;
             String step = round.remove(0);
-            while (step.equals(ROLL_BACK) && slots().contains("atLeast")) {
-                Thread.sleep(50); // the last node has just been started with one slot
+            if (step.equals(ROLL_BACK)) { // the last node has just been started with one slot
+                Await.value("one slot for each node", this::slots, slots -> !slots.contains("atLeast"));
             }
             note(step + " " + places[which].name() + " while the store holds " + slots());
             places[which].daemon().stop();
@@ -202,9 +206,7 @@ class OperationsIT {
                 longest = Math.max(longest, System.nanoTime() - start);
             }
             assertThat(load.isExact()).as(() -> summary(load)).isTrue();
-            if (Integer.getInteger("operations.seconds") != null) {
-                System.out.println(summary(load));
-            }
+            System.out.println(summary(load));
         }
     }
 

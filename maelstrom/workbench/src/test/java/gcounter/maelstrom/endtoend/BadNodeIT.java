@@ -2,6 +2,7 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Thorough;
 import java.nio.file.Files;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,7 @@ class BadNodeIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void itNeverAnswersInit() {
         assertThat(workbench.run("silent")).isEqualTo(255);
         assertThat(lastLine()).matches("Node n\\d did not answer init within 10 s\\. It has printed nothing.*");

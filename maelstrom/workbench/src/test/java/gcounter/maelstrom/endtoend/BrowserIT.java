@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.lab.document.Browser;
 import gcounter.maelstrom.cli.Main;
 import gcounter.services.Fixtures;
+import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -15,12 +17,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** Tests the pages of {@code serve} in a real browser, while tests are running. */
+@Order(2)
 class BrowserIT extends WorkbenchTest {
     /** A progress line of the live file. */
     private static final String SNAPSHOT = """
@@ -71,7 +75,7 @@ class BrowserIT extends WorkbenchTest {
             browser.open("about:blank");
             browser.requests();
             server.interrupt();
-            server.join();
+            Await.end(server);
         }
     }
 
@@ -129,6 +133,7 @@ class BrowserIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void twoThatAreTickedAreCompared() throws Exception {
         assertThat(workbench.run("correct", "--time-limit", "1")).isZero();
         assertThat(workbench.run("correct", "--time-limit", "1", "--rate", "50")).isZero();
@@ -141,6 +146,7 @@ class BrowserIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void aRunningTestMovesAndTurnsIntoItsReport() throws Exception {
         Thread test = new Thread(() -> workbench.run("correct", "--time-limit", "8", "--nemesis", "partition",
                 "--nemesis-interval", "1", "--report"));
@@ -160,12 +166,13 @@ class BrowserIT extends WorkbenchTest {
                 browser.await(() -> browser.all(".chart canvas").size() == 6, "the report's curves");
             });
         } finally {
-            test.join();
+            Await.end(test);
         }
     }
 
     /** Browsers open six connections to a server. */
     @Test
+    @Thorough
     void showsRunningTestsInAnyNumberOfTabs() throws Exception {
         Path live = Files.createDirectories(directory.resolve("store/g-counter/20260101T000000.000Z"))
                 .resolve("live.jsonl");
@@ -187,11 +194,12 @@ class BrowserIT extends WorkbenchTest {
             });
         } finally {
             test.interrupt();
-            test.join();
+            Await.end(test);
         }
     }
 
     @Test
+    @Thorough
     void aTestIsStartedAnotherWaitsAndBothAreCancelled() {
         browser.open(url + "run");
         assertThat(browser.one("input[id='test--rate']").getAttribute("value")).isEqualTo("5");

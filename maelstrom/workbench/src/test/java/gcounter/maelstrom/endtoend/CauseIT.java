@@ -7,6 +7,7 @@ import gcounter.maelstrom.cause.Mistake;
 import gcounter.maelstrom.cause.ModelNode;
 import gcounter.services.flags.CommandText;
 import gcounter.testkit.Programs;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ class CauseIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void whetherMaelstromIgnoresANodeThatAnswersInitTwiceIsARace() throws IOException {
         assertThat(run(Mistake.ANSWERS_INIT_TWICE, "--checks", "maelstrom")).isEqualTo(1);
         assertThat(workbench.verdict()).contains("Maelstrom may do so too").doesNotContain("Like Maelstrom");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code maelstrom/counter} under the workbench, with latency and every fault. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -74,8 +75,12 @@ class CounterNodeIT {
         assertThat(results().path("workload").path("final-reads")).hasSize(10);
     }
 
+    private static List<String> nemeses() {
+        return TestSize.sample(1, List.of("partition,kill,pause,loss,duplicate,kv-outage", "kill"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"kill", "partition,kill,pause,loss,duplicate,kv-outage"})
+    @MethodSource("nemeses")
     void itCountsThroughFaults(String nemesis) throws Exception {
         counts("--node-count", "3", "--rate", "100", "--concurrency", "2n", "--time-limit", "4", "--latency", "2",
                 "--latency-dist", "exponential", "--nemesis", nemesis, "--nemesis-interval", "0.8", "--deltas",

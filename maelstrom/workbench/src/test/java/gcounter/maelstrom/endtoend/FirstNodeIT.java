@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
+import gcounter.testkit.TestSize;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -48,8 +50,8 @@ class FirstNodeIT {
         }
     }
 
-    private static Stream<Mistake> mistakes() {
-        return Stream.of(
+    private static List<Mistake> mistakes() {
+        return TestSize.sample(8, List.of(
                 new Mistake("doesn't flush", "pl", "$| = 1;", "", "did not answer init within 2 s\\. It has "
                         + "printed nothing.* raise --init-timeout.* flush stdout", "--init-timeout", "2"),
                 new Mistake("forgets the line feed", "js", " + '\\n'", "", "without a line feed at its end, and "
@@ -101,7 +103,7 @@ class FirstNodeIT {
                         + "-1, but the counter starts at 0 and only grows"),
                 new Mistake("counts twice", "c", "total += ", "total += 2 * ", "but the adds come to only"),
                 new Mistake("keeps its adds to itself", "js", "'\\n'", "'\\n'", "The nodes had .* s to agree "
-                        + "\\(--recovery-time", "--node-count", "2"));
+                        + "\\(--recovery-time", "--node-count", "2")));
     }
 
     @ParameterizedTest
@@ -125,8 +127,9 @@ class FirstNodeIT {
         if (mistake.program.equals("c")) {
             needs("cc");
             Path compiled = directory.resolve("counter");
-            assertThat(new ProcessBuilder("cc", "-o", compiled.toString(), program.toString()).inheritIO().start()
-                    .waitFor()).isZero();
+            ProcessBuilder compiler = new ProcessBuilder("cc", "-o", compiled.toString(), program.toString())
+                    .inheritIO();
+            assertThat(Await.exit(compiler.start())).isZero();
             return compiled;
         }
         String interpreter = source.substring(0, source.indexOf('\n')).replaceAll(".*[/ ]", "");

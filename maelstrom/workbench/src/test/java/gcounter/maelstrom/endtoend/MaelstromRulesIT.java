@@ -3,6 +3,7 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -79,6 +80,7 @@ class MaelstromRulesIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void aNodeThatPrintsALineThatIsNoMessageIsHeardNoMore() throws Exception {
         assertThat(judge("chatters", "--time-limit", "1")).isEqualTo(1);
         assertThat(workbench.verdict()).matches("Not valid: Not one (add|read) succeeded\\. Like Maelstrom, the "
@@ -89,6 +91,7 @@ class MaelstromRulesIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void aNodeThatAnswersAClientThatThereNeverWasIsHeardNoMore() throws Exception {
         assertThat(judge("answers-strangers", "--time-limit", "1", "--availability", "total")).isEqualTo(1);
         assertThat(protocolErrors("nodes-no-longer-heard")).isEqualTo(2);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import gcounter.maelstrom.check.Verdict;
+import gcounter.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ class KneeSearchTest {
     void noTestContradictsTheInterval() {
         long seed = Long.getLong("seed", System.nanoTime());
         Random random = new Random(seed);
-        for (int search = 0; search < 200; search++) {
+        for (int search = 0; search < TestSize.of(20, 200); search++) {
             tests = 0;
             tried.clear();
             String[] said = search(rate -> rate <= 200_000 + random.nextInt(50_000)).replace(",", "").split(" ");

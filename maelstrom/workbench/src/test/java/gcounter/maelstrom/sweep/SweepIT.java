@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.Await;
 import gcounter.testkit.Repository;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +50,7 @@ class SweepIT {
     void noNodeIsLeft() {
         assertThat(ProcessHandle.allProcesses()
                 .filter(process -> process.info().commandLine().orElse("").contains("-Dtraces=" + directory)))
-                .allSatisfy(node -> assertThat(node.onExit()).succeedsWithin(Duration.ofMinutes(5)));
+                .allSatisfy(node -> assertThat(node.onExit()).succeedsWithin(Await.DEADLINE));
     }
 
     private int sweep(String... flags) {
@@ -76,6 +77,7 @@ class SweepIT {
     }
 
     @Test
+    @Thorough
     void comparesAProgramWithItselfUnderOtherJvmOptions() throws Exception {
         assertThat(sweep("--name", "variants", "--rate", "100", "--java-opts", "small=-Xmx32m", "--profile", "cpu",
                 "--", "correct")).isZero();
@@ -89,6 +91,7 @@ class SweepIT {
     }
 
     @Test
+    @Thorough
     void aSearchForTheKneeTakesItsProgramsInTurn() throws Exception {
         int status = sweep("--bin", "other=" + bin, "--find-knee", "--rate", "1", "--most-p99", "0.001", "--",
                 "correct");
@@ -101,6 +104,7 @@ class SweepIT {
     }
 
     @Test
+    @Thorough
     void aWrongNodeIsSaidToBeWrong() {
         assertThat(sweep("--rate", "100", "--time-limit", "5", "--node-args", "wrong=loses")).isEqualTo(1);
         assertThat(err.toString()).contains("wrong at 100/s").contains(", not valid");

@@ -1,0 +1,18 @@
+package gcounter.testkit;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Marks a test that runs only with {@code -Dthorough}, because it has no size that could be reduced: it waits out a
+ * long timeout, or starts many JVMs. Another test has to run the same program in every build.
+ * Prefer {@link TestSize}.
+ */
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@EnabledIfSystemProperty(named = "thorough", matches = "true", disabledReason = "it runs with -Dthorough")
+public @interface Thorough {
+}
