@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
 import gcounter.testkit.Repository;
 import java.io.IOException;
@@ -68,7 +69,7 @@ class ClassDataArchiveIT {
                 if [ -e '%s' ]; then
                     for argument; do
                         case $argument in
-                            -XX:DumpLoadedClassList=*) exit ;;
+                            -XX:DumpLoadedClassList=*) echo none >"${argument#*=}"; exit "${STATUS:-0}" ;;
                             -XX:SharedClassListFile=*) made=yes ;;
                             -XX:SharedArchiveFile=*) [ "${made:-}" ] && echo none >"${argument#*=}" && exit ;;
                         esac
@@ -97,7 +98,7 @@ class ClassDataArchiveIT {
         assertThat(archives).isDirectoryNotContaining("glob:**/new");
         Process late = new ProcessBuilder(home.resolve(FILES.get(4)).toString(), jdk.toString(),
                 home.resolve(FILES.get(1)).toString(), archives.toString(), "gcounter.node.CounterNode").start();
-        assertThat(late.waitFor()).as("one that begins when another has just made it").isZero();
+        assertThat(Await.exit(late)).as("one that begins when another has just made it").isZero();
         awaitArchives(1);
         run();
         assertThat(usesArchive()).isTrue();
@@ -131,6 +132,15 @@ class ClassDataArchiveIT {
         environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
         run();
         assertThat(usesArchive()).isTrue();
+    }
+
+    /** On a busy machine, the node that lists the classes can stand still until its requests expire. */
+    @Test
+    void isMadeAlthoughTheTrainingLeftRequestsUnanswered() throws Exception {
+        Files.createFile(pretence);
+        environment.put("STATUS", "1");
+        run();
+        awaitArchives(1);
     }
 
     @Test
@@ -174,7 +184,7 @@ class ClassDataArchiveIT {
         node.getOutputStream().close();
         List<String> lines = new String(node.getInputStream().readAllBytes(), UTF_8).lines().toList();
         assertThat(new String(node.getErrorStream().readAllBytes(), UTF_8)).isEmpty();
-        assertThat(node.waitFor()).isZero();
+        assertThat(Await.exit(node)).isZero();
         assertThat(lines.get(0)).contains("init_ok");
         for (String line : lines) {
             assertThat(new ObjectMapper().readTree(line).path("body").path("type").isTextual()).as(line).isTrue();
@@ -188,9 +198,9 @@ class ClassDataArchiveIT {
 
     /** Waits for exactly this number of archives, and checks that the last one is installed. */
     private void awaitArchives(int count) throws Exception {
-        while (dumps() < count || Files.exists(archives.resolve("new"))) {
-            Thread.sleep(20);
-        }
+        Await.until("archive " + count, () -> dumps() >= count && !Files.exists(archives.resolve("new")),
+                () -> "the lock is " + (Files.exists(archives.resolve("new")) ? "taken" : "free")
+                        + " after these calls of java:\n" + Files.readString(calls));
         assertThat(dumps()).isEqualTo(count);
         assertThat(archives.resolve("classes.jsa")).isNotEmptyFile();
         assertThat(Files.getLastModifiedTime(archives.resolve("modules")))
