@@ -10,6 +10,8 @@ import gcounter.services.etcd.EtcdOptions;
 import gcounter.services.etcd.EtcdStore;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
+import gcounter.testkit.Await;
+import gcounter.testkit.TestSize;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.ssl.JdkSslContext;
@@ -42,10 +44,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A daemon on loopback, and clients that speak HTTP to it, well and badly. */
+@Execution(ExecutionMode.CONCURRENT)
 class HttpIT {
     private static final Queue<String> LEAKS = new ConcurrentLinkedQueue<>();
 
@@ -158,7 +163,7 @@ class HttpIT {
         Credentials stranger = new TestAuthority(other).issue("me");
         SSLContext tls = context(new Credentials(withTls().authority(), stranger.certificate(), stranger.key()));
         try (Socket socket = tls.getSocketFactory().createSocket(address().getHost(), address().getPort())) {
-            socket.setSoTimeout(300_000);
+            socket.setSoTimeout(Await.DEADLINE_MILLIS);
             assertThatThrownBy(() -> {
                 socket.getOutputStream().write(StillServer.get("/v1/counter").getBytes(StandardCharsets.US_ASCII));
                 throw new IOException("there came " + socket.getInputStream().read());
@@ -190,11 +195,15 @@ class HttpIT {
         assertThat(answer).startsWith("HTTP/1.1 413").contains("a body may have 4096 bytes");
     }
 
+    /**
+     * The body is several times HTTP/2's window of 64 KiB, so the client is still sending when the response comes. It
+     * must not be much larger: the daemon resets the stream after 5 s, and JDK 17's client then never returns.
+     */
     @Test
     void theJdksClientSeesThe413OfALargeBodyInVersionTwo() throws Exception {
         HttpClient client = client(Version.HTTP_2);
         HttpResponse<String> refusal = client.send(HttpRequest.newBuilder(uri("/v1/counter/add"))
-                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[3_000_000])).build(), BodyHandlers.ofString());
+                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[300_000])).build(), BodyHandlers.ofString());
         assertThat(refusal.statusCode()).isEqualTo(413);
         assertThat(refusal.body()).contains("a body may have 4096 bytes");
         assertThat(get(client, "/v1/counter")).isEqualTo("{\"value\":0}");
@@ -224,7 +233,8 @@ class HttpIT {
         long seed = Long.getLong("garbage.seed", System.nanoTime());
         Random random = new Random(seed);
         HttpClient client = HttpClient.newBuilder().version(Version.HTTP_1_1).build();
-        for (int i = 1; i <= 1000; i++) {
+        int requests = TestSize.of(200, 1000);
+        for (int i = 1; i <= requests; i++) {
             try {
                 talk(garbage(random), true);
             } catch (SocketException e) {
@@ -235,7 +245,8 @@ class HttpIT {
                         .as("-Dgarbage.seed=" + seed).isEqualTo("{\"added\":1}");
             }
         }
-        assertThat(get(client, "/v1/counter")).as("-Dgarbage.seed=" + seed).isEqualTo("{\"value\":100}");
+        assertThat(get(client, "/v1/counter")).as("-Dgarbage.seed=" + seed)
+                .isEqualTo("{\"value\":" + requests / 10 + "}");
     }
 
     /** Damaged requests, none of which is an add. */
@@ -265,9 +276,7 @@ class HttpIT {
     void answersMonitorsWithoutACertificateAndNothingElse() throws Exception {
         withTls();
         HttpClient monitor = HttpClient.newHttpClient();
-        while (status(monitor, "/readyz") != 200) {
-            Thread.sleep(10);
-        }
+        Await.value("a ready daemon", () -> status(monitor, "/readyz"), status -> status == 200);
         assertThat(status(monitor, "/healthz")).isEqualTo(200);
         assertThat(status(monitor, "/metrics")).isEqualTo(200);
         for (String page : List.of("/v1/counter", "/v1/cluster", "/v1/counter/add", "/openapi.json", "/")) {
@@ -289,13 +298,13 @@ class HttpIT {
     }
 
     private HttpRequest add(long delta, String key) {
-        return HttpRequest.newBuilder(uri("/v1/counter/add")).timeout(Duration.ofMinutes(5))
+        return HttpRequest.newBuilder(uri("/v1/counter/add")).timeout(Await.DEADLINE)
                 .header("Content-Type", "application/json").header("Idempotency-Key", key)
                 .POST(HttpRequest.BodyPublishers.ofString("{\"delta\":" + delta + "}")).build();
     }
 
     private String get(HttpClient client, String path) throws IOException, InterruptedException {
-        return client.send(HttpRequest.newBuilder(uri(path)).timeout(Duration.ofMinutes(5)).build(),
+        return client.send(HttpRequest.newBuilder(uri(path)).timeout(Await.DEADLINE).build(),
                 BodyHandlers.ofString()).body();
     }
 
@@ -303,7 +312,7 @@ class HttpIT {
     private String talk(String text, boolean andNoMore) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address().getHost(), address().getPort()));
-            socket.setSoTimeout(300_000);
+            socket.setSoTimeout(Await.DEADLINE_MILLIS);
             Fixtures.beside(() -> {
                 socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
                 if (andNoMore) {
