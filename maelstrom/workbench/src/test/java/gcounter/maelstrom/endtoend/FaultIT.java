@@ -3,6 +3,7 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.testkit.Thorough;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,9 +54,10 @@ class FaultIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void aNodeThatDoesNotAnswerInitWhenRestartedHasCrashed() {
-        assertThat(workbench.run("silent-again", "--nemesis", "kill", "--nemesis-interval", "0.4", "--time-limit",
-                "1")).isEqualTo(1);
+        assertThat(workbench.runOnce("silent-again", "--nemesis", "kill", "--nemesis-interval", "0.4", "--time-limit",
+                "30")).isEqualTo(1);
         assertThat(workbench.verdict()).startsWith("Not valid:").contains("did not answer init within 10 s");
     }
 
@@ -77,6 +79,7 @@ class FaultIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void aReplyThatIsLateBecauseOfAPauseIsExcused() throws Exception {
         // With this seed both nodes are paused after 0.7 s, for 9.6 s. Clients give up after 5 s: a slow machine may
         // take seconds to stop the nodes.

@@ -3,6 +3,7 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
 import java.io.File;
 import java.io.IOException;
@@ -74,7 +75,7 @@ class LauncherIT {
         for (Path launcher : new Path[] {root.resolve("maelstrom/maelstrom"), relative, second}) {
             Process process = launch(directory, launcher, "--version").start();
             assertThat(output(process)).startsWith("maelstrom ").hasLineCount(1);
-            assertThat(process.waitFor()).isZero();
+            assertThat(Await.exit(process)).isZero();
         }
     }
 
@@ -90,7 +91,7 @@ class LauncherIT {
         builder.environment().put(variable, "-Xlog:disable -version");
         Process process = builder.start();
         assertThat(output(process)).contains(System.getProperty("java.version"));
-        assertThat(process.waitFor()).isZero();
+        assertThat(Await.exit(process)).isZero();
     }
 
     @Test
@@ -101,17 +102,17 @@ class LauncherIT {
         builder.environment().put("PATH", tools());
         Process process = builder.start();
         assertThat(output(process)).contains("not built yet, and no mvn found").hasLineCount(1);
-        assertThat(process.waitFor()).isEqualTo(255);
+        assertThat(Await.exit(process)).isEqualTo(255);
 
         builder.environment().remove("JAVA_HOME");
         process = builder.start();
         assertThat(output(process)).contains("no java found").hasLineCount(1);
-        assertThat(process.waitFor()).isEqualTo(255);
+        assertThat(Await.exit(process)).isEqualTo(255);
 
         builder.environment().put("JAVA_HOME", "/no/java");
         process = builder.start();
         assertThat(output(process)).contains("JAVA_HOME is /no/java").hasLineCount(1);
-        assertThat(process.waitFor()).isEqualTo(255);
+        assertThat(Await.exit(process)).isEqualTo(255);
     }
 
     @Test
@@ -131,7 +132,7 @@ class LauncherIT {
         }
         for (Process process : launches) {
             assertThat(output(process)).contains("maelstrom 1");
-            assertThat(process.waitFor()).isZero();
+            assertThat(Await.exit(process)).isZero();
         }
         assertThat(directory.resolve("builds")).content().isEqualTo("once\n");
     }
@@ -159,17 +160,15 @@ class LauncherIT {
         Process process = launch(directory, checkout().resolve("maelstrom/maelstrom"), "test", "--bin",
                 workbench.bin.toString(),
                 "--node-count", "2", "--rate", "0", "--time-limit", "60", "--", "stubborn").start();
-        while (workbench.left().size() < 2) {
-            assertThat(process.isAlive()).isTrue();
-            Thread.sleep(50);
-        }
+        Await.value("two nodes", workbench::left, nodes -> nodes.size() >= 2 || !process.isAlive());
+        assertThat(process.isAlive()).isTrue();
         Thread.sleep(500);
-        new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start().waitFor();
+        Await.exit(new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start());
         String output = output(process);
-        assertThat(process.waitFor()).isEqualTo(status);
+        assertThat(Await.exit(process)).isEqualTo(status);
         assertThat(output).contains("Interrupted: there are no results.").doesNotContain("ended with", "\tat ");
         assertThat(directory.resolve("store/latest")).doesNotExist();
-        awaitEnd(workbench);
+        workbench.awaitNoneLeft();
     }
 
     /** A shell without job control makes its background jobs ignore SIGINT, and they can't undo that. */
@@ -188,21 +187,11 @@ class LauncherIT {
         Process process = launch(directory, checkout().resolve("maelstrom/maelstrom"), "test", "--bin",
                 workbench.bin.toString(), "--node-count", "3", "--nemesis", "pause", "--nemesis-interval", "3",
                 "--", "correct").start();
-        boolean stopped = false;
-        while (!stopped && process.isAlive()) {
-            Thread.sleep(10);
-            stopped = workbench.left().stream().anyMatch(LauncherIT::isStopped);
-        }
-        process.destroyForcibly().waitFor();
+        boolean stopped = Await.value("a stopped node", () -> workbench.left().stream().anyMatch(LauncherIT::isStopped),
+                found -> found || !process.isAlive());
+        Await.exit(process.destroyForcibly());
         assertThat(stopped).as("a node was stopped when the workbench was killed").isTrue();
-        awaitEnd(workbench);
-    }
-
-    /** Waits until no node is left. One that was killed stays listed for a moment. */
-    private static void awaitEnd(Workbench workbench) throws InterruptedException {
-        while (!workbench.left().isEmpty()) {
-            Thread.sleep(10);
-        }
+        workbench.awaitNoneLeft();
     }
 
     private static boolean isStopped(ProcessHandle process) {
@@ -223,7 +212,7 @@ class LauncherIT {
                 "correct")
                 .redirectErrorStream(false).redirectError(errors.toFile()).start();
         String output = output(process);
-        assertThat(process.waitFor()).isZero();
+        assertThat(Await.exit(process)).isZero();
         assertThat(output).startsWith("Valid:").doesNotContainIgnoringCase("warning");
         // Where a test takes long, a line shows how far it is.
         assertThat(Files.readAllLines(errors)).allMatch(line -> line.matches(" *[0-9]+/1 s .*"));

@@ -3,7 +3,6 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -12,7 +11,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests each check with a node that violates it and still ends with the right sum. */
 @Execution(ExecutionMode.CONCURRENT)
-@Order(3)
 class ViolationIT extends WorkbenchTest {
     @ParameterizedTest
     @CsvSource({
@@ -24,7 +22,7 @@ class ViolationIT extends WorkbenchTest {
         "answers-strangers, unknown-replies, had sent no such request",
     })
     void itIsFound(String mode, String check, String words) throws Exception {
-        assertThat(workbench.run(mode)).isEqualTo(1);
+        assertThat(workbench.run(mode)).as(workbench.out::toString).isEqualTo(1);
         assertThat(workbench.verdict()).startsWith("Not valid:");
         JsonNode workload = workbench.results().path("workload");
         JsonNode finding = workload.path(check);

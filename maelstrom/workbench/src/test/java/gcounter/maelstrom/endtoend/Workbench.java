@@ -3,6 +3,7 @@ package gcounter.maelstrom.endtoend;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
+import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 final class Workbench {
     private static final int CANT_TELL = 2;
     private static final int FEW = 20;
+    /** The first few operations of this seed have seven adds above 0, so one node gets the third, and misbehaves. */
+    private static final String SEED = "1";
 
     final StringWriter out = new StringWriter();
     final StringWriter err = new StringWriter();
@@ -85,7 +88,7 @@ final class Workbench {
     int runOnce(String mode, String... flags) {
         forgetNodes();
         List<String> args = new ArrayList<>(List.of("test", "--bin", bin.toString(), "--node-count", "2",
-                "--rate", "100", "--time-limit", "2", "--recovery-time", "1", "--no-report"));
+                "--rate", "100", "--time-limit", "2", "--recovery-time", "1", "--no-report", "--seed", SEED));
         args.addAll(List.of(flags));
         args.addAll(List.of("--", mode));
         return execute(args.toArray(String[]::new));
@@ -114,6 +117,11 @@ final class Workbench {
     /** The processes that carry the token, dead ones not counted. */
     List<ProcessHandle> left() {
         return left(token);
+    }
+
+    /** Waits until no node is left. One that was killed stays listed for a moment. */
+    void awaitNoneLeft() {
+        Await.value("the end of all nodes", this::left, List::isEmpty);
     }
 
     static List<ProcessHandle> left(String token) {

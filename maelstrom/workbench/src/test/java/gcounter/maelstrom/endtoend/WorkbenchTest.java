@@ -1,9 +1,6 @@
 package gcounter.maelstrom.endtoend;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,13 +17,8 @@ abstract class WorkbenchTest {
         workbench = new Workbench(directory);
     }
 
-    /** A process that was killed stays listed for a moment, and for longer on a busy machine. */
     @AfterEach
-    void nobodyIsLeft() throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-        while (!workbench.left().isEmpty() && System.nanoTime() < deadline) {
-            Thread.sleep(20);
-        }
-        assertThat(workbench.left()).isEmpty();
+    void nobodyIsLeft() {
+        workbench.awaitNoneLeft();
     }
 }
