@@ -69,7 +69,7 @@ class ClassDataArchiveIT {
                 if [ -e '%s' ]; then
                     for argument; do
                         case $argument in
-                            -XX:DumpLoadedClassList=*) echo none >"${argument#*=}"; exit "${STATUS:-0}" ;;
+                            -XX:DumpLoadedClassList=*) eval "${TRAINING:-}"; exit ;;
                             -XX:SharedClassListFile=*) made=yes ;;
                             -XX:SharedArchiveFile=*) [ "${made:-}" ] && echo none >"${argument#*=}" && exit ;;
                         esac
@@ -138,9 +138,19 @@ class ClassDataArchiveIT {
     @Test
     void isMadeAlthoughTheTrainingLeftRequestsUnanswered() throws Exception {
         Files.createFile(pretence);
-        environment.put("STATUS", "1");
+        environment.put("TRAINING", "head -n 5 >/dev/null; echo '{\"in_reply_to\":4}'; exit 1");
         run();
         awaitArchives(1);
+    }
+
+    @Test
+    void isNotMadeFromATrainingThatCrashed() throws Exception {
+        Files.createFile(pretence);
+        environment.put("TRAINING", "exit 1");
+        environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
+        run();
+        assertThat(calls).content().contains("DumpLoadedClassList");
+        assertThat(dumps()).isZero();
     }
 
     @Test
