@@ -130,7 +130,8 @@ class WorstClientsIT {
     }
 
     private static List<Behaviour> behaviours() {
-        return TestSize.sample(2, List.of(Behaviour.values()));
+        return TestSize.of(List.of(Behaviour.LINES_UNREAD_REPLIES, Behaviour.HTTP1_PIPELINED),
+                List.of(Behaviour.values()));
     }
 
     @ParameterizedTest
@@ -197,7 +198,7 @@ class WorstClientsIT {
                     .connect(address.getHost(), address.getPort()).sync().channel();
             if (handshake != null) {
                 channel.pipeline().addFirst(handshake);
-                handshake.handshakeFuture().await();
+                assertThat(handshake.handshakeFuture().await(Await.DEADLINE_MILLIS)).as("handshake %d", i).isTrue();
             }
             channels.add(channel);
             write(channel, behaviour.piece(i, 0));

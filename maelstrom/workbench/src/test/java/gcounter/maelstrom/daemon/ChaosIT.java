@@ -9,7 +9,6 @@ import gcounter.services.Fixtures;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
-import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -36,7 +35,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(1)
 class ChaosIT {
     private static final int NODES = 3;
-    private static final int SECONDS = Integer.getInteger("chaos.seconds", TestSize.of(4, 10));
+    private static final int SECONDS = Integer.getInteger("chaos.seconds", 10);
     private static final long SEED = Long.getLong("chaos.seed", 1);
 
     @TempDir
@@ -116,7 +115,7 @@ class ChaosIT {
         return arguments;
     }
 
-    /** Each kind in turn, so that a short run has them all. */
+    /** Each kind in turn. The last kinds need more than the usual seconds if a daemon starts slowly. */
     private void harm(int round, EtcdMembers members) throws Exception {
         int victim = random.nextInt(NODES);
         switch (round % 7) {
