@@ -2,12 +2,14 @@ package gcounter.services.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +40,7 @@ class KeyLeasesTest {
     }
 
     private void arrive() throws InterruptedException {
-        arrived.acquire();
+        assertThat(arrived.tryAcquire(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS)).as("an answer").isTrue();
         client.drain();
     }
 

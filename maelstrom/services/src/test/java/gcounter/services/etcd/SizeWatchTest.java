@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.UnknownFieldSet;
 import gcounter.services.tls.Credentials;
+import gcounter.testkit.Await;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Status;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +50,7 @@ class SizeWatchTest {
         now += Duration.ofMinutes(1).toNanos();
         watch.look();
         for (int i = 0; i < replies; i++) {
-            arrived.acquire();
+            assertThat(arrived.tryAcquire(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS)).as("an answer").isTrue();
             client.drain();
         }
     }

@@ -52,7 +52,7 @@ class ClusterPageIT {
         for (Process shell : shells) {
             List<ProcessHandle> children = shell.descendants().toList();
             children.forEach(ProcessHandle::destroyForcibly);
-            children.forEach(child -> child.onExit().join());
+            children.forEach(child -> assertThat(child.onExit()).succeedsWithin(Await.DEADLINE));
             shell.destroyForcibly();
         }
     }
@@ -111,7 +111,7 @@ class ClusterPageIT {
         ProcessHandle etcd = machine.children().filter(child -> child.info().command().orElse("").endsWith("etcd"))
                 .findFirst().orElseThrow();
         etcd.destroyForcibly();
-        etcd.onExit().join();
+        assertThat(etcd.onExit()).succeedsWithin(Await.DEADLINE);
     }
 
     /** Waits until each node has committed an add. It adds 0, so that the check's sum stays exact. */

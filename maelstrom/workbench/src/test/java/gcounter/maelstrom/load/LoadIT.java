@@ -169,7 +169,7 @@ class LoadIT {
     void saysForWhomItWaits() throws Exception {
         try (Daemons daemons = new Daemons(1)) {
             Future<LoadResults> finding = other.submit(() -> load(daemons, 1, 2, null, 0.5).run());
-            Await.until("a reason", () -> !told.isEmpty(), () -> told);
+            Await.until("a reason", () -> !told.isEmpty(), () -> finding);
             daemons.start("n0");
             assertThat(finding.get().valid()).isEqualTo(Verdict.VALID);
             assertThat(told).first().asString()
