@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Visits all states that two nodes can reach within the bounds, and checks the promises in each. It prints how many
- * there were. A thorough build has the ordinary bounds, and a quick one
- * smaller ones; the large ones take some minutes:
+ * there were. A thorough build has the ordinary bounds, and a quick one smaller ones. The large ones take some
+ * minutes:
  *
  * <pre>mvn -pl counter-node test -Dtest=ExplorationTest -Dexploration=large -DargLine=-Xmx4g</pre>
  */

@@ -57,7 +57,7 @@ final class LastFault {
     }
 
     private static Optional<Downtime> faultBefore(Trace trace, Step crash) {
-        return trace.lastInterruption(crash.who(), crash.time()).filter(fault -> !isOvercome(trace, fault));
+        return trace.lastDowntime(crash.who(), crash.time()).filter(fault -> !isOvercome(trace, fault));
     }
 
     /** The id of the oldest request that the node may have been serving at a time. */
@@ -79,7 +79,7 @@ final class LastFault {
         Optional<Packet> reply = call.request().replies().stream().filter(each -> each.sent() <= call.end())
                 .findFirst();
         steps.add(reply.map(Steps::of).orElse(Steps.event(call.end(), call.client(), "gives up")));
-        Optional<Downtime> fault = trace.lastInterruption(call.node(), call.end())
+        Optional<Downtime> fault = trace.lastDowntime(call.node(), call.end())
                 .filter(each -> each.end() >= call.begin() || !isOvercome(trace, each));
         Optional<FailedRequest> request = likeliest(FailedRequest.openAmong(trace, trace.sentDuring(call), call.end()));
         String event = call.node() + (reply.isPresent() ? " failed operation " : " did not answer operation ")
@@ -107,9 +107,9 @@ final class LastFault {
                                             Optional<FailedRequest> request, List<Step> shown) {
         List<String> clauses = new ArrayList<>();
         List<Step> steps = new ArrayList<>(shown);
-        fault.ifPresent(interruption -> {
-            clauses.add(interruption.isKill() ? "it was killed" : "it was paused");
-            steps.add(Steps.of(interruption));
+        fault.ifPresent(downtime -> {
+            clauses.add(downtime.isKill() ? "it was killed" : "it was paused");
+            steps.add(Steps.of(downtime));
         });
         request.ifPresent(failed -> {
             clauses.add(failed.clause());

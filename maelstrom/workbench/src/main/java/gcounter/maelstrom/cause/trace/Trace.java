@@ -41,7 +41,7 @@ public final class Trace {
     private final List<ClientCall> calls = new ArrayList<>();
     private final ListMultimap<String, ClientCall> adds = ArrayListMultimap.create();
     private final ListMultimap<String, ClientCall> reads = ArrayListMultimap.create();
-    private final List<Downtime> interruptions = new ArrayList<>();
+    private final List<Downtime> downtimes = new ArrayList<>();
     private final Set<String> answeredTypes = new HashSet<>();
     private final boolean hasConcurrentClients;
     private long longestDelay;
@@ -58,15 +58,15 @@ public final class Trace {
         indexPackets();
         linkReplies();
         indexCalls();
-        results.faults().forEach(this::addInterruptions);
+        results.faults().forEach(this::addDowntimes);
         store = new StoreLog(packets, adds);
     }
 
-    private void addInterruptions(FaultResult fault) {
+    private void addDowntimes(FaultResult fault) {
         if (fault.fault() == FaultKind.KILL || fault.fault() == FaultKind.PAUSE) {
             long end = fault.end() == null ? Long.MAX_VALUE : micros(fault.end());
             for (String node : fault.target().nodes()) {
-                interruptions.add(new Downtime(fault.fault(), node, micros(fault.begin()), end));
+                downtimes.add(new Downtime(fault.fault(), node, micros(fault.begin()), end));
             }
         }
     }
@@ -158,21 +158,21 @@ public final class Trace {
     }
 
     public List<Downtime> kills() {
-        return interruptions.stream().filter(Downtime::isKill).toList();
+        return downtimes.stream().filter(Downtime::isKill).toList();
     }
 
     /** The last kill of a node before a time. */
     public Optional<Downtime> lastKill(String node, long time) {
-        return interruptionsBefore(node, time).filter(kill -> kill.isKill() && kill.time() < time).findFirst();
+        return downtimesBefore(node, time).filter(kill -> kill.isKill() && kill.time() < time).findFirst();
     }
 
     /** The last kill or pause of a node that had begun at a time. */
-    public Optional<Downtime> lastInterruption(String node, long time) {
-        return interruptionsBefore(node, time).findFirst();
+    public Optional<Downtime> lastDowntime(String node, long time) {
+        return downtimesBefore(node, time).findFirst();
     }
 
-    private Stream<Downtime> interruptionsBefore(String node, long time) {
-        return Lists.reverse(interruptions).stream().filter(fault -> fault.node().equals(node) && fault.time() <= time);
+    private Stream<Downtime> downtimesBefore(String node, long time) {
+        return Lists.reverse(downtimes).stream().filter(fault -> fault.node().equals(node) && fault.time() <= time);
     }
 
     /** Whether a node has more than one client. */
