@@ -218,8 +218,9 @@ class HttpIT {
             client.send(add(i - 50, "key" + i), BodyHandlers.discarding());
             get(client, i % 2 == 0 ? "/readyz" : "/nowhere");
         }
-        assertThat(Fixtures.metric(daemons.health("n0"), "client_memory_bytes")).as("the page of metrics itself")
-                .isLessThan(25_000);
+        // The client can have the last response before the daemon has released its buffers.
+        Await.value("no more memory than the page of metrics itself holds",
+                () -> Fixtures.metric(daemons.health("n0"), "client_memory_bytes"), bytes -> bytes < 25_000);
     }
 
     @Test
