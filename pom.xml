@@ -337,11 +337,11 @@
           <version>${surefire.version}</version>
           <configuration>
             <properties>
-              <!-- Unit tests have a thread for each core. End-to-end tests wait most of the time, so seven run at once.
+              <!-- Unit tests have a thread for each core. End-to-end tests wait most of the time, so eight run at once.
                    More would only make each other late. -->
               <configurationParameters>
                 junit.jupiter.execution.parallel.config.strategy=fixed
-                junit.jupiter.execution.parallel.config.fixed.parallelism=7
+                junit.jupiter.execution.parallel.config.fixed.parallelism=8
               </configurationParameters>
             </properties>
           </configuration>

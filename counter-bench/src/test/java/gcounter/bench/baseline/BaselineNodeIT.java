@@ -1,11 +1,13 @@
 package gcounter.bench.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
+import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The built baselines on the workbench: they count right, through the faults that they can stand. */
@@ -32,10 +35,16 @@ class BaselineNodeIT {
     private Path directory;
 
     /** One CAS per add does not stand doubled messages: {@link CasPerAddCounter} tells why. */
+    private static List<Arguments> baselines() {
+        return TestSize.sample(1, List.of(
+                arguments("mutex-node", "3", "partition,kill,loss,duplicate"),
+                arguments("locked-node", "3", "partition,kill,loss,duplicate"),
+                arguments("cas-per-add-node", "3", "partition,kill,loss"),
+                arguments("commit-node", "1", "pause")));
+    }
+
     @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {
-        "locked-node;3;partition,kill,loss,duplicate", "mutex-node;3;partition,kill,loss,duplicate",
-        "cas-per-add-node;3;partition,kill,loss", "commit-node;1;pause"})
+    @MethodSource("baselines")
     void countsThroughFaults(String node, String n, String faults) throws Exception {
         List<String> command = new ArrayList<>(List.of(java(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                 "-jar", WORKBENCH.toString()));

@@ -111,6 +111,7 @@ class RunIT {
     }
 
     @Test
+    @Thorough
     void comparesCollectorsAndPrintsTheAnswerWithItsReason() throws Exception {
         assertThat(variant("g1=-XX:+UseG1GC", "--bisect", "--profile", "cpu")).as(err::toString).isEqualTo(125);
         assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("Report: ",

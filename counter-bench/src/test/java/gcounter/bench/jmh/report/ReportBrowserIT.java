@@ -7,6 +7,7 @@ import gcounter.bench.jmh.results.Regressions;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Sample;
 import gcounter.lab.document.Browser;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** Opens each kind of report in Chromium. Skipped without Chromium, unless {@code CHROMIUM_REQUIRED} is set. */
+@Thorough
 class ReportBrowserIT {
     private static final List<String> PAGES = List.of("full/report.html", "experiment/report.html", "comparison.html");
 

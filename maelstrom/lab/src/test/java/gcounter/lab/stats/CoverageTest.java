@@ -2,6 +2,7 @@ package gcounter.lab.stats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Thorough;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,6 +46,7 @@ class CoverageTest {
     @ParameterizedTest
     @CsvSource({"9, 1, 0.02", "9, 1.05, 0.04", "9, 1, 0.08", "50, 1, 0.04", "50, 1.05, 0.08",
         "9, 1.3, 0.1", "9, 2, 0.1", "9, 2, 0.2"})
+    @Thorough
     void holdsWhenARuleEndsTheRounds(int mostRounds, double truth, double noise) {
         for (StoppingRule rule : List.of(StoppingRule.within(Duration.ZERO), StoppingRule.forMany(Duration.ZERO))) {
             assertThat(coverage(rule, mostRounds, truth, noise)).as("%s, seed %d", rule, SEED).isGreaterThan(0.94);

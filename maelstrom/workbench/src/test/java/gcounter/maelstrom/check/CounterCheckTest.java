@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
+import gcounter.testkit.Thorough;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -114,6 +115,7 @@ class CounterCheckTest {
     }
 
     @Test
+    @Thorough
     void whatCannotBeDecidedIsUnknownAndWhatIsImpossibleIsInvalid() {
         Timeline timeline = new Timeline().add(1, Outcome.OK);
         for (int i = 0; i < 60; i++) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.TestSize;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -95,6 +96,7 @@ class CounterNodeIT {
     }
 
     @Test
+    @Thorough
     void itCountsFast() throws Exception {
         counts("--node-count", "2", "--rate", "20000", "--concurrency", "50n", "--time-limit", "2");
     }

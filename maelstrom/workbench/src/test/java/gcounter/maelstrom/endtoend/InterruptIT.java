@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,7 @@ class InterruptIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void whatWasMeasuredIsReportedAsPartial() throws Exception {
         Process process = start("--profile", "cpu", "--", "correct");
         awaitAnswers(process);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.lab.program.JvmOptions;
 import gcounter.testkit.Await;
 import gcounter.testkit.Repository;
+import gcounter.testkit.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ class JvmOptionsIT {
         "-XX:InitialRAMPercentage=1,    -Xms16m -Xmx128m",
         "-Dnote=-Xmx8m,                 ''",
     })
+    @Thorough
     void launchersAndForksDropTheSameDefaults(String option, String replaced) throws Exception {
         List<String> remaining = new ArrayList<>(DEFAULTS);
         remaining.removeAll(List.of(replaced.split(" ")));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -73,6 +74,7 @@ class LanguagesIT {
     }
 
     @Test
+    @Thorough
     void theyGetTheSameVerdictByMaelstromsRules() throws Exception {
         needs("python3");
         counts(NODES.resolve("counter.py"), "--checks", "maelstrom");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
+import gcounter.testkit.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -182,6 +183,7 @@ class LauncherIT {
 
     /** A killed workbench can't clean up. Its nodes exit because their stdin closes. */
     @Test
+    @Thorough
     void notEvenAKillLeavesAStoppedNodeBehind() throws Exception {
         Workbench workbench = new Workbench(directory);
         Process process = launch(directory, checkout().resolve("maelstrom/maelstrom"), "test", "--bin",

@@ -3,6 +3,7 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.testkit.Programs;
+import gcounter.testkit.Thorough;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -36,6 +37,7 @@ class ProfileIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void keepsAFlightRecordingOfEachNode() {
         assertThat(workbench.run("correct", "--init-timeout", "120",
                 "--java-opts=-XX:StartFlightRecording=filename=all.jfr"))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -98,6 +99,7 @@ class VerdictIT extends WorkbenchTest {
 
     /** Scripts that read Maelstrom's files and last line work with the workbench too. */
     @Test
+    @Thorough
     void leavesTheFilesOfMaelstrom() throws Exception {
         assertThat(workbench.run("correct", "--nemesis", "partition", "--nemesis-interval", "0.3")).isZero();
         assertThat(workbench.store().resolve("results.edn")).content().startsWith("{:")

@@ -16,6 +16,7 @@ import gcounter.maelstrom.web.WebServer;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
 import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -129,6 +130,7 @@ class LoadIT {
     }
 
     @Test
+    @Thorough
     void certificatesGoBothWays(@TempDir Path directory) throws Exception {
         TestAuthority authority = new TestAuthority(directory.resolve("good"));
         try (Daemons daemons = new Daemons(1).tls(authority.issue("n0"))) {

@@ -3,6 +3,7 @@ package gcounter.maelstrom.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.document.Browser;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Opens a sweep's report in Chromium. */
+@Thorough
 class SweepPageIT {
     @TempDir
     private static Path directory;

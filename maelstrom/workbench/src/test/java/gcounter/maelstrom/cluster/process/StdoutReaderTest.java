@@ -3,6 +3,7 @@ package gcounter.maelstrom.cluster.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Thorough;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -72,6 +73,7 @@ class StdoutReaderTest {
     }
 
     @Test
+    @Thorough
     void aLineWithoutEndIsGarbageAndDoesNotEatTheMemory() {
         byte[] chunk = "y".repeat(1 << 16).getBytes(UTF_8);
         byte[] last = ("\n" + line(7, 0) + "\n").getBytes(UTF_8);
