@@ -25,10 +25,7 @@ class StdinWriterTest {
                 writer.current().number(i).text("\n");
                 writer.flush();
             }
-            Await.value("an empty buffer", () -> {
-                writer.flush();
-                return writer.current().length();
-            }, length -> length == 0);
+            awaitHandOver(writer);
             writer.close();
         });
         feeder.start();
@@ -79,16 +76,19 @@ class StdinWriterTest {
         StdinWriter writer = new StdinWriter(broken);
         Thread thread = new Thread(writer);
         thread.start();
-        Await.until("a drained writer", () -> hasDrained(writer), () -> writer.current().length() + " bytes");
+        for (int i = 0; i < 100; i++) { // more buffers than the writer's queue holds
+            writer.current().text("x");
+            awaitHandOver(writer);
+        }
         writer.close();
         Await.end(thread);
     }
 
-    private static boolean hasDrained(StdinWriter writer) {
-        for (int i = 0; i < 100; i++) {
-            writer.current().text("x");
+    /** Flushes until the writer has taken the current buffer. */
+    private static void awaitHandOver(StdinWriter writer) {
+        Await.value("an empty buffer", () -> {
             writer.flush();
-        }
-        return writer.current().length() == 0;
+            return writer.current().length();
+        }, length -> length == 0);
     }
 }
