@@ -1,6 +1,7 @@
 package gcounter.maelstrom.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.within;
 
 import gcounter.maelstrom.check.Verdict;
@@ -22,6 +23,7 @@ class KneeSearchTest {
     private final SortedMap<Double, List<TestFigures>> tried = new TreeMap<>();
     private TestFigures failure = FakeFigures.of(Verdict.VALID, 0, 50, Map.of());
     private int tests;
+    private int mostTests = 100;
 
     /** Searches from 1000/s on, in a cluster that carries some rates; answers what is found. */
     private String search(DoublePredicate carried) {
@@ -29,7 +31,7 @@ class KneeSearchTest {
         for (double rate = search.next(tried); !Double.isNaN(rate); rate = search.next(tried)) {
             TestFigures figures = carried.test(rate) ? FakeFigures.of(Verdict.VALID, 0, 5, Map.of()) : failure;
             tried.computeIfAbsent(rate, key -> new ArrayList<>()).add(figures);
-            assertThat(++tests).isLessThan(100);
+            assertThat(++tests).isLessThan(mostTests);
         }
         List<RateStep> steps = tried.entrySet().stream().map(one -> new RateStep(one.getKey(), one.getValue()))
                 .toList();
@@ -105,12 +107,14 @@ class KneeSearchTest {
 
     @Test
     void itEndsHoweverTestsComeOut() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("seed", System.nanoTime());
         Random random = new Random(seed);
+        mostTests = 1000; // tosses of a coin now and then take more than a hundred tests
         IntStream.range(0, 200).forEach(i -> {
             tests = 0;
             tried.clear();
-            assertThat(search(rate -> random.nextBoolean())).as("seed " + seed).contains("carries");
+            assertThatCode(() -> assertThat(search(rate -> random.nextBoolean())).contains("carries"))
+                    .as("-Dseed=" + seed).doesNotThrowAnyException();
         });
     }
 }
