@@ -26,12 +26,10 @@ public class PublishedDuringRelease {
     private final Intake intake = new Intake(1, 4);
     private int drained;
 
-    /** The flusher holds the lane, and lets go of it after one more turn without a request. */
+    /** The flusher has drained the lane, and has not released it yet. */
     public PublishedDuringRelease() {
         publish();
-        for (int i = 0; i < Lane.PATIENCE; i++) {
-            turn();
-        }
+        drain();
         drained = 0;
     }
 
@@ -42,9 +40,10 @@ public class PublishedDuringRelease {
         publish();
     }
 
-    /** The flusher. */
+    /** The flusher ends its turn, and takes another. */
     @Actor
     public void turn(IIZ_Result result) {
+        intake.release();
         turn();
         result.r1 = drained;
     }
@@ -66,7 +65,11 @@ public class PublishedDuringRelease {
     }
 
     private void turn() {
-        intake.drain(event -> { }, (client, messageId, readAt, delta) -> drained++, 4);
+        drain();
         intake.release();
+    }
+
+    private void drain() {
+        intake.drain(event -> { }, (client, messageId, readAt, delta) -> drained++, 4);
     }
 }

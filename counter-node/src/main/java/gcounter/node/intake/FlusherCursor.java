@@ -7,8 +7,6 @@ final class FlusherCursor extends PaddedCount {
     long position;
     /** How many of those were not adds. */
     long others;
-    /** How many turns in a row have found the lane empty. */
-    long emptyTurns;
     /** How many of the released requests were adds. The handler reads it. */
     volatile long adds;
     private long z1;

@@ -8,8 +8,8 @@ import org.jctools.util.Pow2;
 
 /**
  * Hands requests to the flusher without a lock: one JCTools queue for all work, and a {@code LongAdder} for the
- * local delta. Requests wait in the {@link Lane} of their handler, and the lane waits in the queue. The flusher keeps a
- * lane until several turns have found it empty. So idle handlers cost nothing, and busy ones need no queue.
+ * local delta. Requests wait in the {@link Lane} of their handler, and the lane waits in the queue. The flusher lets go
+ * of a lane when it has drained it. So idle handlers cost nothing, and an empty queue and no lane in hand mean no work.
  *
  * <pre>{@code
  * intake.lane(0).add(client, messageId, readAt, delta);      // handler
@@ -75,7 +75,7 @@ public final class Intake extends HandOver {
 
     @Override
     public int drain(MessagePassingQueue.Consumer<Event> onEvent, Lane.Sink onRequest, int atMost) {
-        int drained = queue.isEmpty() ? 0 : poll(onEvent, atMost); // so a cold node need not compile the poll
+        int drained = poll(onEvent, atMost);
         for (int i = 0; i < holds; i++) {
             drained += held[i].drain(onRequest, atMost);
         }
@@ -99,7 +99,7 @@ public final class Intake extends HandOver {
         return events;
     }
 
-    /** {@inheritDoc} It also lets go of the lanes that stay empty. */
+    /** {@inheritDoc} It also lets go of the lanes that have no further requests. */
     @Override
     public void release() {
         int lanesHeld = 0;
@@ -119,11 +119,6 @@ public final class Intake extends HandOver {
 
     @Override
     public boolean isEmpty() {
-        for (int i = 0; i < holds; i++) {
-            if (!held[i].isEmpty()) {
-                return false;
-            }
-        }
-        return queue.isEmpty();
+        return holds == 0 && queue.isEmpty();
     }
 }

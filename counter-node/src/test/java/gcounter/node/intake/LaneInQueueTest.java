@@ -66,16 +66,17 @@ class LaneInQueueTest {
         }
     }
 
+    /** Events mark the places in the queue: a lane that the flusher had kept would be drained in the first turn. */
     @Test
-    void letsGoOfALaneThatStaysEmpty() {
-        for (int turns = 1; turns <= Lane.PATIENCE; turns++) {
+    void sendsEachBatchThatFindsTheFlusherIdleThroughTheQueue() {
+        for (int batch = 1; batch <= 3; batch++) {
+            intake.offer(new Event.Task(() -> { }));
             publish();
-            lane.drain(this::take, MANY);
-            for (int i = 0; i < turns; i++) {
-                assertThat(lane.release()).isFalse();
-            }
+            turn(1);
+            assertThat(drained).as("the lane waits behind the event").hasSize(batch - 1);
+            turn(1);
+            assertThat(drained).hasSize(batch);
         }
-        assertThat(lane.release()).isTrue();
     }
 
     @Test
