@@ -42,7 +42,7 @@ public class ColdBenchmark extends DrivenBenchmark {
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1) / 900;
     private static final long SETTLE_MILLIS = 300;
     /** The number of extra starts of each node, because one start differs from the next by a tenth. */
-    private static final int REHEARSALS = 4;
+    private static final int EXTRA_STARTS = 4;
     private static final double MICRO = TimeUnit.MICROSECONDS.toNanos(1);
 
     @Param({"counter", "locked", "mutex", "cas_per_add", "commit", "floor"})
@@ -53,7 +53,7 @@ public class ColdBenchmark extends DrivenBenchmark {
     public int requests;
 
     /** By identity, because a node may be compared with itself. */
-    private final IdentityHashMap<NodeSettings, Long> rehearsalNanos = new IdentityHashMap<>();
+    private final IdentityHashMap<NodeSettings, Long> extraStartNanos = new IdentityHashMap<>();
     private final Map<Driver, Long> startNanos = new HashMap<>();
     /** The CPU time of each node at the end of its last turn. Its compiler may go on while others have theirs. */
     private final Map<Driver, Long> cpuNanos = new HashMap<>();
@@ -69,12 +69,12 @@ public class ColdBenchmark extends DrivenBenchmark {
     }
 
     @Override
-    void rehearse(List<NodeSettings> nodes) throws IOException, InterruptedException {
-        for (int i = 0; i < REHEARSALS; i++) {
+    void measureStarts(List<NodeSettings> nodes) throws IOException, InterruptedException {
+        for (int i = 0; i < EXTRA_STARTS; i++) {
             for (NodeSettings settings : nodes) {
-                Driver rehearsal = new Driver(settings.kind(node).start(settings), 1, 0);
-                rehearsalNanos.merge(settings, rehearsal.cpuNanos(), Long::sum);
-                rehearsal.ready().finish();
+                Driver extra = new Driver(settings.kind(node).start(settings), 1, 0);
+                extraStartNanos.merge(settings, extra.cpuNanos(), Long::sum);
+                extra.ready().finish();
             }
         }
     }
@@ -82,7 +82,7 @@ public class ColdBenchmark extends DrivenBenchmark {
     @Override
     Driver start(NodeSettings settings) throws IOException {
         Driver started = new Driver(settings.kind(node).start(settings), 1, 0);
-        startNanos.put(started, (rehearsalNanos.remove(settings) + started.cpuNanos()) / (REHEARSALS + 1));
+        startNanos.put(started, (extraStartNanos.remove(settings) + started.cpuNanos()) / (EXTRA_STARTS + 1));
         return started;
     }
 

@@ -33,12 +33,12 @@ public abstract class DrivenBenchmark extends AbstractBenchmark {
     abstract Driver start(NodeSettings settings) throws IOException;
 
     /** Measures short-lived processes of the nodes, before the ones for the iterations start. */
-    void rehearse(List<NodeSettings> nodes) throws IOException, InterruptedException {}
+    void measureStarts(List<NodeSettings> nodes) throws IOException, InterruptedException {}
 
     @Setup
     public void startNodes() throws IOException, InterruptedException {
         List<NodeSettings> nodes = NodeSettings.ofThisJvm(options);
-        rehearse(nodes);
+        measureStarts(nodes);
         for (NodeSettings settings : nodes) {
             drivers.add(start(settings));
         }

@@ -75,7 +75,7 @@ public class NodeBenchmark extends DrivenBenchmark {
     }
 
     @Override
-    void rehearse(List<NodeSettings> nodes) throws IOException, InterruptedException {
+    void measureStarts(List<NodeSettings> nodes) throws IOException, InterruptedException {
         if (Boolean.getBoolean(WARM_ONLY)) {
             nodes.forEach(each -> coldCpu.add(Double.NaN));
             return;

@@ -1,14 +1,14 @@
 package gcounter.maelstrom.load;
 
 import com.google.common.net.HostAndPort;
-import gcounter.maelstrom.rehearsal.Rehearsal;
 import gcounter.maelstrom.rehearsal.StandInServer;
+import gcounter.maelstrom.rehearsal.WorkbenchRehearsal;
 import gcounter.maelstrom.workload.History;
 import java.io.IOException;
 import java.util.Map;
 
 /** The rehearsal for a load: a load on one stand-in, over the loopback interface and without TLS. Main thread. */
-final class LoadRehearsal extends Rehearsal<History> {
+final class LoadRehearsal extends WorkbenchRehearsal<History> {
     private static final String NODE = "n0";
 
     private final LoadOptions load;

@@ -42,7 +42,7 @@ public final class CompilerLimit implements AutoCloseable {
      * @param seconds how long the measurement takes
      */
     public static CompilerLimit during(double rate, double seconds) {
-        if (rate < Rehearsal.LEAST_RATE || rate > HIGHEST_RATE || seconds >= LONG_TEST) {
+        if (rate < WorkbenchRehearsal.LEAST_RATE || rate > HIGHEST_RATE || seconds >= LONG_TEST) {
             return none();
         }
         try {

@@ -5,8 +5,8 @@ import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.Inbox;
 import gcounter.maelstrom.console.Console;
-import gcounter.maelstrom.rehearsal.Rehearsal;
 import gcounter.maelstrom.rehearsal.StandInProcess;
+import gcounter.maelstrom.rehearsal.WorkbenchRehearsal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The rehearsal for a test: a test of two stand-ins, with the same kinds of messages and faults. Main thread. */
-final class TestRehearsal extends Rehearsal<TestRecord> {
+final class TestRehearsal extends WorkbenchRehearsal<TestRecord> {
     private static final List<String> NODES = List.of("n0", "n1");
     private static final double NEMESIS_INTERVAL = 0.1;
 

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * @param <R> the record of what happened in it
  */
-public abstract class Rehearsal<R> {
+public abstract class WorkbenchRehearsal<R> {
     /** Operations per second: enough that the code of rare messages is compiled too. */
     protected static final double RATE = 40_000;
     protected static final int CLIENTS = 64;
@@ -21,7 +21,7 @@ public abstract class Rehearsal<R> {
     /** The kinds of rehearsal that this JVM has run. Their code stays compiled. */
     private static final Set<Class<?>> DONE = ConcurrentHashMap.newKeySet();
 
-    protected Rehearsal() {
+    protected WorkbenchRehearsal() {
     }
 
     /** Sends {@link #RATE} operations a second through the code that the measurement will use. */

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-class RehearsalTest {
+class WorkbenchRehearsalTest {
     private int runs;
 
     @Test
     void runsOnceAndOnlyBeforeAHighRateAndMayFail() throws InterruptedException {
-        Rehearsal<Void> failing = new Rehearsal<>() {
+        WorkbenchRehearsal<Void> failing = new WorkbenchRehearsal<>() {
             @Override
             protected Void run() throws IOException {
                 runs++;
