@@ -6,6 +6,7 @@ import gcounter.node.intake.Event;
 import gcounter.node.intake.Submitter;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.JsonText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -121,7 +122,7 @@ public final class SlowPath {
         if (value.isMissingNode()) {
             return "nothing";
         }
-        String text = value.toString();
+        String text = JsonText.of(value);
         return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
     }
 }

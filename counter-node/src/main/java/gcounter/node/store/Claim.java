@@ -3,6 +3,7 @@ package gcounter.node.store;
 import gcounter.node.intake.Event;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.JsonText;
 import java.util.function.Consumer;
 
 /**
@@ -71,14 +72,14 @@ public final class Claim implements Consumer<Event.Answer> {
             owner.fence("seq-kv holds " + answer.value() + " under " + key + ", which is no slot of this counter");
         } else if (isOlder) {
             // A state from before another process committed to this slot. The CAS fails, unless the store went back.
-            cas(answer.value().toString(), new SlotValue(inherited, Math.max(found.slots(), target.slots())));
+            cas(JsonText.of(answer.value()), new SlotValue(inherited, Math.max(found.slots(), target.slots())));
         } else if (owner.hasWritten(answer.value())) {
             listener.onClaimed(found, inherited >= 0); // an earlier transmission of the claim has succeeded
         } else {
             @Safeguard("a claim keeps the announcement")
             int slots = Math.max(found.slots(), leastSlots);
             inherited = found.total();
-            cas(answer.value().toString(), new SlotValue(inherited, slots));
+            cas(JsonText.of(answer.value()), new SlotValue(inherited, slots));
         }
     }
 }
