@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class StreamOutboxTest {
@@ -84,6 +85,29 @@ class StreamOutboxTest {
         broken.send("n1", '"' + "x".repeat(1 << 20) + '"');
         broken.send("n1", '"' + "x".repeat(1 << 20) + '"');
         assertThatThrownBy(broken::flush).isInstanceOf(IOException.class).hasMessage("nobody reads");
+    }
+
+    /** After a failed write, a later one that succeeds must not count the lost replies either. */
+    @Test
+    void countsNoReplyAsWrittenFromTheFirstFailureOn() throws IOException {
+        AtomicBoolean isBroken = new AtomicBoolean();
+        StreamOutbox flaky = new StreamOutbox(new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                if (isBroken.getAndSet(false)) {
+                    throw new IOException("nobody reads");
+                }
+            }
+        });
+        flaky.addOk(new Client("c1"), 1);
+        assertThat(flaky.repliesWritten()).isZero();
+        flaky.flush();
+        isBroken.set(true);
+        for (int id = 2; id <= 3; id++) {
+            flaky.addOk(new Client("c1"), id);
+            assertThatThrownBy(flaky::flush).hasMessage("nobody reads");
+            assertThat(flaky.repliesWritten()).isEqualTo(1);
+        }
     }
 
     private JsonNode[] messages() throws IOException {
