@@ -22,6 +22,8 @@ import java.util.function.Consumer;
 public final class DutyCycle implements Runnable {
     /** How long an orderly end waits for the store. */
     private static final long END_WITHIN = TimeUnit.SECONDS.toNanos(1);
+    /** How long it then waits for a read that is under way. */
+    private static final long LAST_READ_WITHIN = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** How a node ends. */
@@ -30,6 +32,15 @@ public final class DutyCycle implements Runnable {
         FINISH,
         /** The store can't reply any more: answer all requests and end. */
         NO_INPUT
+    }
+
+    /** The input of a node's only handler. */
+    public interface Input {
+        /** Makes the handler stop after its current read, and report {@link End#NO_INPUT}. */
+        void close();
+
+        /** Whether the handler waits for bytes, so that it has published all earlier ones. */
+        boolean isReading();
     }
 
     private final Flusher flusher;
@@ -47,12 +58,15 @@ public final class DutyCycle implements Runnable {
     };
     /**
      * 1 while a thread runs the flusher. The thread that sets this owns the flusher until it clears this. An
-     * {@code AtomicBoolean} would have a cold node compile a {@code VarHandle} as well.
+     * {@code AtomicBoolean} would link a {@code VarHandle} at every start.
      */
     private final AtomicInteger taken = new AtomicInteger();
     /** When the flusher's thread wakes up by itself. */
     private volatile long sleepsUntil;
-    private volatile End end;
+    private volatile boolean ending;
+    private volatile boolean inputEnded;
+    /** Null if the handlers are stopped in another way. */
+    private Input input;
     /** What a handler's turn has thrown. */
     private volatile Throwable thrown;
     private boolean settled;
@@ -101,10 +115,18 @@ public final class DutyCycle implements Runnable {
         return flusher.nextTurn() - sleepsUntil < 0;
     }
 
+    /** Has the input closed before the last turn, so that this turn answers all that was read. Before {@link #run}. */
+    public void closeBeforeLastTurn(Input handlersInput) {
+        input = handlersInput;
+    }
+
     /** Asks the flusher to end; any thread. */
     public void end(End how) {
         intake.gate().close();
-        end = how;
+        if (how == End.NO_INPUT) {
+            inputEnded = true;
+        }
+        ending = true;
         doorbell.ring();
     }
 
@@ -113,9 +135,10 @@ public final class DutyCycle implements Runnable {
         try {
             boolean going = true;
             while (going) {
-                going = turn() && end == null;
+                going = turn() && !ending;
             }
             awaitCommits();
+            awaitHandler();
             finish();
         } catch (IOException e) {
             onFailure.accept("stdout can't be written: " + e.getMessage());
@@ -132,7 +155,7 @@ public final class DutyCycle implements Runnable {
         int work = flusher.doWork();
         statsLine.tick(flusher);
         boolean sound = flusher.failure() == null;
-        settled = end != null && flusher.isSettled();
+        settled = ending && flusher.isSettled();
         taken.set(0);
         if (sound && work == 0) {
             idle();
@@ -158,7 +181,7 @@ public final class DutyCycle implements Runnable {
     }
 
     private boolean hasWork() {
-        return end != null || thrown != null || hasRequests();
+        return ending || thrown != null || hasRequests();
     }
 
     /** Whether there are requests that no handler is about to serve. */
@@ -169,7 +192,21 @@ public final class DutyCycle implements Runnable {
     /** Takes turns for a limited time, while the store can still confirm what waits. */
     private void awaitCommits() throws IOException {
         long deadline = flusher.now() + END_WITHIN;
-        while (end == End.FINISH && turn() && !settled && flusher.now() - deadline < 0) {
+        while (ending && !inputEnded && turn() && !settled && flusher.now() - deadline < 0) {
+            pause();
+        }
+    }
+
+    /** Closes the input, and waits until the handler has published all that it has read. It may need turns for room. */
+    private void awaitHandler() throws IOException {
+        if (input == null) {
+            return;
+        }
+        end(End.FINISH); // after a failure, nobody has asked for the end
+        input.close();
+        long deadline = flusher.now() + LAST_READ_WITHIN;
+        while (!inputEnded && (flusher.now() - deadline < 0 || !input.isReading())) {
+            turn();
             pause();
         }
     }

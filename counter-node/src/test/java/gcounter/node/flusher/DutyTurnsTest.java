@@ -196,6 +196,36 @@ class DutyTurnsTest {
         assertThat(out.count("has ended before")).as("all that was read").isEqualTo(11);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void answersTheBatchThatTheHandlerHoldsAtTheEnd(boolean byFailure) throws InterruptedException {
+        HandlerInput input = new HandlerInput(false);
+        dutyCycle.closeBeforeLastTurn(input);
+        init();
+        dutyCycle.serve();
+        if (byFailure) {
+            fence();
+        } else {
+            dutyCycle.end(DutyCycle.End.FINISH);
+        }
+        Thread thread = start();
+        await(() -> input.closed);
+        thread.join(300); // longer than it waits for a read
+        read(9);
+        dutyCycle.end(DutyCycle.End.NO_INPUT);
+        Await.end(thread);
+        assertThat(out.text()).contains("\"in_reply_to\":9");
+    }
+
+    @Test
+    void endsAlthoughTheHandlersReadNeverReturns() {
+        HandlerInput input = new HandlerInput(true);
+        dutyCycle.closeBeforeLastTurn(input);
+        dutyCycle.end(DutyCycle.End.FINISH);
+        dutyCycle.run();
+        assertThat(input.closed).isTrue();
+    }
+
     @Test
     void rejectsAddsOnceItEnds() {
         dutyCycle.end(DutyCycle.End.FINISH);
@@ -307,6 +337,25 @@ class DutyTurnsTest {
 
     private void line(String source, String body) {
         node.read(NodeRig.line(source, body));
+    }
+
+    private static final class HandlerInput implements DutyCycle.Input {
+        private final boolean reading;
+        private volatile boolean closed;
+
+        HandlerInput(boolean reading) {
+            this.reading = reading;
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+        }
+
+        @Override
+        public boolean isReading() {
+            return reading;
+        }
     }
 
     /** What is written; breaks, or calls back, when a test says so. Any thread. */
