@@ -87,11 +87,6 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <source>../counter-node/src/build/training-input.jsonl</source>
-      <outputDirectory>lib</outputDirectory>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
       <source>target/generated-sources/license/THIRD-PARTY.txt</source>
       <outputDirectory>licences</outputDirectory>
       <fileMode>0644</fileMode>

@@ -2,6 +2,7 @@ package gcounter.node;
 
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.IdleStrategy;
+import gcounter.node.rehearsal.Rehearsal;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -64,6 +65,12 @@ final class NodeOptions {
             + " changes."})
     int lookupMillis = FlusherSettings.LOOKUP_MILLIS;
 
+    @Option(names = "--rehearsal", paramLabel = "MILLIS", description = {
+        "The longest time for which the node warms up in memory before it answers init; 0 for none. It ends sooner"
+            + " when it is warm, or when another message arrives. A cluster with more than 4 nodes for each processor"
+            + " does not rehearse."})
+    int rehearsalMillis = Rehearsal.MILLIS;
+
     @Option(names = "--stats", paramLabel = "SECONDS", description = {
         "Print a line of figures to stderr at this interval; 0 for never."})
     int statsSeconds;
@@ -78,7 +85,8 @@ final class NodeOptions {
     String error() {
         return Stream.of(below(1, "--slots", slots), above(FlusherSettings.MOST_SLOTS, "--slots", slots),
                 below(1, "--max-waiting", maxWaiting), below(1, "--gossip-interval", gossipMillis),
-                below(1, "--lookup-interval", lookupMillis), below(0, "--stats", statsSeconds))
+                below(1, "--lookup-interval", lookupMillis), below(0, "--rehearsal", rehearsalMillis),
+                below(0, "--stats", statsSeconds))
                 .filter(Objects::nonNull).findFirst().orElse(null);
     }
 

@@ -9,10 +9,9 @@ import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 
 /**
  * The least that keeps the promise: each add is in seq-kv before it is acknowledged. It commits in groups, on one
@@ -22,10 +21,8 @@ public final class CommitNode implements RequestLines.Sink {
     private static final byte[] TO = ByteBuilder.utf8(",\"to\":");
     private static final byte[] CREATE = ByteBuilder.utf8(",\"create_if_not_exists\":true");
 
-    private final Outbox outbox = new StreamOutbox(new FileOutputStream(FileDescriptor.out));
-    /** Its clock stands still, so no add expires. */
-    private final Replies replies = new Replies(outbox, new TurnClock());
-    private final WaitingRequests adds = new WaitingRequests(replies, ErrorCode.TIMED_OUT, "");
+    private final Outbox outbox;
+    private final WaitingRequests adds;
     private final ByteBuilder cas = new ByteBuilder(128);
     private byte[] beforeFrom;
     private long total;
@@ -35,17 +32,21 @@ public final class CommitNode implements RequestLines.Sink {
     /** The ticket of its adds, which is also its message id; 0 when no commit is in flight. */
     private long ticket;
 
-    private CommitNode() {}
+    private CommitNode(OutputStream out) {
+        outbox = new StreamOutbox(out);
+        Replies replies = new Replies(outbox, new TurnClock()); // this clock stands still, so no add expires
+        adds = new WaitingRequests(replies, ErrorCode.TIMED_OUT, "");
+    }
 
     public static void main(String[] args) throws IOException {
-        if (VersionFlag.answer("commit-node", args, System.out)) {
-            return;
-        }
-        CommitNode node = new CommitNode();
-        RequestLines lines = new RequestLines(new FileInputStream(FileDescriptor.in), node);
+        BaselineProgram.run("commit-node", args, (in, out, clock) -> new CommitNode(out).serve(in));
+    }
+
+    private void serve(InputStream in) throws IOException {
+        RequestLines lines = new RequestLines(in, this);
         while (lines.await()) {
             lines.pass();
-            node.turn();
+            turn();
         }
     }
 

@@ -4,30 +4,31 @@ import gcounter.node.intake.Event;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 
 /**
  * The floor: the cost of reading requests and writing replies, which every node has. It answers from memory on one
  * thread, uses no store, sends no gossip, and loses everything when it ends.
  */
 public final class FloorNode implements RequestLines.Sink {
-    private final Outbox outbox = new StreamOutbox(new FileOutputStream(FileDescriptor.out));
+    private final Outbox outbox;
     private long value;
 
-    private FloorNode() {}
+    private FloorNode(OutputStream out) {
+        outbox = new StreamOutbox(out);
+    }
 
     public static void main(String[] args) throws IOException {
-        if (VersionFlag.answer("floor-node", args, System.out)) {
-            return;
-        }
-        FloorNode node = new FloorNode();
-        RequestLines lines = new RequestLines(new FileInputStream(FileDescriptor.in), node);
+        BaselineProgram.run("floor-node", args, (in, out, clock) -> new FloorNode(out).serve(in));
+    }
+
+    private void serve(InputStream in) throws IOException {
+        RequestLines lines = new RequestLines(in, this);
         while (lines.await()) {
             lines.pass();
-            node.outbox.flush();
+            outbox.flush();
         }
     }
 

@@ -9,7 +9,8 @@ public final class LockedNode {
     public static void main(String[] args) {
         if (!VersionFlag.answer("locked-node", args, System.out)) {
             LockedHandOver handOver = new LockedHandOver();
-            CounterNode.run(args, handOver, handOver);
+            LockedHandOver spare = new LockedHandOver();
+            CounterNode.run(args, handOver, handOver, spare, spare);
         }
     }
 }

@@ -132,12 +132,7 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
             slot = new Slot(owner, 0, this);
             survey = new Survey(owner, counter, slot, random);
             lookups = new Lookups(survey, gossip, LOOKUP_INTERVAL, clock);
-            slot.claim(0, new Runnable() { // a lambda would slow down the start
-                @Override
-                public void run() {
-                    onClaimed();
-                }
-            });
+            slot.claim(0, this::onClaimed);
         }
     }
 

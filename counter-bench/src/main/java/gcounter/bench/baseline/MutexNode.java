@@ -2,14 +2,12 @@ package gcounter.bench.baseline;
 
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
 /**
  * A node under one mutex, built to win. The handler takes the lock once for all lines that arrive at once, does
@@ -22,26 +20,27 @@ public final class MutexNode implements Runnable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition earlier = lock.newCondition();
     private final GuardedCounter counter;
+    private final LongSupplier clock;
     private long timerWakes = Long.MAX_VALUE;
     private boolean ended;
 
-    private MutexNode(GuardedCounter counter) {
+    private MutexNode(GuardedCounter counter, LongSupplier clock) {
         this.counter = counter;
+        this.clock = clock;
     }
 
     /** @param args {@code mutex} for group commit; {@code cas-per-add} */
     public static void main(String[] args) throws IOException {
         String name = args[0] + "-node";
-        if (VersionFlag.answer(name, args, System.out)) {
-            return;
-        }
-        Outbox outbox = new StreamOutbox(new FileOutputStream(FileDescriptor.out));
-        GuardedCounter counter = args[0].equals("mutex") ? new MutexCounter(outbox) : new CasPerAddCounter(outbox);
-        String failure = new MutexNode(counter).serve(new FileInputStream(FileDescriptor.in));
-        if (failure != null) {
-            System.err.println(name + ": " + failure);
-            Runtime.getRuntime().halt(1);
-        }
+        BaselineProgram.run(name, args, (in, out, clock) -> {
+            Outbox outbox = new StreamOutbox(out);
+            GuardedCounter counter = args[0].equals("mutex") ? new MutexCounter(outbox) : new CasPerAddCounter(outbox);
+            String failure = new MutexNode(counter, clock).serve(in);
+            if (failure != null) {
+                System.err.println(name + ": " + failure);
+                Runtime.getRuntime().halt(1);
+            }
+        });
     }
 
     /**
@@ -73,10 +72,10 @@ public final class MutexNode implements Runnable {
     private String batch(RequestLines lines) throws IOException {
         lock.lock();
         try {
-            counter.at(System.nanoTime());
+            counter.at(clock.getAsLong());
             lines.pass();
             counter.turn();
-            if (System.nanoTime() + untilNextTimer() < timerWakes) {
+            if (clock.getAsLong() + untilNextTimer() < timerWakes) {
                 earlier.signal();
             }
             return counter.failure();
@@ -95,7 +94,7 @@ public final class MutexNode implements Runnable {
         lock.lock();
         try {
             while (!ended) {
-                long now = System.nanoTime();
+                long now = clock.getAsLong();
                 counter.at(now);
                 counter.turn();
                 long wait = untilNextTimer();

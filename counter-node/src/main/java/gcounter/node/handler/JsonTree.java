@@ -17,7 +17,7 @@ import java.io.IOException;
  * Parses a line into Jackson Databind's tree. It uses Jackson's parser without an {@code ObjectMapper}, which would
  * load some 300 classes and make up a third of a node's time to start. Nesting, numbers and names are bounded.
  */
-final class JsonTree {
+public final class JsonTree {
     private static final int MAX_DEPTH = 32;
     private static final int MAX_DIGITS = 100;
     private static final int MAX_NAME = 1024;
@@ -34,7 +34,7 @@ final class JsonTree {
             .build();
 
     /** The line's only value; a {@link MissingNode} when the line is blank. */
-    JsonNode read(byte[] bytes, int offset, int length) throws IOException {
+    public JsonNode read(byte[] bytes, int offset, int length) throws IOException {
         try (JsonParser parser = factory.createParser(bytes, offset, length)) {
             if (parser.nextToken() == null) {
                 return MissingNode.getInstance();

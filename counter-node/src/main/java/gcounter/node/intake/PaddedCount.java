@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLongFieldUpdater;
  */
 @SuppressWarnings("unused") // the padding is never read
 abstract class PaddedCount {
-    /** A {@code VarHandle} would give a cold node more to link and to compile. */
+    /** A {@code VarHandle} would have to be linked at every start, as a lambda would. */
     private static final AtomicLongFieldUpdater<PaddedCount> COUNT =
             AtomicLongFieldUpdater.newUpdater(PaddedCount.class, "count");
 

@@ -2,7 +2,6 @@ package gcounter.node.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.crdt.GCounter;
-import gcounter.node.intake.Event;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.Outbox;
 import java.util.Collections;
@@ -68,12 +67,8 @@ public final class Survey implements SlotReader {
         if (!peers.isEmpty()) {
             String peer = peers.get(nextLookUp);
             nextLookUp = (nextLookUp + 1) % peers.size();
-            owner.kv().read(SlotKeys.key(peer, 0), new Consumer<>() {
-                @Override
-                public void accept(Event.Answer answer) {
-                    onAnswer.accept(counter.merge(peer, SlotValue.totalOf(answer.value())));
-                }
-            });
+            owner.kv().read(SlotKeys.key(peer, 0),
+                    answer -> onAnswer.accept(counter.merge(peer, SlotValue.totalOf(answer.value()))));
         }
     }
 

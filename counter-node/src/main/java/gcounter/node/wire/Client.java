@@ -30,7 +30,7 @@ public final class Client {
         this.quotedWord = firstWord(quoted, 0, quoted.length);
     }
 
-    /** Packs up to eight bytes of a name as {@link Words} would, which a cold node does not load. */
+    /** Packs up to eight bytes of a name as {@link Words} would, which a node does not load before init_ok. */
     static long firstWord(byte[] bytes, int offset, int length) {
         long word = 0;
         for (int i = Math.min(length, Long.BYTES) - 1; i >= 0; i--) {

@@ -18,7 +18,7 @@ public final class LineFramer {
     private static final int INITIAL_BUFFER = 1 << 16;
     /** The JDK reads up to this many bytes through its stack, and allocates memory for each larger read. */
     private static final int SMALL_READ = 1 << 13;
-    /** A node whose reads are all shorter never loads or compiles the {@link ShapeScanner}. */
+    /** Shorter reads have too few lines for the {@link ShapeScanner}, so the start does not load it. */
     private static final int READ_FOR_SHAPES = 1 << 12;
 
     private final InputStream in;

@@ -32,7 +32,7 @@ public final class StreamOutbox implements Outbox {
     private IOException failure;
     /** The start of each message, up to the receiver's name. */
     private byte[] header;
-    /** Null until there is a flood, so that a cold node does not load or compile it. */
+    /** Null until there is a flood, so that the start does not load it. */
     private ReplyEncoder encoder;
     /** Null if there is no such task. */
     private Runnable afterEarlyWrite;

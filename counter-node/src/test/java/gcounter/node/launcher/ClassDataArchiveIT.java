@@ -29,8 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(2)
 class ClassDataArchiveIT {
     private static final List<String> FILES = List.of("maelstrom/counter", "counter-node/target/counter-node-app.jar",
-            "maelstrom/launcher.sh", "maelstrom/node.sh", "counter-node/src/build/archive-classes",
-            "counter-node/src/build/training-input.jsonl");
+            "maelstrom/launcher.sh", "maelstrom/node.sh", "counter-node/src/build/archive-classes");
     private static final String INIT = "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
             + "\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}\n";
 
@@ -69,7 +68,7 @@ class ClassDataArchiveIT {
                 if [ -e '%s' ]; then
                     for argument; do
                         case $argument in
-                            -XX:DumpLoadedClassList=*) eval "${TRAINING:-}"; exit ;;
+                            -XX:DumpLoadedClassList=*) eval "${TRAINING:-echo init_ok}"; exit ;;
                             -XX:SharedClassListFile=*) made=yes ;;
                             -XX:SharedArchiveFile=*) [ "${made:-}" ] && echo none >"${argument#*=}" && exit ;;
                         esac
@@ -134,11 +133,11 @@ class ClassDataArchiveIT {
         assertThat(usesArchive()).isTrue();
     }
 
-    /** On a busy machine, the node that lists the classes can stand still until its requests expire. */
+    /** On a busy machine, the node that lists the classes can stand still until its end times out. */
     @Test
-    void isMadeAlthoughTheTrainingLeftRequestsUnanswered() throws Exception {
+    void isMadeAlthoughTheTrainingEndedBadly() throws Exception {
         Files.createFile(pretence);
-        environment.put("TRAINING", "head -n 5 >/dev/null; echo '{\"in_reply_to\":4}'; exit 1");
+        environment.put("TRAINING", "echo init_ok; exit 1");
         run();
         awaitArchives(1);
     }

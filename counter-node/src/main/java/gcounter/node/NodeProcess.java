@@ -1,0 +1,110 @@
+package gcounter.node;
+
+import gcounter.node.flusher.DutyCycle;
+import gcounter.node.flusher.StatsLine;
+import gcounter.node.handler.Stdin;
+import gcounter.node.intake.HandOver;
+import gcounter.node.rehearsal.Rehearsal;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The real instance of the node, on the process's streams. It ends with stdin, on SIGTERM, or by a failure. In each
+ * case a request that was read gets its reply, or the last line on stderr counts it.
+ */
+final class NodeProcess {
+    private static final int EXIT_FAILED = 1;
+
+    private final Stdin stdin = new Stdin(new FileInputStream(FileDescriptor.in));
+    private final Failure failure = new Failure();
+    private final NodeInstance node;
+    private final int rehearsalMillis;
+
+    NodeProcess(NodeOptions options, HandOver intake, HandOver.Writer lane) {
+        LongSupplier clock = new SystemClock();
+        StatsLine statsLine = new StatsLine(System.err, options.statsSeconds, clock);
+        OutputStream stdout = new FileOutputStream(FileDescriptor.out);
+        node = new NodeInstance(options, intake, lane, stdout, clock, statsLine, failure);
+        rehearsalMillis = options.rehearsalMillis;
+    }
+
+    /** Rehearses, and then serves stdin on this thread. */
+    void run(Rehearsal.Node understudy) {
+        Thread.currentThread().setName("handler");
+        Thread.setDefaultUncaughtExceptionHandler(failure);
+        node.dutyCycle.closeBeforeLastTurn(stdin);
+        node.start();
+        Runtime.getRuntime().addShutdownHook(new Termination());
+        try {
+            Rehearsal.run(stdin, rehearsalMillis, understudy);
+            node.serve(stdin);
+        } catch (IOException e) {
+            if (!stdin.isClosed()) {
+                node.warnings.warn("stdin can't be read: " + e.getMessage());
+            }
+        }
+        if (stdin.isClosed()) {
+            node.dutyCycle.end(DutyCycle.End.NO_INPUT); // SIGTERM or a failure has closed it, and reports the end
+        } else if (!end(DutyCycle.End.NO_INPUT)) {
+            Runtime.getRuntime().halt(EXIT_FAILED);
+        }
+    }
+
+    /** Ends the node in an orderly way, and returns whether every request got its reply. If not, it says so. */
+    private boolean end(DutyCycle.End how) {
+        boolean isWritten = node.end(how);
+        if (!isWritten) { // the blocked write may have delivered a part of its replies
+            stdin.close();
+            say("stdout was not read to its end within 5 s; up to " + lost());
+            return false;
+        }
+        if (node.unanswered() > 0) {
+            say(lost() + ", because stdout was read too slowly, or the node was paused or ended first");
+            return false;
+        }
+        return true;
+    }
+
+    private String lost() {
+        return node.unanswered() + " of " + node.requests() + " requests got no reply";
+    }
+
+    /** The shutdown hook: ends the node in an orderly way after SIGTERM. */
+    private final class Termination extends Thread {
+        @Override
+        public void run() {
+            end(DutyCycle.End.FINISH);
+        }
+    }
+
+    /** Ends the process when the node can't go on. Any thread. */
+    private final class Failure implements Consumer<String>, Thread.UncaughtExceptionHandler {
+        @Override
+        public void accept(String reason) {
+            stdin.close();
+            fail(EXIT_FAILED, node.unanswered() == 0 ? reason : reason + "; up to " + lost());
+        }
+
+        @Override
+        public void uncaughtException(Thread thread, Throwable bug) {
+            bug.printStackTrace();
+            accept("the " + thread.getName() + " failed: " + bug);
+        }
+    }
+
+    /** Halts the JVM without its shutdown hooks, which would wait for the orderly end that has just failed. */
+    static void fail(int status, String reason) {
+        say(reason);
+        Runtime.getRuntime().halt(status);
+    }
+
+    static void say(String text) {
+        System.err.println("counter: " + text);
+        System.err.flush();
+    }
+}
