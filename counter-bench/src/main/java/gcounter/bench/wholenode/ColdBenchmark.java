@@ -45,7 +45,7 @@ public class ColdBenchmark extends DrivenBenchmark {
     private static final int EXTRA_STARTS = 4;
     private static final double MICRO = TimeUnit.MICROSECONDS.toNanos(1);
 
-    @Param({"counter", "locked", "mutex", "cas_per_add", "commit", "floor"})
+    @Param({"counter", "own_thread", "locked", "mutex", "cas_per_add", "commit", "floor"})
     public NodeKind node;
 
     /** How many requests the node gets in its life. */

@@ -14,6 +14,8 @@ public enum NodeKind {
     counter("maelstrom/counter"),
     /** The same node with one slot, also on a slow store. */
     one_slot("maelstrom/counter", "--slots", "1"),
+    /** The same node without flat combining: the flusher's own thread runs every turn. */
+    own_thread("maelstrom/counter", "--flusher", "thread"),
     /** The same flusher with a locked hand-over. */
     locked("counter-bench/locked-node"),
     /** Group commit under one mutex. */

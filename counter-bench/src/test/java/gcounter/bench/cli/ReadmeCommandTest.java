@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeCommandTest {
     /** The figure of each variant in the picture; the others have 2. */
     private static final Map<String, Double> FIGURES =
-            Map.of("counter", 1.0, "node", 1.0, "one_slot", 3.0, "locked", 8.0, "cas_per_add", 0.4);
+            Map.of("counter", 1.0, "node", 1.0, "one_slot", 3.0, "own_thread", 6.0, "locked", 8.0, "cas_per_add", 0.4);
 
     @TempDir
     private Path home;
@@ -98,7 +98,7 @@ class ReadmeCommandTest {
         Path first = write("README.md", "Before `<!-- figures: none -->`\n\n" + place("speed") + "\nAfter\n");
         Path second = write("a module/README.md", place("speed"));
         Path other = write("another/README.md", "No figures.\n");
-        speed("floor", "counter", "one_slot", "locked", "mutex", "cas_per_add");
+        speed("floor", "counter", "one_slot", "own_thread", "locked", "mutex", "cas_per_add");
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(first).content()
                 .startsWith("Before `<!-- figures: none -->`\n\n<!-- figures: speed -->\n<picture>")
@@ -110,7 +110,8 @@ class ReadmeCommandTest {
         assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
                 .containsSubsequence("Group commit", "5.00× better", "Further slots", "3.00× better",
-                        "locked-node against mutex-node", "4.00× better", "our node against locked-node", "8.00× worse",
+                        "locked-node against mutex-node", "4.00× better", "Flat combining", "6.00× better",
+                        "our node against locked-node", "8.00× worse",
                         "the best mutex", "1 handler, bursts of 64", "2.00× worse", "All together", "2.00× worse")
                 .doesNotContain("floor-node");
         assertThat(other).content().isEqualTo("No figures.\n");
@@ -176,7 +177,7 @@ class ReadmeCommandTest {
     @Test
     void leavesFilesAloneOutsideOfARepository() throws Exception {
         Path file = write("another clone/README.md", place("speed"));
-        speed("floor", "counter", "one_slot", "locked", "mutex", "cas_per_add");
+        speed("floor", "counter", "one_slot", "own_thread", "locked", "mutex", "cas_per_add");
         fails("no README has a line", "--from", results());
         assertThat(file).content().isEqualTo(place("speed"));
     }

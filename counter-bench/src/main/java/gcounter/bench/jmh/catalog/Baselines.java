@@ -28,6 +28,7 @@ public record Baselines(String param, String ours, String subject, List<String> 
             "locked-node", "the same flusher with a locked hand-over",
             "cas-per-add-node", "the usual solution, one CAS for each add",
             "one-slot-node", "our node with --slots 1",
+            "own-thread-node", "our node with --flusher thread",
             "commit-node", "the least that keeps the promise",
             "floor-node", "answers from memory and stores nothing",
             "adder+queue", "lock-free too, with an object for each add",

@@ -19,6 +19,8 @@ public record PictureRow(Step step, String label, Question question, Map<String,
             new Step("Further slots: our node against itself with one slot", "counter", List.of("one_slot"));
     private static final Step FLUSHER_THREAD =
             new Step("The flusher's thread: locked-node against mutex-node", "locked", List.of("mutex"));
+    private static final Step FLAT_COMBINING =
+            new Step("Flat combining: our node against --flusher thread", "counter", List.of("own_thread"));
     private static final Step NO_LOCK =
             new Step("No lock: our node against locked-node", "counter", List.of("locked"));
     private static final Step NO_LOCK_ALONE =
@@ -32,6 +34,7 @@ public record PictureRow(Step step, String label, Question question, Map<String,
             new PictureRow(FURTHER_SLOTS, "Latency, store 20 ms away", Questions.ARRIVAL,
                     Map.of("storeMicros", "20000")),
             flood(FLUSHER_THREAD, "Flood, all cores", "all"),
+            new PictureRow(FLAT_COMBINING, "CPU time of the first requests", Questions.COLD, Map.of()),
             flood(NO_LOCK, "Flood, all cores", "all"),
             addPath("1 handler, bursts of 64", Questions.BURSTS, 1),
             addPath("1 handler, one add at a time", Questions.ADD_PATH, 1),

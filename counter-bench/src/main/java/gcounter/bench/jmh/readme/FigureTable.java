@@ -74,7 +74,7 @@ public enum FigureTable {
                     "ArrivalBenchmark -p node=counter,one_slot", "FloodBenchmark -p cores=all -p mix=mixed",
                     "AddPathBenchmark.handlers(1|4)$ -p path=node,lock,synchronized",
                     "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex",
-                    "ColdBenchmark -p requests=3000 -p node=counter,mutex");
+                    "ColdBenchmark -p requests=3000 -p node=counter,own_thread,mutex");
             case QUESTIONS -> List.of("AddPathBenchmark -p burst=1",
                     "AddPathBenchmark.handlers1$ -p burst=64",
                     "AddPathBenchmark.handlers(2|4|16)$ -p burst=64 -p path=node,lock,synchronized",
