@@ -19,7 +19,7 @@ import picocli.CommandLine;
  * The program: runs a {@link NodeInstance} on stdin and stdout, after a {@link Rehearsal}. The main thread is the
  * handler of stdin; the flusher has its own thread.
  *
- * <p>The code up to {@code init_ok} has classes in place of lambdas. The first lambda would add an eighth to the start
+ * <p>The code up to {@code init_ok} has classes in place of lambdas. The first lambda would add a sixth to the start
  * of a node that does not rehearse, and those are the nodes of large clusters.
  */
 public final class CounterNode {

@@ -66,7 +66,7 @@ class NodeStartIT {
         }
     }
 
-    /** The first lambda would add an eighth to the start of each node. */
+    /** The first lambda would add a sixth to the start of each node. */
     @Test
     void linksNoLambdaToStartInALargeCluster() throws Exception {
         String peers = ",\"n1\"".repeat(4 * Runtime.getRuntime().availableProcessors());
