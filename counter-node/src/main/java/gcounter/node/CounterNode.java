@@ -36,8 +36,8 @@ public final class CounterNode {
     public static void run(String[] args, HandOver intake, HandOver.Writer lane, HandOver spare,
             HandOver.Writer spareLane) {
         NodeOptions options = new NodeOptions();
-        if (args.length == 0 || parse(args, options)) {
-            new NodeProcess(options, intake, lane).run(new Understudy(options, spare, spareLane));
+        if (args.length == 0 || Arguments.parse(args, options)) {
+            new StdioNode(options, intake, lane).run(new Understudy(options, spare, spareLane));
         }
     }
 
@@ -47,22 +47,24 @@ public final class CounterNode {
         run(args, intake, lane, spare, spare.lane(0));
     }
 
-    /** Called only if there are arguments, because loading picocli would double the time to start. */
-    private static boolean parse(String[] args, NodeOptions options) {
-        CommandLine commandLine = new CommandLine(options);
-        try {
-            commandLine.parseArgs(args);
-        } catch (CommandLine.ParameterException e) {
-            NodeProcess.fail(EXIT_BAD_ARGUMENTS, e.getMessage() + "; see --help");
+    /** Loaded only if there are arguments, because loading picocli would double the time to start. */
+    private static final class Arguments {
+        static boolean parse(String[] args, NodeOptions options) {
+            CommandLine commandLine = new CommandLine(options);
+            try {
+                commandLine.parseArgs(args);
+            } catch (CommandLine.ParameterException e) {
+                StdioNode.fail(EXIT_BAD_ARGUMENTS, e.getMessage() + "; see --help");
+            }
+            if (CommandLine.printHelpIfRequested(commandLine.getParseResult())) {
+                return false;
+            }
+            String error = options.error();
+            if (error != null) {
+                StdioNode.fail(EXIT_BAD_ARGUMENTS, error);
+            }
+            return true;
         }
-        if (CommandLine.printHelpIfRequested(commandLine.getParseResult())) {
-            return false;
-        }
-        String error = options.error();
-        if (error != null) {
-            NodeProcess.fail(EXIT_BAD_ARGUMENTS, error);
-        }
-        return true;
     }
 
     /** The private instance of a rehearsal. It has the options of the real one, and prints no figures. */
@@ -71,7 +73,7 @@ public final class CounterNode {
         public void serve(InputStream in, OutputStream out, LongSupplier clock) throws IOException {
             StatsLine silent = new StatsLine(System.err, 0, clock);
             NodeInstance instance = new NodeInstance(options, intake, lane, out, clock, silent,
-                    reason -> NodeProcess.say("the rehearsal has failed: " + reason));
+                    reason -> StdioNode.say("the rehearsal has failed: " + reason));
             instance.start();
             instance.serve(in);
             instance.end(DutyCycle.End.NO_INPUT);

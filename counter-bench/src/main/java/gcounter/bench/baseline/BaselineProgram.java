@@ -16,37 +16,39 @@ final class BaselineProgram {
     private static final int EXIT_BAD_ARGUMENTS = 2;
     private static final String REHEARSAL = "--rehearsal";
 
-    @Option(names = REHEARSAL)
-    private int rehearsalMillis = Rehearsal.MILLIS;
-
     private BaselineProgram() {}
 
     static void run(String name, String[] args, Rehearsal.Node node) throws IOException {
         if (VersionFlag.answer(name, args, System.out)) {
             return;
         }
-        BaselineProgram program = new BaselineProgram();
-        if (Arrays.stream(args).anyMatch(arg -> arg.startsWith(REHEARSAL))) { // picocli would double the time to start
-            program.parse(name, args);
-        }
+        boolean hasLimit = Arrays.stream(args).anyMatch(arg -> arg.startsWith(REHEARSAL));
+        int rehearsalMillis = hasLimit ? new Arguments().rehearsalMillis(name, args) : Rehearsal.MILLIS;
         Stdin stdin = new Stdin(new FileInputStream(FileDescriptor.in));
-        Rehearsal.run(stdin, program.rehearsalMillis, node);
+        Rehearsal.run(stdin, rehearsalMillis, node);
         node.serve(stdin, new FileOutputStream(FileDescriptor.out), new SystemClock());
     }
 
-    private void parse(String name, String[] args) {
-        try {
-            new CommandLine(this).setUnmatchedArgumentsAllowed(true).parseArgs(args);
-        } catch (CommandLine.ParameterException e) {
-            reject(name, e.getMessage());
-        }
-        if (rehearsalMillis < 0) {
-            reject(name, REHEARSAL + " must be 0 or more, not " + rehearsalMillis);
-        }
-    }
+    /** Loaded only if it is needed, because loading picocli would double the time to start. */
+    private static final class Arguments {
+        @Option(names = REHEARSAL)
+        private int millis = Rehearsal.MILLIS;
 
-    private static void reject(String name, String reason) {
-        System.err.println(name + ": " + reason);
-        Runtime.getRuntime().halt(EXIT_BAD_ARGUMENTS);
+        int rehearsalMillis(String name, String[] args) {
+            try {
+                new CommandLine(this).setUnmatchedArgumentsAllowed(true).parseArgs(args);
+            } catch (CommandLine.ParameterException e) {
+                reject(name, e.getMessage());
+            }
+            if (millis < 0) {
+                reject(name, REHEARSAL + " must be 0 or more, not " + millis);
+            }
+            return millis;
+        }
+
+        private static void reject(String name, String reason) {
+            System.err.println(name + ": " + reason);
+            Runtime.getRuntime().halt(EXIT_BAD_ARGUMENTS);
+        }
     }
 }

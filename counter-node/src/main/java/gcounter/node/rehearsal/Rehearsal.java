@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Runs a node's code before the first client does. A JVM loads, links, interprets and compiles code when it is first
- * used, and that makes the slowest replies of a fast test. No client waits for a node before its {@code init_ok}. So a
+ * used, and that makes the slowest replies of a fast test. A test starts its clients after {@code init_ok}. So a
  * private instance first serves a {@link Script} in memory. It shares nothing with the real instance but its classes.
  *
  * <pre>{@code

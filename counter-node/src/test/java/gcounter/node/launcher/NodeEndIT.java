@@ -6,6 +6,7 @@ import static gcounter.node.launcher.LaunchedNode.command;
 import static gcounter.node.launcher.LaunchedNode.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,11 +80,27 @@ class NodeEndIT {
             node.send(INIT);
             node.confirmCas();
             node.send(ADD);
-            node.answer(node.next("cas"), "\"type\":\"error\",\"code\":22");
-            node.answer(node.next("read"), "\"type\":\"read_ok\",\"value\":{\"owner\":\"thief\",\"total\":0}");
+            stealSlot(node, node.next("cas"));
             assertThat(node.next("error").get("code").intValue()).isEqualTo(13);
             assertThat(Await.exit(node.process)).isEqualTo(1);
             assertThat(node.stderr()).hasLineCount(1).contains("another process has claimed");
+        }
+    }
+
+    /** The errors for the waiting adds do not fit into the pipe. The failure has closed stdin before it ends. */
+    @Test
+    void endsAfterAFailureAlthoughItsLastRepliesStayUnread() throws Exception {
+        try (LaunchedNode node = launch("--slots", "1")) {
+            node.send(INIT);
+            node.confirmCas();
+            node.send(ADD);
+            JsonNode commit = node.next("cas");
+            node.send(Collections.nCopies(2 * TOO_MANY_FOR_STDOUT, ADD.replace(":3,", ":0,")).toArray(String[]::new));
+            stealSlot(node, commit);
+            node.next("error");
+            node.closeStdin();
+            assertThat(Await.exit(node.process)).isEqualTo(1);
+            assertThat(node.stderr()).contains("stdout was not read to its end", "requests got no reply");
         }
     }
 
@@ -120,12 +137,18 @@ class NodeEndIT {
         }
     }
 
+    /** The node's commit fails, and its read finds another owner. */
+    private static void stealSlot(LaunchedNode node, JsonNode commit) throws IOException {
+        node.answer(commit, "\"type\":\"error\",\"code\":22");
+        node.answer(node.next("read"), "\"type\":\"read_ok\",\"value\":{\"owner\":\"thief\",\"total\":0}");
+    }
+
     private static void fillStdout(LaunchedNode node) throws IOException {
         node.send(INIT);
         node.next("init_ok");
         node.send(Collections.nCopies(TOO_MANY_FOR_STDOUT, UNKNOWN).toArray(String[]::new));
         node.closeStdin();
-        Await.until("replies", () -> node.process.getInputStream().available() > 1_000, () -> "the pipe is empty");
+        Await.value("replies from the last batch", node.process.getInputStream()::available, bytes -> bytes > 45_000);
     }
 
     private LaunchedNode launch(String... arguments) throws IOException {

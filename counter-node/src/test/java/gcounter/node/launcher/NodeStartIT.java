@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -68,6 +69,7 @@ class NodeStartIT {
 
     /** The first lambda would add a sixth to the start of each node. */
     @Test
+    @EnabledForJreRange(maxVersion = 23, disabledReason = "later archives hold lambdas that are linked already")
     void linksNoLambdaToStartInALargeCluster() throws Exception {
         String peers = ",\"n1\"".repeat(4 * Runtime.getRuntime().availableProcessors());
         try (LaunchedNode node = logClasses()) {

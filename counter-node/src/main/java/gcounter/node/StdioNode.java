@@ -15,17 +15,18 @@ import java.util.function.LongSupplier;
 
 /**
  * The real instance of the node, on the process's streams. It ends with stdin, on SIGTERM, or by a failure. In each
- * case a request that was read gets its reply, or the last line on stderr counts it.
+ * case a request that the handler has read gets its reply, or the last line on stderr counts it.
  */
-final class NodeProcess {
+final class StdioNode {
     private static final int EXIT_FAILED = 1;
 
     private final Stdin stdin = new Stdin(new FileInputStream(FileDescriptor.in));
     private final Failure failure = new Failure();
     private final NodeInstance node;
     private final int rehearsalMillis;
+    private volatile boolean terminated;
 
-    NodeProcess(NodeOptions options, HandOver intake, HandOver.Writer lane) {
+    StdioNode(NodeOptions options, HandOver intake, HandOver.Writer lane) {
         LongSupplier clock = new SystemClock();
         StatsLine statsLine = new StatsLine(System.err, options.statsSeconds, clock);
         OutputStream stdout = new FileOutputStream(FileDescriptor.out);
@@ -48,8 +49,8 @@ final class NodeProcess {
                 node.warnings.warn("stdin can't be read: " + e.getMessage());
             }
         }
-        if (stdin.isClosed()) {
-            node.dutyCycle.end(DutyCycle.End.NO_INPUT); // SIGTERM or a failure has closed it, and reports the end
+        if (terminated) {
+            node.dutyCycle.end(DutyCycle.End.NO_INPUT); // the shutdown hook reports the end, with SIGTERM's status
         } else if (!end(DutyCycle.End.NO_INPUT)) {
             Runtime.getRuntime().halt(EXIT_FAILED);
         }
@@ -78,6 +79,7 @@ final class NodeProcess {
     private final class Termination extends Thread {
         @Override
         public void run() {
+            terminated = true;
             end(DutyCycle.End.FINISH);
         }
     }
