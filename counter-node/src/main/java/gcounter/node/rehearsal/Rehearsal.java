@@ -52,7 +52,8 @@ public final class Rehearsal {
             return;
         }
         byte[] arrived = stdin.peek();
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        long limit = TimeUnit.MILLISECONDS.toNanos(millis);
+        long deadline = System.nanoTime() + limit - limit / 10; // the rest is for the real instance to answer
         if (!isWorthwhile(arrived, Runtime.getRuntime().availableProcessors())) {
             return;
         }
