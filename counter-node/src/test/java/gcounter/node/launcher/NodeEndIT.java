@@ -36,6 +36,7 @@ class NodeEndIT {
             node.closeStdin();
             assertThat(node.next().get("type").textValue()).isEqualTo("init_ok");
             assertThat(node.next("error").get("in_reply_to").intValue()).as("nobody can confirm it").isEqualTo(2);
+            assertThat(node.stdout()).as("the error is the last message").isEmpty();
             assertThat(Await.exit(node.process)).isZero();
         }
     }

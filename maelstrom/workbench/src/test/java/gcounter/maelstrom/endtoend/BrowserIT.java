@@ -70,7 +70,7 @@ class BrowserIT extends WorkbenchTest {
         try {
             assertThat(browser.complaints()).isEmpty();
             assertThat(browser.requests()).isNotEmpty()
-                    .allMatch(request -> request.startsWith(url) || request.matches("(data|chrome[-a-z]*):.*"));
+                    .allMatch(request -> request.startsWith(url) || request.matches("(data|chrome(-untrusted)?):.*"));
         } finally {
             browser.open("about:blank");
             browser.requests();
