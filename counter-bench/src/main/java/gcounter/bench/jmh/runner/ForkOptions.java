@@ -6,7 +6,6 @@ import gcounter.lab.program.JvmOptions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Mode;
@@ -73,19 +72,16 @@ final class ForkOptions extends OptionsBuilder {
         Collection<String> before = run.getJvmArgsPrepend().orElse(declared.getJvmArgsPrepend().orElse(List.of()));
         Collection<String> main = run.getJvmArgs().orElse(declared.getJvmArgs().orElse(DEFAULTS));
         Collection<String> after = run.getJvmArgsAppend().orElse(declared.getJvmArgsAppend().orElse(List.of()));
-        List<String> prepended = remaining(before, variant);
-        List<String> appended = new ArrayList<>(remaining(after, variant));
+        List<String> prepended = JvmOptions.compatible(before, variant);
+        List<String> appended = new ArrayList<>(JvmOptions.compatible(after, variant));
         appended.addAll(variant);
         List<String> chosen = Stream.concat(prepended.stream(), appended.stream()).toList();
         List<String> middle = List.copyOf(main).equals(DEFAULTS)
-                ? JvmOptions.remainingDefaults(DEFAULTS, chosen, System.getenv()) : remaining(main, variant);
+                ? JvmOptions.remainingDefaults(DEFAULTS, chosen, System.getenv())
+                : JvmOptions.compatible(main, variant);
         appended.addAll(properties);
         return fork.jvmArgsPrepend(prepended.toArray(String[]::new)).jvmArgs(middle.toArray(String[]::new))
                 .jvmArgsAppend(appended.toArray(String[]::new));
-    }
-
-    private static List<String> remaining(Collection<String> options, List<String> variant) {
-        return JvmOptions.remainingDefaults(List.copyOf(options), variant, Map.of());
     }
 
     @Override

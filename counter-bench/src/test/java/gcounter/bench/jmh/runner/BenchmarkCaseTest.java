@@ -38,6 +38,21 @@ class BenchmarkCaseTest {
                 .contains("-Xmx256m").filteredOn(option -> option.endsWith("GC")).containsExactly("-XX:+UseG1GC");
     }
 
+    @ParameterizedTest
+    @CsvSource({"--add-opens java.base/java.lang=ALL-UNNAMED, --add-opens java.base/java.io=ALL-UNNAMED",
+        "-XX:CompileCommand=quiet, -XX:CompileCommand=help", "-XX:DisableIntrinsic=_a, -XX:DisableIntrinsic=_b",
+        "-Xmx64m, -Xmx32m"})
+    void aVariantKeepsTheUsersOptionsOfTheSameName(String own, String variant) {
+        String[] words = own.split(" ");
+        Options run = new OptionsBuilder().jvmArgsPrepend(words).jvmArgs(words).jvmArgsAppend(words).build();
+        Options fork = fork(run, new BenchmarkCase(ADD_PATH, Mode.Throughput, Map.of(),
+                new BuiltVariant("x", null, new NodeJvm(null, variant))));
+
+        assertThat(fork.getJvmArgsPrepend().get()).containsExactly(words);
+        assertThat(fork.getJvmArgs().get()).containsExactly(words);
+        assertThat(fork.getJvmArgsAppend().get()).containsExactly((own + " " + variant).split(" "));
+    }
+
     @Test
     void itsOptionsReachTheForkAndNameItAlone() throws Exception {
         BenchmarkCase one = new BenchmarkCase(ADD_PATH, Mode.Throughput, Map.of("path", "lock"), BuiltVariant.NONE);

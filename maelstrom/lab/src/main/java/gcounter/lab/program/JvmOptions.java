@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Passes the user's options to another JVM, where they replace the options that they conflict with. Stateless. */
@@ -30,11 +29,22 @@ public final class JvmOptions {
      */
     public static Map.Entry<String, String> of(Path program, String options, Map<String, String> environment) {
         String name = ProgramFiles.of(program).reads(LAUNCHER_VARIABLE) ? LAUNCHER_VARIABLE : TOOL_VARIABLE;
-        List<JvmOption> added = parse(Stream.of(options));
-        String kept = Stream.of(environment.getOrDefault(name, "").split(" "))
-                .filter(option -> added.stream().noneMatch(JvmOption.parse(option)::excludes))
-                .collect(Collectors.joining(" "));
-        return Map.entry(name, (kept + " " + options).strip());
+        List<String> kept = compatible(List.of(environment.getOrDefault(name, "").split(" ")), List.of(options));
+        return Map.entry(name, (String.join(" ", kept) + " " + options).strip());
+    }
+
+    /**
+     * Returns those of the user's options that can stay when more are appended: all but another collector and heap
+     * sizes that don't fit. An option with the same name stays too, because the JVM either takes the last one or, as
+     * with {@code --add-opens}, all of them.
+     */
+    public static List<String> compatible(Collection<String> options, Collection<String> appended) {
+        List<JvmOption> added = parse(appended.stream());
+        return options.stream().filter(option -> isCompatible(JvmOption.parse(option), added)).toList();
+    }
+
+    private static boolean isCompatible(JvmOption earlier, List<JvmOption> added) {
+        return added.stream().noneMatch(earlier::excludes);
     }
 
     /**
