@@ -1,11 +1,11 @@
 package gcounter.bench.cli;
 
 import gcounter.bench.Home;
-import gcounter.bench.jmh.results.Environment;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.runner.Experiment;
 import gcounter.bench.jmh.runner.FileErrors;
 import gcounter.bench.jmh.runner.MachineLock;
+import gcounter.lab.run.Environment;
 import gcounter.node.ProgramVersion;
 import gcounter.services.flags.CommandText;
 import gcounter.services.flags.OptionRules;
@@ -127,7 +127,7 @@ public final class Bench {
             description = "Goes on with a run that was interrupted, or that failed, and keeps what it has measured."
                 + " Refuses if the commit, the sources or the machine have changed.")
     int resume(@Parameters(paramLabel = "DIR", description = "The run's directory.") Path directory) throws Exception {
-        Environment environment = Environment.read(Results.environmentOf(Results.fileOf(directory)));
+        Environment environment = Environment.read(Environment.beside(Results.fileOf(directory)));
         if (environment == null || environment.arguments().isEmpty()) {
             throw new IOException(directory + " does not say what was run there: start it again with its command");
         }

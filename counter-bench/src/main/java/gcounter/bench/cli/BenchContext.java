@@ -4,12 +4,16 @@ import gcounter.bench.jmh.report.BenchReport;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.runner.BenchmarkRun;
 import gcounter.bench.jmh.runner.Experiment;
-import gcounter.bench.jmh.runner.RunDirectory;
+import gcounter.lab.run.RunDirectory;
 import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
 /**
  * The repository and the streams that all commands of {@code bench} use. Main thread.
@@ -20,9 +24,25 @@ import java.nio.file.Path;
  * @param resumed the directory of the run that is to go on; null when a run begins anew
  */
 record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed) {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
+
     /** @param wanted where the user wants the files; null for a directory of the store */
     RunDirectory directory(Path wanted) throws IOException {
-        return resumed == null ? RunDirectory.fresh(wanted) : new RunDirectory(resumed, true);
+        if (resumed != null) {
+            return new RunDirectory(resumed.resolve(Results.FILE), true);
+        }
+        Path path = wanted == null ? newInStore() : Files.createDirectories(wanted);
+        return new RunDirectory(path.resolve(Results.FILE), false);
+    }
+
+    /** Creates {@code store/bench/<time>}. It becomes {@code latest} at once, even if the run fails. */
+    private static Path newInStore() throws IOException {
+        Path path = Path.of("store", "bench", TIME.format(LocalDateTime.now(ZoneOffset.UTC)));
+        Files.createDirectories(path);
+        Path latest = path.resolveSibling("latest");
+        Files.deleteIfExists(latest);
+        Files.createSymbolicLink(latest, path.getFileName());
+        return path;
     }
 
     /** Runs an experiment, prints its answer, and returns its results. */

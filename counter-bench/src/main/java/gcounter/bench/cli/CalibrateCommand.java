@@ -7,15 +7,16 @@ import gcounter.bench.jmh.results.Score;
 import gcounter.bench.jmh.runner.BenchmarkRun;
 import gcounter.bench.jmh.runner.BuiltVariant;
 import gcounter.bench.jmh.runner.Calibration;
-import gcounter.bench.jmh.runner.EnvironmentProbe;
 import gcounter.bench.jmh.runner.Experiment;
-import gcounter.bench.jmh.runner.RunDirectory;
+import gcounter.bench.jmh.runner.WorkingTree;
 import gcounter.bench.wholenode.NodeBenchmark;
 import gcounter.lab.document.text.TextTable;
 import gcounter.lab.experiment.ExperimentResult;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.NodeJvm;
+import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.services.flags.OptionRules;
@@ -101,7 +102,7 @@ final class CalibrateCommand implements Callable<Integer> {
                 "--same, --slower, --explained and --bursts can't be negative, and one of them has to be more than 0");
         OptionRules.requireRange("--percent", percent, 0, Integer.MAX_VALUE);
         Path directory = context.directory(wanted).path();
-        EnvironmentProbe probe = new EnvironmentProbe(context.home());
+        EnvironmentProbe probe = WorkingTree.probe(context.home());
         List<Score> scores = new ArrayList<>();
         // The kinds take turns, so that a noisy hour affects all alike.
         for (int number = 1; number <= Collections.max(counts); number++) {
@@ -163,7 +164,8 @@ final class CalibrateCommand implements Callable<Integer> {
         if (!isDone) {
             Files.writeString(unfinished, "");
         }
-        BenchmarkRun run = new BenchmarkRun(experiment, context.home(), new RunDirectory(place, true), silence);
+        RunDirectory directory = new RunDirectory(place.resolve(Results.FILE), true);
+        BenchmarkRun run = new BenchmarkRun(experiment, context.home(), directory, silence);
         ExperimentResult answers = run.measure().answers();
         Files.deleteIfExists(unfinished);
         return answers;

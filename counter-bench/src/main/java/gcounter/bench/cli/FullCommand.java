@@ -3,7 +3,7 @@ package gcounter.bench.cli;
 import gcounter.bench.jmh.readme.FigureTable;
 import gcounter.bench.jmh.readme.Readmes;
 import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.runner.RunDirectory;
+import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.services.flags.TimeSpan;
 import java.nio.file.Files;

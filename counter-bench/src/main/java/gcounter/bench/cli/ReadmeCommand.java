@@ -5,7 +5,7 @@ import gcounter.bench.jmh.readme.Readmes;
 import gcounter.bench.jmh.readme.WorkbenchRuns;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.runner.Experiment;
-import gcounter.bench.jmh.runner.RunDirectory;
+import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.StoppingRule;
 import java.io.IOException;
 import java.nio.file.Path;

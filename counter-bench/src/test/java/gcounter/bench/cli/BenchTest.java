@@ -2,8 +2,8 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.jmh.results.Environment;
-import gcounter.bench.jmh.runner.EnvironmentProbe;
+import gcounter.bench.jmh.runner.WorkingTree;
+import gcounter.lab.run.Environment;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +48,7 @@ class BenchTest {
 
     @Test
     void recordsTheMachine() {
-        Environment environment = new EnvironmentProbe(Path.of("..")).environment("bench test", List.of(),
+        Environment environment = WorkingTree.probe(Path.of("..")).environment("bench test", List.of(),
                 List.of("-Xmx1m"), Duration.ZERO);
         assertThat(environment.jmh()).isEqualTo("1.37");
         assertThat(environment.machine()).contains("processor", "Java " + Runtime.version().feature())

@@ -64,7 +64,7 @@ class PlainJmhIT {
     }
 
     private static String describe(Score score) {
-        Map<String, String> conditions = new TreeMap<>(score.conditions().values());
+        Map<String, String> conditions = new TreeMap<>(score.conditions().all());
         conditions.remove("jvm");
         List<String> figures = score.figures().keySet().stream().filter(name -> !name.startsWith("gc.")).toList();
         return List.of(score.key(), score.key().mode(), score.key().threads(), conditions, figures).toString();

@@ -6,13 +6,13 @@ import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Question;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.readme.WorkbenchRuns;
-import gcounter.bench.jmh.results.Environment;
 import gcounter.bench.jmh.results.Figure;
 import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.results.RunConditions;
 import gcounter.bench.jmh.results.Sample;
 import gcounter.bench.jmh.results.Score;
 import gcounter.bench.jmh.runner.Calibration;
+import gcounter.lab.program.Conditions;
+import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.Ratio;
 import java.io.ByteArrayOutputStream;
@@ -62,8 +62,8 @@ class ReadmeCommandTest {
     private String results() throws IOException {
         Path file = home.resolve("canned.json");
         new Results(scores, new Environment("bench readme", "abc1234", "2026-01-02T03:04:05Z", 60,
-                "2 processors, Linux 6, Java 17", List.of("-XX:+UseSerialGC"), "1.37", 0, 0, 0.2, 0, 0, List.of(), ""))
-                .write(file);
+                "2 processors, Linux 6, Java 17", List.of("-XX:+UseSerialGC"), "1.37", 0, 0, 0.2, 0, 0, List.of(),
+                Map.of(), "")).write(file);
         return file.toString();
     }
 
@@ -83,7 +83,7 @@ class ReadmeCommandTest {
                 double value = FIGURES.getOrDefault(variant, 2.0);
                 Figure figure = new Figure("ops/s", new ForkValues(value, value, value));
                 scores.removeIf(score -> score.key().equals(key)); // rows share sides
-                scores.add(new Score(key, RunConditions.UNKNOWN, Map.of(question.figures().get(0), figure)));
+                scores.add(new Score(key, Conditions.NONE, Map.of(question.figures().get(0), figure)));
             }
         }
     }

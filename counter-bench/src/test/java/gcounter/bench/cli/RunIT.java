@@ -3,9 +3,9 @@ package gcounter.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.SmokeIT;
-import gcounter.bench.jmh.results.Environment;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
+import gcounter.lab.run.Environment;
 import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
 import java.io.ByteArrayOutputStream;

@@ -6,7 +6,8 @@ import gcounter.bench.jmh.catalog.AuxCounter;
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.runner.EnvironmentProbe;
+import gcounter.bench.jmh.runner.WorkingTree;
+import gcounter.lab.run.EnvironmentProbe;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -52,7 +53,7 @@ public final class WorkbenchRuns {
         this.home = home.toAbsolutePath();
         this.directory = directory.toAbsolutePath();
         this.err = err;
-        this.probe = new EnvironmentProbe(home);
+        this.probe = WorkingTree.probe(home);
     }
 
     static List<List<String>> testRows(List<Score> scores) {

@@ -2,19 +2,20 @@ package gcounter.bench.jmh.report;
 
 import gcounter.bench.jmh.results.Change;
 import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Environment;
 import gcounter.bench.jmh.results.Findings;
+import gcounter.bench.jmh.results.JmhConditions;
 import gcounter.bench.jmh.results.Results;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.experiment.ExperimentResult;
-import gcounter.lab.experiment.Explanation;
 import gcounter.lab.report.Block;
 import gcounter.lab.report.HtmlRenderer;
 import gcounter.lab.report.MarkdownRenderer;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.TextRenderer;
+import gcounter.lab.run.Environment;
+import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.ForkValues;
 import gcounter.services.flags.CommandText;
 import java.io.IOException;
@@ -159,7 +160,7 @@ public final class BenchReport {
     }
 
     private List<String> jvms() {
-        return results.scores().stream().flatMap(score -> score.conditions().jvm().stream()).distinct()
+        return results.scores().stream().flatMap(score -> JmhConditions.jvm(score.conditions()).stream()).distinct()
                 .map(jvm -> "JVM: " + jvm).toList();
     }
 
@@ -200,7 +201,7 @@ public final class BenchReport {
         if (!overview.isEmpty()) {
             Overview.write(overview.plot(), pictures);
         }
-        linkFlameGraphs(directory.resolve(Explanation.DIRECTORY));
+        linkFlameGraphs(directory.resolve(RunDirectory.FLAME_GRAPHS));
         Files.writeString(directory.resolve(TEXT), title() + "\n\n" + TextRenderer.render(blocks) + "\n");
         HtmlRenderer.render(title(), blocks).write(directory.resolve(PAGE));
         Files.writeString(directory.resolve(MARKDOWN), MarkdownRenderer.render(brief()));
@@ -256,6 +257,7 @@ public final class BenchReport {
             paragraph(UNKNOWN);
         } else {
             results.environment().description().forEach(this::paragraph);
+            results.environment().variantDescriptions().forEach(this::paragraph);
         }
     }
 
@@ -278,7 +280,7 @@ public final class BenchReport {
             heading("Flame graphs");
             try (Stream<Path> files = Files.list(graphs)) {
                 files.map(file -> file.getFileName().toString()).sorted()
-                        .forEach(name -> blocks.add(new Block.Link(name, Explanation.DIRECTORY + "/" + name)));
+                        .forEach(name -> blocks.add(new Block.Link(name, RunDirectory.FLAME_GRAPHS + "/" + name)));
             }
         }
     }

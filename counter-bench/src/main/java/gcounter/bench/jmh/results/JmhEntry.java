@@ -55,7 +55,7 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
         Map<String, Figure> figures = entry.figures(key);
         figures.replaceAll((name, figure) -> figure.with(
                 experiment.isEmpty() ? figure.forks().withoutRounds() : figure.forks().inRoundsOf(experiment)));
-        return new Score(key, RunConditions.of(json, key, entry.primaryMetric.iterations()), figures);
+        return new Score(key, JmhConditions.of(json, key, entry.primaryMetric.iterations()), figures);
     }
 
     ResultKey key() {

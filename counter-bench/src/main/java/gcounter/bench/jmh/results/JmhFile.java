@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.lab.program.Conditions;
+import gcounter.lab.run.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +31,7 @@ final class JmhFile {
     private static final int START_BYTES = 64;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private record Pool(ResultKey key, RunConditions conditions) {}
+    private record Pool(ResultKey key, Conditions conditions) {}
 
     private JmhFile() {}
 

@@ -2,6 +2,7 @@ package gcounter.bench.jmh.results;
 
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.lab.program.Conditions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +29,7 @@ public final class Labels {
     }
 
     private void addRun(List<Score> scores) {
-        Map<ResultKey, RunConditions> firstConditions = new HashMap<>();
+        Map<ResultKey, Conditions> firstConditions = new HashMap<>();
         for (Score score : scores) {
             ResultKey key = score.key();
             benchmarksByName.computeIfAbsent(key.name(), unseen -> new HashSet<>()).add(key.benchmark());
@@ -37,7 +38,7 @@ public final class Labels {
             if (key.description().isForeign()) {
                 foreignModes.add(key.mode());
             }
-            RunConditions first = firstConditions.computeIfAbsent(key, unseen -> score.conditions());
+            Conditions first = firstConditions.computeIfAbsent(key, unseen -> score.conditions());
             varyingConditions.computeIfAbsent(key, unseen -> new TreeSet<>())
                     .addAll(first.differences(score.conditions()));
         }

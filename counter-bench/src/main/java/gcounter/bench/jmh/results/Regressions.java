@@ -5,6 +5,7 @@ import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Phase;
 import gcounter.lab.comparison.Quantity;
+import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.RatioVerdict;
 import java.util.ArrayList;
@@ -87,7 +88,9 @@ public final class Regressions {
             remarks.add("Different " + condition + ": " + old.conditions().get(condition) + ", then "
                     + now.conditions().get(condition) + ".");
         }
-        Optional<String> obstacle = old.conditions().obstacle(now.conditions());
+        Optional<String> obstacle = old.conditions().differences(now.conditions()).stream()
+                .filter(JmhConditions.ESSENTIAL::contains).filter(old.conditions().all()::containsKey)
+                .filter(now.conditions().all()::containsKey).findFirst();
         if (obstacle.isPresent()) {
             incomparable.computeIfAbsent(obstacle.get(), unseen -> new ArrayList<>()).add(labels.of(old));
             return List.of(withoutRatio(old, old.decisive(), true));
@@ -147,7 +150,7 @@ public final class Regressions {
                     : "old and the new") + " results: the runs may be from different ones.");
             return;
         }
-        now.differencesFrom(before).forEach(remarks::add);
+        remarks.addAll(before.conditions().contrast("old", now.conditions(), "new"));
         before.disturbances().forEach(reason -> remarks.add("Old run: " + reason));
         now.disturbances().forEach(reason -> remarks.add("New run: " + reason));
     }

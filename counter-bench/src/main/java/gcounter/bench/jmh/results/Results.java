@@ -1,5 +1,6 @@
 package gcounter.bench.jmh.results;
 
+import gcounter.lab.run.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,12 +15,6 @@ public record Results(List<Score> scores, Environment environment) {
     /** The name of a run's file of results. */
     public static final String FILE = "results.json";
 
-    /** The path of the environment that belongs to a file of results. */
-    public static Path environmentOf(Path results) {
-        String stem = results.getFileName().toString().replaceFirst("\\.json$", "");
-        return results.resolveSibling(stem + ".environment.json");
-    }
-
     /** The file itself, or that of a run's directory. */
     public static Path fileOf(Path path) {
         return Files.isDirectory(path) ? path.resolve(FILE) : path;
@@ -33,7 +28,7 @@ public record Results(List<Score> scores, Environment environment) {
      */
     public static Results read(Path path) throws IOException {
         Path file = fileOf(path);
-        Environment environment = Environment.read(environmentOf(file));
+        Environment environment = Environment.read(Environment.beside(file));
         // The first release recorded no arguments, and ran the forks of a benchmark one after another.
         boolean mayHaveRounds = environment == null || !environment.arguments().isEmpty();
         return new Results(JmhFile.read(file, mayHaveRounds), environment);
@@ -47,6 +42,6 @@ public record Results(List<Score> scores, Environment environment) {
     /** Writes the scores, and the environment beside them. */
     public void write(Path file) throws IOException {
         JmhFile.write(file, scores);
-        environment.write(environmentOf(file));
+        environment.write(Environment.beside(file));
     }
 }

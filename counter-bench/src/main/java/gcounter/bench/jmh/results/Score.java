@@ -5,6 +5,7 @@ import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.comparison.Quantity;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.program.Conditions;
 import gcounter.lab.stats.ForkValues;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param figures by name: JMH's score, percentiles where single operations were sampled, and the secondary metrics
  */
-public record Score(ResultKey key, RunConditions conditions, Map<String, Figure> figures) {
+public record Score(ResultKey key, Conditions conditions, Map<String, Figure> figures) {
     /** Bytes that an operation allocates. */
     public static final String ALLOCATION = "gc.alloc.rate.norm";
     /** The names under which JMH repeats percentiles among the secondary figures, such as {@code get:p0.99}. */
@@ -37,12 +38,12 @@ public record Score(ResultKey key, RunConditions conditions, Map<String, Figure>
         Map<String, Figure> figures = new TreeMap<>();
         others.forEach((name, other) -> figures.put(name, new Figure("", new ForkValues(other))));
         figures.put(Description.SCORE, new Figure(unit, new ForkValues(value)));
-        return new Score(new ResultKey(benchmark, ResultKey.THROUGHPUT, 1, params), RunConditions.UNKNOWN, figures);
+        return new Score(new ResultKey(benchmark, ResultKey.THROUGHPUT, 1, params), Conditions.NONE, figures);
     }
 
     /** Returns the score of a benchmark that has yet to run. */
     public static Score unmeasured(ResultKey key) {
-        return new Score(key, RunConditions.UNKNOWN, Map.of());
+        return new Score(key, Conditions.NONE, Map.of());
     }
 
     /**

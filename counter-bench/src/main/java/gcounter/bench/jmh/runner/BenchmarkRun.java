@@ -1,15 +1,18 @@
 package gcounter.bench.jmh.runner;
 
 import gcounter.bench.jmh.report.BenchReport;
-import gcounter.bench.jmh.results.Environment;
 import gcounter.bench.jmh.results.JmhTables;
 import gcounter.bench.jmh.results.Results;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Interruption;
+import gcounter.lab.run.Environment;
+import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.RunDirectory;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -27,8 +30,6 @@ public final class BenchmarkRun {
     private final Path file;
     private final PrintStream err;
     private final EnvironmentProbe probe;
-    /** The record of the run before it was resumed; null for a new run. */
-    private final Environment known;
     /** The time that the run took before it was resumed. */
     private final Duration earlier;
     private BenchReport report;
@@ -37,11 +38,10 @@ public final class BenchmarkRun {
     public BenchmarkRun(Experiment experiment, Path home, RunDirectory directory, PrintStream err) {
         this.experiment = experiment;
         this.directory = directory;
-        this.file = directory.path().resolve(Results.FILE);
+        this.file = directory.results();
         this.err = err;
-        this.probe = new EnvironmentProbe(home, experiment.variants());
-        this.known = directory.isResumed() ? Environment.read(Results.environmentOf(file)) : null;
-        this.earlier = Duration.ofSeconds(known == null ? 0 : known.seconds());
+        this.probe = WorkingTree.probe(home, experiment.variants());
+        this.earlier = directory.elapsed();
     }
 
     /** @throws IOException if a benchmark fails; earlier results are kept */
@@ -74,19 +74,31 @@ public final class BenchmarkRun {
     }
 
     private void requireSameProgram() throws ExperimentException {
-        if (known == null || !Files.exists(file)) {
-            return;
-        }
-        List<String> changes = environment(List.of()).changesSince(known);
-        if (!changes.isEmpty()) {
+        List<String> changes = directory.changes(environment(List.of()));
+        if (Files.exists(file) && !changes.isEmpty()) {
             throw new ExperimentException("the run in " + directory.path() + " can't go on, because its rounds measured"
                     + " something else. " + String.join(" ", changes)
                     + " Go back to that state, or start a new run in another directory.");
         }
     }
 
+    /**
+     * Makes room for the first result of a new run. The results of an earlier run are renamed, because the new one may
+     * still fail. Its report is deleted, because it could be mistaken for that of the new one.
+     */
     private void replaceEarlierRun() throws IOException {
-        directory.retireEarlierRun();
+        if (Files.exists(file)) {
+            Path previous = file.resolveSibling("previous.json");
+            Files.move(file, previous, StandardCopyOption.REPLACE_EXISTING);
+            Files.deleteIfExists(Environment.beside(previous));
+            if (Files.exists(Environment.beside(file))) {
+                Files.move(Environment.beside(file), Environment.beside(previous));
+            }
+        }
+        for (String name : BenchReport.FILES) {
+            Files.deleteIfExists(file.resolveSibling(name));
+        }
+        directory.deleteFlameGraphs();
         writeEnvironment(List.of());
     }
 
@@ -114,7 +126,7 @@ public final class BenchmarkRun {
     /** Before its first result, the directory may still describe an earlier run, or none. */
     private String howToGoOn(ResultsFile results) {
         boolean holdsThisRun = !results.scores().isEmpty() || !Files.exists(file);
-        if (holdsThisRun && Files.exists(Results.environmentOf(file)) && !experiment.arguments().isEmpty()) {
+        if (holdsThisRun && Files.exists(Environment.beside(file)) && !experiment.arguments().isEmpty()) {
             return howToGoOn(directory.path());
         }
         return "To go on, repeat the command.";
@@ -129,7 +141,7 @@ public final class BenchmarkRun {
     }
 
     private void writeEnvironment(List<String> flags) throws IOException {
-        environment(flags).write(Results.environmentOf(file));
+        directory.store(environment(flags));
     }
 
     /** Writes the environment, the report, and the file that JMH's {@code -rff} names. */

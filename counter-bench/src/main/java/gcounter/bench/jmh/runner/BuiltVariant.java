@@ -4,6 +4,7 @@ import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.Variant;
 import gcounter.lab.program.NodeJvm;
 import gcounter.lab.program.Revision;
+import gcounter.lab.run.Provenance;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,10 +21,11 @@ import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
  * A variant of the node whose program is built. Benchmarks of whole nodes start that program. The others run the node's
  * classes in the fork itself, so there the fork gets the JDK, the JVM options and the classes. Immutable.
  *
- * @param name    the name in answers; empty when the run has no variants
- * @param counter the launcher of another revision; null for the one in the repository
+ * @param name       the name in answers; empty when the run has no variants
+ * @param counter    the launcher of another revision; null for the one in the repository
+ * @param provenance what the report says about it; null for nothing
  */
-public record BuiltVariant(String name, Path counter, NodeJvm jvm) {
+public record BuiltVariant(String name, Path counter, NodeJvm jvm, Provenance provenance) {
     /** The node as it is, in a run without variants. */
     public static final BuiltVariant NONE = new BuiltVariant("", null, new NodeJvm(null, ""));
 
@@ -32,6 +34,10 @@ public record BuiltVariant(String name, Path counter, NodeJvm jvm) {
     private static final String BASELINE = "counter-bench/mutex-node";
     private static final String JAR = "counter-node/target/counter-node-app.jar";
     private static final String CLASS_PATH = "java.class.path";
+
+    public BuiltVariant(String name, Path counter, NodeJvm jvm) {
+        this(name, counter, jvm, null);
+    }
 
     /**
      * Builds the revisions among the variants.
@@ -43,13 +49,18 @@ public record BuiltVariant(String name, Path counter, NodeJvm jvm) {
     static List<BuiltVariant> of(List<Variant> variants, boolean hasBaselines, Path home, Consumer<String> console)
             throws IOException, InterruptedException, Revision.BuildException {
         Builds builds = new Builds(variants, console);
+        Path launcher = home.resolve(LAUNCHER);
+        List<String> names = variants.stream().map(Variant::name).toList();
         List<BuiltVariant> built = new ArrayList<>();
         for (Variant variant : variants) {
             if (hasBaselines) {
                 builds.program(home.resolve(BASELINE), variant);
             }
-            built.add(new BuiltVariant(variant.name(), builds.program(home.resolve(LAUNCHER), variant).orElse(null),
-                    variant.jvm()));
+            Path counter = builds.program(launcher, variant).orElse(null);
+            Variant reference = variants.get(Variant.referenceOf(built.size(), names));
+            Provenance provenance = variant.equals(Variant.NONE) ? null
+                    : builds.provenance(launcher, variant, reference);
+            built.add(new BuiltVariant(variant.name(), counter, variant.jvm(), provenance));
         }
         return built;
     }

@@ -5,12 +5,12 @@ import gcounter.bench.jmh.results.Figure;
 import gcounter.bench.jmh.results.Score;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.experiment.ExperimentException;
-import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.profile.Profiler;
 import gcounter.lab.profile.Recorder;
 import gcounter.lab.profile.ScratchDirectory;
+import gcounter.lab.run.RunDirectory;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -75,7 +75,7 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
 
     /** Benchmarks of whole nodes profile the node, and the others the fork. A resumed run keeps its graphs. */
     void profile(List<BenchmarkCase> cases, Profile profile) throws IOException, InterruptedException {
-        Path parent = Files.createDirectories(directory.resolve(Explanation.DIRECTORY));
+        Path parent = Files.createDirectories(directory.resolve(RunDirectory.FLAME_GRAPHS));
         Map<BenchmarkCase, Path> graphs = new HashMap<>();
         cases.forEach(one -> graphs.put(one, parent.resolve(profile.file(one.fileName()))));
         for (List<BenchmarkCase> turns : split(cases)) {

@@ -1,5 +1,6 @@
 package gcounter.bench.jmh.runner;
 
+import gcounter.lab.run.RunDirectory;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;

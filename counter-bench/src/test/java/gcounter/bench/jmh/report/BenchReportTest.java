@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Sample;
 import gcounter.bench.jmh.results.Score;
+import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ class BenchReportTest {
 
     @Test
     void repeatsTheUsersCommandWithoutItsDirectory() throws Exception {
-        Files.writeString(Results.environmentOf(file()), """
+        Files.writeString(Environment.beside(file()), """
                 {"arguments": ["run", "Node", "--out", "here", "-p", "options=a b,c", "-wi", "1"]}""");
         assertThat(report(new Sample(2, 0.01).variant("a b", 1).variant("c", 2)))
                 .contains("$ counter-bench/bench run Node -p 'options=a b,c' -wi 1\n");
@@ -116,7 +116,7 @@ class BenchReportTest {
 
     @Test
     void writesAPageThatNeedsNothingElse() throws Exception {
-        Sample.environment(0).write(Results.environmentOf(file()));
+        Sample.environment(0).write(Environment.beside(file()));
         report(new Sample(4, 0.02).addPath("node", 1, 40).addPath("lock", 1, 20));
         String page = Files.readString(directory.resolve("report.html"))
                 .replace("\"http://www.w3.org/2000/svg\"", "a name that nobody asks for anything");
@@ -127,10 +127,10 @@ class BenchReportTest {
 
     @Test
     void saysThatTheMachineWasBusy() throws Exception {
-        Sample.environment(0.2).write(Results.environmentOf(file()));
+        Sample.environment(0.2).write(Environment.beside(file()));
         assertThat(report(new Sample(5, 0.02).cold("counter", 80)))
                 .contains("A busy machine: 20 % of the machine was used by other programs.");
-        Files.delete(Results.environmentOf(file()));
+        Files.delete(Environment.beside(file()));
         assertThat(report(new Sample(5, 0.02).cold("counter", 80))).contains("Nothing is known of the machine");
     }
 }

@@ -143,7 +143,7 @@ class RegressionsTest {
         Files.writeString(directory.resolve("old.environment.json"), "{\"date\": \"2026-01-01\"}");
         Sample.environment(0).write(directory.resolve("new.environment.json"));
         assertThat(text(compare(new Sample(1, 0.1).cold("counter", 100), new Sample(2, 0.1).cold("counter", 100))))
-                .contains("Different machine: an unknown machine, then 2 processors, Linux 6, Java 17.")
-                .contains("Different commit: unknown, then abc1234.");
+                .contains("Different machine: an unknown machine for old, 2 processors, Linux 6, Java 17 for new.")
+                .contains("Different commit: unknown for old, abc1234 for new.");
     }
 }

@@ -2,6 +2,8 @@ package gcounter.bench.jmh.results;
 
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.lab.program.Conditions;
+import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,11 +105,11 @@ public final class Sample {
 
     public static Environment environment(double others) {
         return new Environment("bench full", "abc1234", "2026-01-01T00:00:00Z", 60, "2 processors, Linux 6, Java 17",
-                List.of("-Xmx256m"), "1.37", 0.1, 1.9, others, 0, 0, List.of("full"), "");
+                List.of("-Xmx256m"), "1.37", 0.1, 1.9, others, 0, 0, List.of("full"), Map.of(), "");
     }
 
     public static Score score(ResultKey key, String unit, double... forks) {
         Figure figure = new Figure(unit, new ForkValues(forks));
-        return new Score(key, RunConditions.UNKNOWN, Map.of(Description.SCORE, figure));
+        return new Score(key, Conditions.NONE, Map.of(Description.SCORE, figure));
     }
 }

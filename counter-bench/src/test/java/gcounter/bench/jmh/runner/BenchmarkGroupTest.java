@@ -8,11 +8,11 @@ import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Figure;
-import gcounter.bench.jmh.results.RunConditions;
 import gcounter.bench.jmh.results.Sample;
 import gcounter.bench.jmh.results.Score;
 import gcounter.bench.jmh.results.ScoreGroup;
 import gcounter.lab.experiment.Rounds;
+import gcounter.lab.program.Conditions;
 import gcounter.lab.program.NodeJvm;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.Ratio;
@@ -51,7 +51,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
                 return Sample.score(key, "ops/s", values);
             }
             Figure cpu = new Figure("us/op", new ForkValues(values));
-            return new Score(key, RunConditions.UNKNOWN, Map.of(AuxCounter.CPU, cpu));
+            return new Score(key, Conditions.NONE, Map.of(AuxCounter.CPU, cpu));
         }).toList();
     }
 
@@ -173,7 +173,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
 
     /** Six forks with the same CPU time, and with these latencies. */
     private static Score cold(BenchmarkCase one, double... latencies) {
-        return new Score(one.resultKey(), RunConditions.UNKNOWN, Map.of(
+        return new Score(one.resultKey(), Conditions.NONE, Map.of(
                 AuxCounter.CPU, new Figure("us/op", new ForkValues(80, 81, 82, 80, 81, 82)),
                 Description.P50, new Figure("us", new ForkValues(latencies))));
     }

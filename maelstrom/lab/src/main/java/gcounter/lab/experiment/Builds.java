@@ -1,6 +1,7 @@
 package gcounter.lab.experiment;
 
 import gcounter.lab.program.Revision;
+import gcounter.lab.run.Provenance;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -27,11 +28,24 @@ public final class Builds {
     /** Returns a variant's copy of a launcher; empty if the experiment compares no revisions. */
     public Optional<Path> program(Path launcher, Variant variant)
             throws IOException, InterruptedException, Revision.BuildException {
-        String revision = variant.revision().isEmpty() ? Revision.WORKING_TREE : variant.revision();
+        String revision = revision(variant);
         List<String> key = List.of(launcher.toString(), revision);
         if (isNeeded && !programs.containsKey(key)) {
             programs.put(key, Revision.containing(launcher, console).program(launcher, revision));
         }
         return Optional.ofNullable(programs.get(key));
+    }
+
+    /** Returns what a variant of a launcher is, with the files in which it differs from its reference. */
+    public Provenance provenance(Path launcher, Variant variant, Variant reference)
+            throws IOException, InterruptedException, Revision.BuildException {
+        String commit = Revision.commitOf(program(launcher, variant).orElse(launcher));
+        List<String> changedFiles = revision(variant).equals(revision(reference)) ? List.of()
+                : Revision.containing(launcher, console).changedFiles(revision(reference), revision(variant));
+        return new Provenance("", commit, variant.jdk(), variant.options(), changedFiles);
+    }
+
+    private static String revision(Variant variant) {
+        return variant.revision().isEmpty() ? Revision.WORKING_TREE : variant.revision();
     }
 }

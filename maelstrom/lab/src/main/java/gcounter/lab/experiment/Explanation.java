@@ -7,6 +7,7 @@ import gcounter.lab.document.Page;
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.TextTable;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.run.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +25,9 @@ import java.util.stream.Stream;
  * CPU time per operation that the rounds measured without the profiler. Immutable.
  *
  * @param changes all functions, the largest change first; empty for profiles of allocations and locks
- * @param graph   the differential flame graph, in the directory {@link #DIRECTORY} beside the report
+ * @param graph   the differential flame graph, in the directory {@link RunDirectory#FLAME_GRAPHS} beside the report
  */
 public record Explanation(Answer answer, List<Change> changes, Path graph) {
-    /** The directory with an experiment's flame graphs. */
-    public static final String DIRECTORY = "flame-graphs";
-
     private static final int ROWS = 6;
     private static final double PERCENT = 100;
     /** Flame graphs have whole numbers, so they show the cost of a million operations. */
@@ -45,7 +43,7 @@ public record Explanation(Answer answer, List<Change> changes, Path graph) {
     /** Explains an answer, if both sides have left a flame graph under these names in the experiment's directory. */
     public static Optional<Explanation> find(Answer answer, Profile profile, Path directory, String reference,
             String variant) throws IOException {
-        Path referenceGraph = directory.resolve(DIRECTORY).resolve(profile.file(reference));
+        Path referenceGraph = directory.resolve(RunDirectory.FLAME_GRAPHS).resolve(profile.file(reference));
         Path variantGraph = referenceGraph.resolveSibling(profile.file(variant));
         return Files.exists(referenceGraph) && Files.exists(variantGraph)
                 ? Optional.of(of(answer, profile, referenceGraph, variantGraph)) : Optional.empty();
@@ -90,7 +88,7 @@ public record Explanation(Answer answer, List<Change> changes, Path graph) {
 
     void addTo(Page page) {
         page.html(Html.of("<p>%s: <a href=\"%s\">differential flame graph</a></p>", title(answer),
-                Html.link(DIRECTORY + "/" + graph.getFileName())));
+                Html.link(RunDirectory.FLAME_GRAPHS + "/" + graph.getFileName())));
         if (!changes.isEmpty()) {
             page.table(head(), rows());
         }

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -14,19 +13,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The conditions of a measurement: the program and a hash of its files, the commit, the JDK, the processors, and the
- * environment variables that change how programs run. Figures are comparable if these are equal. Immutable.
+ * The circumstances of a measurement that may change its figures, such as the JDK, the options or the processors.
+ * Tests, JMH's results and whole runs all have theirs in this form. Immutable.
  *
  * @param all the value of each condition, by name
  */
 public record Conditions(Map<String, String> all) {
+    public static final Conditions NONE = new Conditions(Map.of());
 
     private static final Pattern VARIABLES = Pattern.compile(
             "[A-Z0-9_]*(?:_OPTS|_OPTIONS)|GOMAXPROCS|GOGC|GODEBUG|LD_PRELOAD|MALLOC_[A-Z_]+");
     private static final List<String> DESCRIPTIVE = List.of("program", "commit");
 
     /**
-     * The conditions of a node's program.
+     * Returns the conditions of a node's program: its path and a hash of its files, the commit, the JDK, the
+     * processors, and the environment variables that change how programs run.
      *
      * @param environment the variables that the program sees
      */
@@ -34,8 +35,7 @@ public record Conditions(Map<String, String> all) {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("program", program.toString());
         all.put("program-hash", ProgramFiles.of(program).hash());
-        Optional<String> built = Revision.commitOf(program);
-        all.put("commit", built.isPresent() ? built.get() : commit(program.toAbsolutePath().getParent()));
+        all.put("commit", Revision.commitOf(program));
         all.put("jdk", Jdk.version(environment));
         all.put("processors", Integer.toString(Runtime.getRuntime().availableProcessors()));
         CpuQuota.current().ifPresent(quota -> all.put("cpu-quota", quota.toString()));
@@ -48,30 +48,27 @@ public record Conditions(Map<String, String> all) {
         return new Conditions(all);
     }
 
-    /** Returns the checked-out commit, marked if files have changed, or an empty string outside a repository. */
-    private static String commit(Path directory) throws InterruptedException {
-        try {
-            String commit = Command.run(directory, Map.of(), List.of("git", "rev-parse", "--short=10", "HEAD"));
-            String changes = Command.run(directory, Map.of(),
-                    List.of("git", "--no-optional-locks", "status", "--porcelain", "--untracked-files=no"));
-            return commit + (changes.isEmpty() ? "" : " with changes");
-        } catch (Command.Failed e) {
-            return "";
-        }
+    public String get(String name) {
+        return all.getOrDefault(name, "unknown");
     }
 
-    /** Returns the names of the conditions that differ. Path and commit don't count, because the hash does. */
+    /** Leaves out the path and the commit of a program, because its hash says whether it has changed. */
+    public Conditions withoutDescriptions() {
+        Map<String, String> others = new LinkedHashMap<>(all);
+        others.keySet().removeAll(DESCRIPTIVE);
+        return new Conditions(others);
+    }
+
+    /** Returns the names of the conditions that differ. */
     public Set<String> differences(Conditions others) {
-        Map<String, String> ours = decisive();
-        Map<String, String> theirs = others.decisive();
-        return Stream.concat(ours.keySet().stream(), theirs.keySet().stream())
-                .filter(name -> !Objects.equals(ours.get(name), theirs.get(name)))
+        return Stream.concat(all.keySet().stream(), others.all.keySet().stream())
+                .filter(name -> !Objects.equals(all.get(name), others.all.get(name)))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private Map<String, String> decisive() {
-        Map<String, String> decisive = new LinkedHashMap<>(all);
-        decisive.keySet().removeAll(DESCRIPTIVE);
-        return decisive;
+    /** Returns a sentence for each condition that differs, with the names of both sides. */
+    public List<String> contrast(String side, Conditions others, String otherSide) {
+        return differences(others).stream().map(name -> "Different " + name + ": " + get(name) + " for " + side + ", "
+                + others.get(name) + " for " + otherSide + ".").toList();
     }
 }

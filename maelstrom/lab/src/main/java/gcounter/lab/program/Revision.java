@@ -10,7 +10,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -130,16 +129,38 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         }
     }
 
-    /** Returns the commit of a program, if this class has built it. */
-    static Optional<String> commitOf(Path program) {
-        for (Path top = program.toAbsolutePath().getParent(); top != null; top = top.getParent()) {
+    /** Returns the commit of a program, marked if files have changed since; empty outside a repository. */
+    public static String commitOf(Path program) throws InterruptedException {
+        Path directory = program.toAbsolutePath().getParent();
+        for (Path top = directory; top != null; top = top.getParent()) {
             try {
-                return Optional.of(Files.readString(top.resolve(COMMIT)));
+                return Files.readString(top.resolve(COMMIT));
             } catch (IOException e) {
                 // not a build's top directory: try the parent
             }
         }
-        return Optional.empty();
+        try {
+            String commit = Command.run(directory, Map.of(), List.of("git", "rev-parse", "--short=10", "HEAD"));
+            String changes = Command.run(directory, Map.of(),
+                    List.of("git", "--no-optional-locks", "status", "--porcelain", "--untracked-files=no"));
+            return commit + (changes.isEmpty() ? "" : " with changes");
+        } catch (Command.Failed e) {
+            return "";
+        }
+    }
+
+    /**
+     * Returns the files in which two revisions differ.
+     *
+     * @param from as for {@link #build}, like {@code to}
+     */
+    public List<String> changedFiles(String from, String to) throws BuildException, InterruptedException, IOException {
+        try {
+            String names = git(Map.of(), "diff-tree", "-r", "-z", "--name-only", tree(from), tree(to));
+            return Stream.of(names.split("\0")).filter(name -> !name.isEmpty()).toList();
+        } catch (Command.Failed e) {
+            throw new BuildException("git can't compare '" + from + "' with '" + to + "': " + e.getMessage());
+        }
     }
 
     /** The hash of a revision's files. */

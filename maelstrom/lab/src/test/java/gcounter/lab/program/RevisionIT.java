@@ -81,6 +81,16 @@ class RevisionIT {
     }
 
     @Test
+    void namesTheFilesInWhichRevisionsDiffer() throws Exception {
+        Files.writeString(repository.resolve("a new file"), "");
+        Files.createDirectories(revisions.builds());
+
+        assertThat(revisions.changedFiles("HEAD~1", "HEAD")).containsExactly("text");
+        assertThat(revisions.changedFiles("HEAD", Revision.WORKING_TREE)).containsExactly("a new file");
+        assertThat(revisions.changedFiles("HEAD", "HEAD")).isEmpty();
+    }
+
+    @Test
     void rejectsWhatIsNoRevision() {
         assertThatThrownBy(() -> revisions.build("nonsense", ".")).isInstanceOf(Revision.BuildException.class)
                 .hasMessage("'nonsense' is no revision of " + repository + ".");

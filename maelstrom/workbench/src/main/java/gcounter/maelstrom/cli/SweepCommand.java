@@ -1,11 +1,15 @@
 package gcounter.maelstrom.cli;
 
 import gcounter.lab.comparison.Answer;
+import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.ExperimentResult;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Revision;
+import gcounter.lab.run.Environment;
+import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.Provenance;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.run.TestProcess;
 import gcounter.maelstrom.sweep.Grid;
@@ -15,6 +19,7 @@ import gcounter.maelstrom.sweep.Sweep;
 import gcounter.maelstrom.sweep.SweepDirectory;
 import gcounter.maelstrom.sweep.SweepReport;
 import gcounter.maelstrom.sweep.SweepTests;
+import gcounter.node.ProgramVersion;
 import gcounter.services.flags.CommandText;
 import gcounter.services.flags.ExitStatus;
 import gcounter.services.flags.OptionRules;
@@ -25,7 +30,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -176,14 +183,16 @@ final class SweepCommand implements Callable<Integer> {
     private int run(Grid grid, boolean explains, Console console)
             throws IOException, InterruptedException, Revision.BuildException {
         SweepDirectory store = store(grid);
-        Grid built = grid.built(console::line); // first, so that a mistyped revision deletes nothing
+        Builds builds = grid.builds(console::line);
+        Grid built = grid.built(builds); // first, so that a mistyped revision deletes nothing
         if (again) {
             store.clear();
         }
         OptionRules.require(store.open(grid), "'" + store.directory()
                 + "' holds a sweep with other flags: choose another --name, or replace it with --again");
         TestProcess process = new TestProcess(Main.class.getName());
-        Sweep sweep = new Sweep(new SweepTests(built, store, process), budget, console::line);
+        Sweep sweep = new Sweep(new SweepTests(built, store, process), budget,
+                environment(grid.provenance(builds), store.run().elapsed()), console::line);
         Interruption interruption = new Interruption(process::close,
                 () -> console.line("Interrupted; the same command goes on where it stopped."));
         try (interruption) {
@@ -198,6 +207,13 @@ final class SweepCommand implements Callable<Integer> {
             }
         }
         return status(sweep.report());
+    }
+
+    /** @param earlier how long the sweep took before this start */
+    private Supplier<Environment> environment(Map<String, Provenance> series, Duration earlier) {
+        EnvironmentProbe probe =
+                new EnvironmentProbe(new EnvironmentProbe.Subject(ProgramVersion.number(), "", "", series));
+        return () -> probe.environment("maelstrom sweep", List.of(), List.of(), earlier);
     }
 
     /** The speed of a node that counts wrongly means nothing, so a bisect skips it. */

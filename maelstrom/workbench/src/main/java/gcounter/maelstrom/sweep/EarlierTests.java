@@ -76,7 +76,7 @@ final class EarlierTests {
             unknown++;
             return false;
         }
-        Set<String> different = now(point.series()).differences(then);
+        Set<String> different = now(point.series()).withoutDescriptions().differences(then.withoutDescriptions());
         changes.addAll(different);
         return !different.isEmpty();
     }

@@ -2,6 +2,7 @@ package gcounter.maelstrom.sweep;
 
 import gcounter.lab.experiment.Builds;
 import gcounter.lab.program.Revision;
+import gcounter.lab.run.Provenance;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,14 +56,31 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
                 .takeWhile(Objects::nonNull).toList();
     }
 
+    /** Returns the means to build the revisions among the series. */
+    public Builds builds(Consumer<String> console) {
+        return new Builds(series.stream().map(Series::variant).toList(), console);
+    }
+
     /** Builds the revisions, and returns the grid with their programs. */
-    public Grid built(Consumer<String> console) throws IOException, InterruptedException, Revision.BuildException {
-        Builds builds = new Builds(series.stream().map(Series::variant).toList(), console);
+    public Grid built(Builds builds) throws IOException, InterruptedException, Revision.BuildException {
         List<Series> built = new ArrayList<>();
         for (Series one : series) {
             built.add(builds.program(one.bin(), one.variant()).map(one::with).orElse(one));
         }
         return new Grid(built, rates, repetitions, mostP99, flags);
+    }
+
+    /** Returns what each series is, by its label. */
+    public Map<String, Provenance> provenance(Builds builds)
+            throws IOException, InterruptedException, Revision.BuildException {
+        Map<String, Provenance> all = new LinkedHashMap<>();
+        for (Series one : series) {
+            Series reference = all.isEmpty() ? one : one.reference(series);
+            String program = (one.bin() + " " + String.join(" ", one.arguments())).strip();
+            all.put(one.label(series),
+                    builds.provenance(one.bin(), one.variant(), reference.variant()).withProgram(program));
+        }
+        return all;
     }
 
     /** Returns the directory's name for a sweep without {@code --name}. It must be the same in every release. */

@@ -9,6 +9,7 @@ import gcounter.lab.experiment.Group;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.CpuQuota;
+import gcounter.lab.run.Environment;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Runs the tests that a sweep still lacks, and prints its progress. {@link Rounds} picks the tests of a grid and
@@ -38,16 +40,19 @@ public final class Sweep {
     private final Duration budget;
     private final Consumer<String> console;
     private final EarlierTests earlier;
+    private final Supplier<Environment> environment;
     private final Map<Point, TestFigures> finished = new LinkedHashMap<>();
     private final List<Explanation> explanations = new ArrayList<>();
     private final Stopwatch measuring = Stopwatch.createUnstarted();
     private int measured;
 
     /**
-     * @param budget  the time in which rounds are added to those of the grid; null for none
-     * @param console takes a line for each test
+     * @param budget      the time in which rounds are added to those of the grid; null for none
+     * @param environment supplies the record of this start of the sweep
+     * @param console     takes a line for each test
      */
-    public Sweep(SweepTests tests, Duration budget, Consumer<String> console) {
+    public Sweep(SweepTests tests, Duration budget, Supplier<Environment> environment, Consumer<String> console) {
+        this.environment = environment;
         this.grid = tests.grid();
         this.tests = tests;
         this.budget = budget;
@@ -56,6 +61,11 @@ public final class Sweep {
     }
 
     public void run() throws IOException, InterruptedException {
+        List<String> changes = tests.store().run().changes(environment.get());
+        if (!changes.isEmpty()) {
+            console.accept("All tests run again. " + String.join(" ", changes));
+            tests.store().forgetAll();
+        }
         if (grid.isSearch()) {
             search();
             CpuQuota.current().ifPresent(quota -> console.accept("A CPU quota of " + quota + " applies. The kernel "
@@ -133,7 +143,7 @@ public final class Sweep {
         public void measure(List<Series> variants, int round) throws IOException, InterruptedException {
             for (Series series : variants) {
                 Point point = grid.point(series, rate, round);
-                finished.put(point, tests.measure(point));
+                finished.put(point, measureAndRecord(point));
                 measured++;
                 console.accept(progress(point));
             }
@@ -174,7 +184,7 @@ public final class Sweep {
     private TestFigures undisturbed(Point point) throws IOException, InterruptedException {
         TestFigures figures = earlier.find(point);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            figures = figures == null || attempt > 0 ? tests.measure(point) : figures;
+            figures = figures == null || attempt > 0 ? measureAndRecord(point) : figures;
             if (!figures.isDisturbed() || Knee.carried(new RateStep(point.rate(), List.of(figures)), grid.mostP99())) {
                 return figures;
             }
@@ -183,6 +193,12 @@ public final class Sweep {
         }
         throw new ExperimentException("The machine is too busy to find a knee. The same command goes on where it "
                 + "stopped: start it when the machine is quiet.");
+    }
+
+    private TestFigures measureAndRecord(Point point) throws IOException, InterruptedException {
+        TestFigures figures = tests.measure(point);
+        tests.store().run().store(environment.get());
+        return figures;
     }
 
     private String progress(Point point) {

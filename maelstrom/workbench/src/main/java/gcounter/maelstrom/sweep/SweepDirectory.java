@@ -3,14 +3,16 @@ package gcounter.maelstrom.sweep;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import gcounter.lab.experiment.ExperimentException;
-import gcounter.lab.experiment.Explanation;
+import gcounter.lab.run.AtomicFile;
+import gcounter.lab.run.Environment;
+import gcounter.lab.run.RunDirectory;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.NotATestException;
 import gcounter.maelstrom.store.StoredResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,8 +23,13 @@ import java.util.stream.Stream;
  * @param directory need not exist yet
  */
 public record SweepDirectory(Path directory) {
-    /** The directories of tests, as {@link Point#id} names them, and that of the flame graphs. */
-    private static final Pattern TEST = Pattern.compile("\\d{3,}-.+-\\d+|" + Explanation.DIRECTORY);
+    /** The directories of tests, as {@link Point#id} names them. */
+    private static final Pattern TEST = Pattern.compile("\\d{3,}-.+-\\d+");
+
+    /** Returns what the directory has in common with that of benchmarks. A sweep always goes on where it stopped. */
+    public RunDirectory run() {
+        return new RunDirectory(directory.resolve("sweep.json"), true);
+    }
 
     /** Creates the directory for a grid. Returns false if it holds a sweep with another grid. */
     public boolean open(Grid grid) throws IOException {
@@ -64,10 +71,7 @@ public record SweepDirectory(Path directory) {
     TestFigures end(Point point) throws IOException {
         Path test = latest(point).toRealPath();
         Files.deleteIfExists(test.resolve("history.jsonl"));
-        // The atomic move ensures that the file is complete if it exists.
-        Path half = directory.resolve(point.id()).resolve("results.json.tmp");
-        Files.copy(test.resolve("results.json"), half, StandardCopyOption.REPLACE_EXISTING);
-        Files.move(half, finished(point), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.write(finished(point), Files.readString(test.resolve("results.json")));
         return figures(point);
     }
 
@@ -81,11 +85,26 @@ public record SweepDirectory(Path directory) {
             return;
         }
         Files.deleteIfExists(gridFile());
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path test : files.filter(file -> TEST.matcher(file.getFileName().toString()).matches()).toList()) {
-                MoreFiles.deleteRecursively(test, RecursiveDeleteOption.ALLOW_INSECURE);
-            }
+        forgetAll();
+        for (Path test : tests()) {
+            MoreFiles.deleteRecursively(test, RecursiveDeleteOption.ALLOW_INSECURE);
         }
+    }
+
+    private List<Path> tests() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(file -> TEST.matcher(file.getFileName().toString()).matches())
+                    .filter(Files::isDirectory).toList();
+        }
+    }
+
+    /** Marks all tests as not finished. The record goes last, so that an interruption leaves no test without it. */
+    void forgetAll() throws IOException {
+        for (Path test : tests()) {
+            Files.deleteIfExists(test.resolve("results.json"));
+        }
+        run().deleteFlameGraphs();
+        Files.deleteIfExists(Environment.beside(run().results()));
     }
 
     /** Marks a test as not finished, so that it runs again. */

@@ -10,10 +10,8 @@ import gcounter.lab.document.plot.Chart.Scale;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
-import gcounter.lab.program.Machine;
 import gcounter.lab.report.RatioLabel;
 import gcounter.maelstrom.check.Verdict;
-import gcounter.node.ProgramVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,8 +61,13 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 .paragraph("Under \"tests\", a number links to a test, and a name to a flame graph.")
                 .section("How it was measured")
                 .listing(command)
-                .paragraph("Nodes and workbench shared the machine: " + Machine.describe() + ", workbench "
-                        + ProgramVersion.number() + ". Each test has a JVM of its own. sweep.csv has every test.");
+                .paragraph("Nodes and workbench shared the machine. Each test has a JVM of its own. sweep.csv has "
+                        + "every test.");
+        new SweepDirectory(links.directory()).run().earlier().ifPresent(run -> {
+            run.variantDescriptions().forEach(page::paragraph);
+            run.description().forEach(page::paragraph);
+            run.disturbances().forEach(page::paragraph);
+        });
         page.write(links.directory().resolve("report.html"));
     }
 

@@ -1,7 +1,6 @@
 package gcounter.maelstrom.sweep;
 
 import gcounter.lab.experiment.ExperimentException;
-import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Stacks;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.profile.ScratchDirectory;
@@ -45,7 +44,7 @@ public record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
             }
             File[] nodes = scratch.path().resolve("store/latest/profile").toFile()
                     .listFiles((directory, name) -> name.endsWith(".html"));
-            Path graph = store.directory().resolve(Explanation.DIRECTORY).resolve(profile.file(point.id()));
+            Path graph = store.run().flameGraphs().resolve(profile.file(point.id()));
             if (nodes == null || nodes.length == 0) {
                 Files.deleteIfExists(graph); // the graph of an earlier run does not explain this one
                 return false;

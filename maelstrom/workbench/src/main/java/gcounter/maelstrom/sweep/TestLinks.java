@@ -1,8 +1,8 @@
 package gcounter.maelstrom.sweep;
 
 import gcounter.lab.document.text.Html;
-import gcounter.lab.experiment.Explanation;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.run.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ record TestLinks(Path directory, Collection<Point> points) {
         }
         for (Profile profile : Profile.values()) {
             points.stream().filter(point -> point.label().equals(label) && point.rate() == rate)
-                    .map(point -> Explanation.DIRECTORY + "/" + profile.file(point.id()))
+                    .map(point -> RunDirectory.FLAME_GRAPHS + "/" + profile.file(point.id()))
                     .filter(graph -> Files.exists(directory.resolve(graph)))
                     .forEach(graph -> links.add(link(graph, profile.name())));
         }

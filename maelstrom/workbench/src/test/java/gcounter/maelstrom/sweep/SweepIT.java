@@ -72,6 +72,14 @@ class SweepIT {
         err.getBuffer().setLength(0);
         assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
         assertThat(err.toString()).startsWith("1 of 2 tests have been run before.\n[2/2] good at 100/s");
+        assertThat(sweep.resolve("report.html")).content().contains("good: " + bin.toRealPath(), "Machine: ");
+
+        Path environment = sweep.resolve("sweep.environment.json");
+        Files.writeString(environment, Files.readString(environment).replace("processor", "abacus"));
+        err.getBuffer().setLength(0);
+        assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
+        assertThat(err.toString()).startsWith("All tests run again. Different machine: ").contains("[1/2]");
+
         assertThat(sweep("--name", "mine", "--rate", "100", "--", "correct")).isEqualTo(254);
         assertThat(err.toString()).contains("holds a sweep with other flags");
     }

@@ -1,4 +1,4 @@
-package gcounter.bench.jmh.results;
+package gcounter.lab.run;
 
 import java.io.IOException;
 import java.nio.file.Files;

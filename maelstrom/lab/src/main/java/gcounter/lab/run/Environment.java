@@ -1,13 +1,15 @@
-package gcounter.bench.jmh.results;
+package gcounter.lab.run;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import gcounter.lab.program.Conditions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -23,12 +25,14 @@ import java.util.Objects;
  * @param othersShare the share that other programs used
  * @param stealShare  the share that the hypervisor gave to other guests
  * @param throttledSeconds for how long a quota stopped this run
- * @param arguments   the arguments of {@code bench} that repeat the run; empty if it can't be repeated
+ * @param jmh         JMH's version; empty for a sweep
+ * @param arguments   the arguments that resume the run; empty if it can't be resumed
+ * @param variants    what each variant is, by its name
  * @param sources     a hash of the uncommitted changes and of the revisions that were compared; empty if unknown
  */
 public record Environment(String command, String commit, String date, long seconds, String machine,
         List<String> flags, String jmh, double loadBefore, double loadAfter, double othersShare, double stealShare,
-        double throttledSeconds, List<String> arguments, String sources) {
+        double throttledSeconds, List<String> arguments, Map<String, Provenance> variants, String sources) {
     private static final double BUSY_LOAD = 1;
     /** A machine is busy if the run has lost more than this share of it. */
     private static final double BUSY_SHARE = 0.05;
@@ -44,11 +48,19 @@ public record Environment(String command, String commit, String date, long secon
         date = date == null ? "an unknown date" : date;
         machine = machine == null ? "an unknown machine" : machine;
         flags = flags == null ? List.of() : flags;
+        jmh = jmh == null ? "" : jmh;
         arguments = arguments == null ? List.of() : arguments;
+        variants = variants == null ? Map.of() : variants;
         sources = Objects.requireNonNullElse(sources, "");
     }
 
-    /** Null if the file is missing or unreadable. */
+    /** Returns the path of the record that belongs to a file of results. */
+    public static Path beside(Path results) {
+        String stem = results.getFileName().toString().replaceFirst("\\.json$", "");
+        return results.resolveSibling(stem + ".environment.json");
+    }
+
+    /** Returns null if the file is missing or unreadable. */
     public static Environment read(Path file) {
         try {
             return JSON.readValue(file.toFile(), Environment.class);
@@ -61,13 +73,24 @@ public record Environment(String command, String commit, String date, long secon
         AtomicFile.write(file, JSON.writeValueAsString(this));
     }
 
-    /** The facts, as lines for a report. */
+    /** Returns the facts, as lines for a report. */
     public List<String> description() {
-        return List.of("Machine: " + machine, "Flags: " + (flags.isEmpty() ? "none" : String.join(" ", flags)),
-                "Run: " + command + ", " + date + ", commit " + commit + ", "
-                        + (seconds < 120 ? seconds + " s" : Math.round(seconds / 60.0) + " min") + ", JMH " + jmh,
-                "Load average: " + loadBefore + " before, " + loadAfter + " after." + (othersShare < 0 ? ""
-                        : " During the run, other programs used " + percent(othersShare) + " of the machine."));
+        List<String> lines = new ArrayList<>(List.of("Machine: " + machine));
+        if (!flags.isEmpty()) {
+            lines.add("Flags: " + String.join(" ", flags));
+        }
+        String duration = seconds < 120 ? seconds + " s" : Math.round(seconds / 60.0) + " min";
+        lines.add("Run: " + command + ", " + date + ", commit " + commit + ", " + duration
+                + (jmh.isEmpty() ? "" : ", JMH " + jmh));
+        lines.add("Load average: " + loadBefore + " before, " + loadAfter + " after." + (othersShare < 0 ? ""
+                : " During the run, other programs used " + percent(othersShare) + " of the machine."));
+        return lines;
+    }
+
+    /** Returns a line for each variant that says what it is. */
+    public List<String> variantDescriptions() {
+        return variants.entrySet().stream().filter(variant -> variant.getValue() != null)
+                .map(variant -> variant.getValue().describe(variant.getKey())).toList();
     }
 
     /** A sentence for each sign that the machine was busy. */
@@ -88,31 +111,10 @@ public record Environment(String command, String commit, String date, long secon
         return reasons;
     }
 
-    /** A sentence for each difference in machine, options or commit. */
-    List<String> differencesFrom(Environment other) {
-        List<String> differences = new ArrayList<>();
-        difference("machine", other.machine, machine, differences);
-        difference("JVM options", String.join(" ", other.flags), String.join(" ", flags), differences);
-        difference("commit", other.commit, commit, differences);
-        return differences;
-    }
-
-    /** A sentence for each reason why the rounds of an earlier start can't be pooled with new ones. */
-    public List<String> changesSince(Environment earlier) {
-        List<String> changes = new ArrayList<>();
-        difference("machine", earlier.machine, machine, changes);
-        // The mark for uncommitted changes also appears when only a page has changed.
-        difference("commit", earlier.commit.replace("+", ""), commit.replace("+", ""), changes);
-        if (changes.isEmpty() && !earlier.sources.isEmpty() && !earlier.sources.equals(sources)) {
-            changes.add("The working tree or a revision of --rev has changed.");
-        }
-        return changes;
-    }
-
-    private static void difference(String what, String before, String now, List<String> differences) {
-        if (!before.equals(now)) {
-            differences.add("Different " + what + ": " + before + ", then " + now + ".");
-        }
+    /** Returns the conditions that apply to all measurements of the run. */
+    public Conditions conditions() {
+        String options = flags.isEmpty() ? "none" : String.join(" ", flags);
+        return new Conditions(Map.of("machine", machine, "JVM options", options, "commit", commit));
     }
 
     private static String percent(double share) {

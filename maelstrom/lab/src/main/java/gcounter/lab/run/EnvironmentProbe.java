@@ -1,10 +1,7 @@
-package gcounter.bench.jmh.runner;
+package gcounter.lab.run;
 
-import com.google.common.hash.Hashing;
-import gcounter.bench.jmh.results.Environment;
 import gcounter.lab.program.CpuQuota;
 import gcounter.lab.program.Machine;
-import gcounter.node.ProgramVersion;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -13,14 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
-import org.openjdk.jmh.util.Version;
 
 /** Records the machine of a run, and the load that other programs put on it meanwhile. Main thread. */
 public final class EnvironmentProbe {
@@ -42,37 +35,22 @@ public final class EnvironmentProbe {
      */
     private record Ticks(double all, double busy, double stolen, double own) {}
 
-    private final String commit;
-    private final String sources;
+    /**
+     * The code that a run measures, as {@link Environment} describes it.
+     *
+     * @param sources empty if the run checks its programs in another way
+     */
+    public record Subject(String commit, String sources, String jmh, Map<String, Provenance> variants) {}
+
+    private final Subject subject;
     private final Instant date = Instant.now();
     private final long start = System.nanoTime();
     private final double loadBefore = load();
     private final Ticks before = ticks();
     private final double throttledBefore = throttledSeconds();
 
-    /** @param home the repository */
-    public EnvironmentProbe(Path home) {
-        this(home, List.of());
-    }
-
-    /** Reads the state of the repository at once, because the run may write to it. */
-    EnvironmentProbe(Path home, List<BuiltVariant> variants) {
-        String built = ProgramVersion.number().replaceFirst("^[^+]*\\+g", "");
-        commit = git(home, "describe", "--always", "--exclude=*", "--dirty=+").orElse(built);
-        String changes = git(home, "diff", "--no-ext-diff", "HEAD", "--", ".", ":!*.md", ":!counter-bench/results")
-                .orElse("");
-        // The directory of a build is named after the hash of its files.
-        List<Path> builds = variants.stream().map(BuiltVariant::counter).toList();
-        sources = Hashing.farmHashFingerprint64()
-                .hashString(changes + untrackedSources(home) + builds, StandardCharsets.UTF_8).toString();
-    }
-
-    /** Returns the names and texts of the sources that git does not track, such as a new benchmark. */
-    private static String untrackedSources(Path home) {
-        String names = git(home, "ls-files", "-z", "--others", "--", "counter-*/src/main/*.java",
-                "maelstrom/*/src/main/*.java").orElse("");
-        return Stream.of(names.split("\0")).filter(name -> !name.isEmpty())
-                .map(name -> name + lines(home.resolve(name).toString())).collect(Collectors.joining());
+    public EnvironmentProbe(Subject subject) {
+        this.subject = subject;
     }
 
     /**
@@ -86,12 +64,11 @@ public final class EnvironmentProbe {
         Ticks after = ticks();
         double all = after.all - before.all;
         double others = after.busy - before.busy - (after.own - before.own);
-        return new Environment(command, commit, date.truncatedTo(ChronoUnit.MINUTES).toString(),
+        return new Environment(command, subject.commit, date.truncatedTo(ChronoUnit.MINUTES).toString(),
                 earlier.toSeconds() + Math.round((System.nanoTime() - start) / NANOS), Machine.describe(), flags,
-                Version.getPlainVersion(),
-                round(loadBefore, HUNDREDTHS), round(load(), HUNDREDTHS), share(others / all),
+                subject.jmh, round(loadBefore, HUNDREDTHS), round(load(), HUNDREDTHS), share(others / all),
                 share((after.stolen - before.stolen) / all), round(throttledSeconds() - throttledBefore, HUNDREDTHS),
-                arguments, sources);
+                arguments, subject.variants, subject.sources);
     }
 
     private static double share(double value) {
@@ -134,22 +111,6 @@ public final class EnvironmentProbe {
             return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return List.of();
-        }
-    }
-
-    /** Returns git's output; empty without git or a repository. */
-    private static Optional<String> git(Path home, String... arguments) {
-        List<String> command = new ArrayList<>(List.of("git", "-C", home.toAbsolutePath().toString()));
-        command.addAll(List.of(arguments));
-        try {
-            Process git = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
-            return git.waitFor() == 0 ? Optional.of(output) : Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
         }
     }
 }

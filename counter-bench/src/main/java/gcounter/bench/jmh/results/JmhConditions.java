@@ -2,24 +2,19 @@ package gcounter.bench.jmh.results;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.bench.jmh.catalog.ResultKey;
-import java.util.List;
+import gcounter.lab.program.Conditions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The circumstances of a result: JVM, JDK, options, iterations and processors. Results are pooled only if these are
- * equal, and a comparison names those that differ. Immutable.
- *
- * @param values by the name of JMH's field; older versions of JMH write fewer fields
+ * Reads the conditions of a JMH result: JVM, JDK, options, iterations and processors. They have the names of JMH's
+ * fields, of which older versions write fewer. Stateless.
  */
-public record RunConditions(Map<String, String> values) {
-    public static final RunConditions UNKNOWN = new RunConditions(Map.of());
-
+public final class JmhConditions {
     /** Any other field is a condition, including those that a later JMH adds. */
     private static final Set<String> KEY_AND_FIGURES = Set.of("benchmark", "mode", "measuredMode", "threads", "params",
             "forks", "rounds", "primaryMetric", "secondaryMetrics");
@@ -27,10 +22,12 @@ public record RunConditions(Map<String, String> values) {
     private static final String WARM_UPS = "warmupIterations";
     private static final String PROCESSORS = "processors";
     /** These change the meaning of a figure. The others are things that people change to see their effect. */
-    private static final List<String> ESSENTIAL = List.of(PROCESSORS, "measurementBatchSize");
+    static final Set<String> ESSENTIAL = Set.of(PROCESSORS, "measurementBatchSize");
+
+    private JmhConditions() {}
 
     /** @param iterations the number of iterations that the entry has for a fork; 0 if it has no raw data */
-    static RunConditions of(JsonNode entry, ResultKey key, int iterations) {
+    static Conditions of(JsonNode entry, ResultKey key, int iterations) {
         Map<String, String> values = new TreeMap<>();
         entry.forEachEntry((name, value) -> {
             if (!KEY_AND_FIGURES.contains(name)) {
@@ -46,7 +43,7 @@ public record RunConditions(Map<String, String> values) {
                 values.put(PROCESSORS, nodes > 1 ? "pinned" : "not pinned");
             }
         }
-        return new RunConditions(values);
+        return new Conditions(values);
     }
 
     private static String text(JsonNode value) {
@@ -56,29 +53,11 @@ public record RunConditions(Map<String, String> values) {
         return value.isObject() ? value.toString() : value.asText();
     }
 
-    public String get(String name) {
-        return values.getOrDefault(name, "unknown");
-    }
-
     /** Returns the JVM with its options and JMH's version, as far as the file has them. */
-    public Optional<String> jvm() {
+    public static Optional<String> jvm(Conditions conditions) {
         String known = Stream.of("jdkVersion", "vmName", "vmVersion", "jvmArgs", "jmhVersion")
-                .filter(values::containsKey).map(name -> name + " " + values.get(name))
+                .filter(conditions.all()::containsKey).map(name -> name + " " + conditions.get(name))
                 .collect(Collectors.joining(", "));
         return Optional.of(known).filter(text -> !text.isEmpty());
-    }
-
-    /** Returns the names of the conditions that differ. */
-    public Set<String> differences(RunConditions other) {
-        Set<String> names = new TreeSet<>(values.keySet());
-        names.addAll(other.values.keySet());
-        names.removeIf(name -> get(name).equals(other.get(name)));
-        return names;
-    }
-
-    /** Returns a known difference that leaves a ratio without meaning. */
-    Optional<String> obstacle(RunConditions other) {
-        return differences(other).stream().filter(ESSENTIAL::contains)
-                .filter(name -> values.containsKey(name) && other.values.containsKey(name)).findFirst();
     }
 }
