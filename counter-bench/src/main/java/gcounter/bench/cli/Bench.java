@@ -9,11 +9,13 @@ import gcounter.lab.run.Environment;
 import gcounter.node.ProgramVersion;
 import gcounter.services.flags.CommandText;
 import gcounter.services.flags.OptionRules;
+import gcounter.services.flags.TimeSpan;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,7 +59,7 @@ public final class Bench {
 
     /** @param home the repository */
     static int execute(Path home, PrintStream out, PrintStream err, String... args) {
-        return execute(new BenchContext(home, out, err, null), args);
+        return execute(new BenchContext(home, out, err), args);
     }
 
     static CommandLine commandLine(BenchContext context) {
@@ -119,19 +121,22 @@ public final class Bench {
             description = "Every question, with few combinations and three forks: five minutes on two cores.")
     int quick(@Option(names = "--out", paramLabel = "DIR", description = OUT_HELP) Path directory) throws Exception {
         Experiment experiment = new Experiment(List.of("quick"), Experiment.parse(QUICK), null);
-        context.answer(context.directory(directory), experiment);
+        context.answer(context.directory(directory), experiment, false);
         return 0;
     }
 
     @Command(name = "resume", mixinStandardHelpOptions = true,
-            description = "Goes on with a run that was interrupted, or that failed, and keeps what it has measured."
+            description = "Goes on with a run that was interrupted, failed or can't tell, and keeps what it has."
                 + " Refuses if the commit, the sources or the machine have changed.")
-    int resume(@Parameters(paramLabel = "DIR", description = "The run's directory.") Path directory) throws Exception {
+    int resume(@Parameters(paramLabel = "DIR", description = "The run's directory.") Path directory,
+            @Option(names = "--budget", paramLabel = "TIME", converter = TimeSpan.class,
+                    description = "Add rounds for this much more time, or until all is decided: 90s, 10m. Default:"
+                        + " only complete the run") Duration further) throws Exception {
         Environment environment = Environment.read(Environment.beside(Results.fileOf(directory)));
         if (environment == null || environment.arguments().isEmpty()) {
             throw new IOException(directory + " does not say what was run there: start it again with its command");
         }
-        return execute(new BenchContext(context.home(), context.out(), context.err(), directory),
+        return execute(new BenchContext(context.home(), context.out(), context.err(), directory, further),
                 environment.arguments().toArray(String[]::new));
     }
 

@@ -4,12 +4,16 @@ import gcounter.bench.jmh.report.BenchReport;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.runner.BenchmarkRun;
 import gcounter.bench.jmh.runner.Experiment;
+import gcounter.lab.comparison.Finding;
 import gcounter.lab.run.RunDirectory;
+import gcounter.lab.stats.RatioVerdict;
+import gcounter.services.flags.CommandText;
 import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -22,9 +26,14 @@ import java.util.Locale;
  * @param out     for results
  * @param err     for progress and errors
  * @param resumed the directory of the run that is to go on; null when a run begins anew
+ * @param further the time that it gets for more rounds; null if it only completes its plan
  */
-record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed) {
+record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, Duration further) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
+
+    BenchContext(Path home, PrintStream out, PrintStream err) {
+        this(home, out, err, null, null);
+    }
 
     /** @param wanted where the user wants the files; null for a directory of the store */
     RunDirectory directory(Path wanted) throws IOException {
@@ -47,21 +56,31 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed) {
 
     /** Runs an experiment, prints its answer, and returns its results. */
     Results measure(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
-        return answer(directory, experiment).findings().results();
+        answer(directory, experiment, false);
+        return Results.read(directory.results());
     }
 
-    /** Runs an experiment, and prints the path of its report and then its answer. */
-    BenchReport answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
-        BenchReport report = new BenchmarkRun(experiment, home, directory, err).measure();
-        printAnswer(directory.path(), report);
+    /**
+     * Runs an experiment, and prints the path of its report and then its answer.
+     *
+     * @param listsAll whether the answer lists every comparison
+     */
+    BenchReport answer(RunDirectory directory, Experiment experiment, boolean listsAll)
+            throws IOException, InterruptedException {
+        BenchReport report = new BenchmarkRun(experiment, home, directory, err).measure(further);
+        printAnswer(directory.path(), report, listsAll);
+        if (report.findings().counted(RatioVerdict.UNDECIDED).stream().anyMatch(Finding::needsForks)) {
+            err.println("To add rounds: counter-bench/bench resume " + CommandText.quoted(directory.path().toString())
+                    + " --budget 5m");
+        }
         return report;
     }
 
-    /** Prints the path of a report, its warnings, and then its answer. */
-    void printAnswer(Path reportDirectory, BenchReport report) {
+    /** Prints the path of a report, its warning, and then its answer. */
+    void printAnswer(Path reportDirectory, BenchReport report, boolean listsAll) {
         out.println("Report: " + reportDirectory.resolve(BenchReport.PAGE));
-        report.warnings().forEach(err::println);
-        out.print(report.answer());
+        report.warning().ifPresent(err::println);
+        out.println(report.answer(listsAll));
         out.flush();
     }
 

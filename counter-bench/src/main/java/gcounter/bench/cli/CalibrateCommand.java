@@ -1,6 +1,7 @@
 package gcounter.bench.cli;
 
 import gcounter.bench.baseline.Handicap;
+import gcounter.bench.jmh.report.BenchReport;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
@@ -10,8 +11,8 @@ import gcounter.bench.jmh.runner.Calibration;
 import gcounter.bench.jmh.runner.Experiment;
 import gcounter.bench.jmh.runner.WorkingTree;
 import gcounter.bench.wholenode.NodeBenchmark;
+import gcounter.lab.comparison.Finding;
 import gcounter.lab.document.text.TextTable;
-import gcounter.lab.experiment.ExperimentResult;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.NodeJvm;
@@ -136,9 +137,9 @@ final class CalibrateCommand implements Callable<Integer> {
     private Score experiment(String kind, Calibration calibration, int number, Path directory)
             throws IOException, InterruptedException, CommandLineOptionException {
         String name = String.format(Locale.ROOT, "%s-%02d", kind, number);
-        ExperimentResult answers = measure(calibration, directory.resolve(name));
-        Ratio ratio = answers.all().get(0).decisive().ratio();
-        int row = 1 + answers.explanations().stream().flatMap(why -> why.changes().stream())
+        BenchReport report = measure(calibration, directory.resolve(name));
+        Ratio ratio = report.findings().only(Finding::isDecisive).all().get(0).comparison().ratio();
+        int row = 1 + report.explanations().stream().flatMap(why -> why.changes().stream())
                 .map(Explanation.Change::function).toList().indexOf(Handicap.FUNCTION);
         String blame = "";
         if (calibration.equals(EXPLAINED)) {
@@ -151,7 +152,7 @@ final class CalibrateCommand implements Callable<Integer> {
     }
 
     /** Runs an experiment silently. One that is done already is resumed without a budget, which only reads it. */
-    private ExperimentResult measure(Calibration calibration, Path place)
+    private BenchReport measure(Calibration calibration, Path place)
             throws IOException, InterruptedException, CommandLineOptionException {
         Path unfinished = Files.createDirectories(place).resolve("unfinished");
         boolean isDone = Files.exists(place.resolve("report.html")) && !Files.exists(unfinished);
@@ -166,9 +167,9 @@ final class CalibrateCommand implements Callable<Integer> {
         }
         RunDirectory directory = new RunDirectory(place.resolve(Results.FILE), true);
         BenchmarkRun run = new BenchmarkRun(experiment, context.home(), directory, silence);
-        ExperimentResult answers = run.measure().answers();
+        BenchReport report = run.measure(null);
         Files.deleteIfExists(unfinished);
-        return answers;
+        return report;
     }
 
     /** Both sides have the agent, at the same interval, because its look at the clock takes CPU time too. */

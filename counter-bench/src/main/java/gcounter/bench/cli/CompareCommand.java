@@ -1,12 +1,13 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.jmh.report.RegressionReport;
-import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Regressions;
+import gcounter.bench.jmh.report.BenchReport;
+import gcounter.bench.jmh.results.ComparedResults;
 import gcounter.bench.jmh.results.Results;
+import gcounter.lab.comparison.QualityGate;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,10 +27,7 @@ final class CompareCommand implements Callable<Integer> {
     private Path now;
 
     @Mixin
-    private final GateFlags gate = new GateFlags();
-
-    @Option(names = "--all", description = "List every benchmark, also those that are not slower or undecided.")
-    private boolean all;
+    private final GateFlags flags = new GateFlags();
 
     @Option(names = "--out", paramLabel = "DIR", defaultValue = "store/bench",
             description = "Where comparison.html, comparison.md and comparison.json go. Default: ${DEFAULT-VALUE}")
@@ -45,19 +43,18 @@ final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Criteria criteria = gate.gate("");
-        Regressions regressions = new Regressions(Results.read(old), Results.read(now), criteria);
-        BenchContext.requireDistinct(old, directory.resolve(RegressionReport.JSON));
-        BenchContext.requireDistinct(now, directory.resolve(RegressionReport.JSON));
-        RegressionReport report = new RegressionReport(regressions);
-        Path page = directory.resolve(RegressionReport.PAGE);
+        QualityGate gate = flags.gateWithThreshold();
+        BenchReport report = new BenchReport(ComparedResults.of(Results.read(old), Results.read(now), gate), List.of());
+        BenchContext.requireDistinct(old, directory.resolve(BenchReport.COMPARISON_JSON));
+        BenchContext.requireDistinct(now, directory.resolve(BenchReport.COMPARISON_JSON));
+        Path page = directory.resolve(BenchReport.COMPARISON_PAGE);
         try {
-            report.write(old, now, directory);
+            report.writeComparison(directory);
             err.println("Report: " + page);
         } catch (IOException e) { // a script in a read-only directory still needs the verdict
             err.println("bench: " + page + " can't be written; choose another directory with --out");
         }
-        out.println(report.text(all));
-        return regressions.verdicts().outcome().status();
+        out.println(report.answer(flags.listsAll()));
+        return report.findings().outcome().status();
     }
 }

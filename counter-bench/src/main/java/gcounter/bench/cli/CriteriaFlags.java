@@ -11,24 +11,30 @@ final class CriteriaFlags {
     static final String STATUS_HELP = "With --threshold or --fail-on, it exits 0 when no variant is slower than its"
             + " reference, 1 when one is, and 2 when it can't tell.";
 
-    @Option(names = "--by", paramLabel = "PARAMETER",
-            description = "Compare each value of this parameter with its first: --by impl. Default: none")
+    @Option(names = "--by", paramLabel = "NAME[=REFERENCE]",
+            description = "Compare the values of a parameter, or of method, threads or benchmark (the class): --by"
+                + " impl. The reference is the first value, unless it is named: --by impl=old. Default: none")
     private String by = "";
 
     @Mixin
     private final GateFlags gate = new GateFlags();
 
     Criteria criteria() {
-        return gate.criteria(by);
+        return new Criteria(by.strip(), gate.gate());
     }
 
-    /** Returns these flags, and in place of missing ones those of the run that wrote the results. */
-    Criteria criteriaFor(Results results) {
+    boolean listsAll() {
+        return gate.listsAll();
+    }
+
+    /** Takes the flags of the run that wrote some results in place of missing ones. */
+    void inherit(Results results) {
         CriteriaFlags stored = new CriteriaFlags();
         if (results.environment() != null) {
             new CommandLine(stored).setUnmatchedArgumentsAllowed(true).setExpandAtFiles(false)
                     .parseArgs(results.environment().arguments().toArray(String[]::new));
         }
-        return (gate.isGiven() ? gate : stored.gate).criteria(by.isEmpty() ? stored.by : by);
+        gate.inherit(stored.gate);
+        by = by.isEmpty() ? stored.by : by;
     }
 }

@@ -1,18 +1,24 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.jmh.results.Criteria;
+import com.google.common.primitives.Doubles;
+import gcounter.lab.comparison.QualityGate;
 import gcounter.services.flags.OptionRules;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
-/** The flags that decide what counts as slower. Main thread. */
+/** The flags that decide what counts as slower, and how much of it a terminal shows. Main thread. */
 final class GateFlags {
     private static final double USUAL_PERCENT = 5;
 
-    @Option(names = "--threshold", paramLabel = "PERCENT",
-            description = "How much slower is too slow. Default: 5 in compare and with --fail-on, otherwise none")
+    @Option(names = "--threshold", paramLabel = "PERCENT", converter = Percent.class,
+            description = "How much slower is too slow: a time may grow, and a rate may fall, by so many percent."
+                + " Default: 5 in compare and with --fail-on, otherwise none")
     private Double threshold;
 
     @Option(names = "--fail-on", paramLabel = "FIGURE", split = ",",
@@ -20,20 +26,69 @@ final class GateFlags {
                 + " @Group), or a figure's name. Default: none")
     private List<String> failOn = List.of();
 
-    /** Returns whether the user has given one of these flags. */
-    boolean isGiven() {
+    @Option(names = "--less-is-better", paramLabel = "FIGURE", split = ",", hideParamSyntax = true,
+            description = "Figures that should fall, such as a rate of failures. Default: all but rates")
+    private List<String> lessIsBetter = List.of();
+
+    @Option(names = "--more-is-better", paramLabel = "FIGURE", split = ",", hideParamSyntax = true,
+            description = "Figures that should grow, such as a count of hits. Default: rates")
+    private List<String> moreIsBetter = List.of();
+
+    @Option(names = "--all", description = "List every benchmark, also those that are not slower or undecided.")
+    private boolean listsAll;
+
+    /** Parses a percentage, with or without its sign. */
+    static final class Percent implements ITypeConverter<Double> {
+        @Override
+        public Double convert(String text) {
+            Double percent = Doubles.tryParse(text.strip().replaceFirst("\\h*%$", ""));
+            if (percent == null || !Double.isFinite(percent)) {
+                throw new TypeConversionException("'" + text + "' is not a percentage such as 5 or 2.5%");
+            }
+            return percent;
+        }
+    }
+
+    /** Returns whether the user wants the verdict as an exit status. */
+    boolean isGate() {
         return threshold != null || !failOn.isEmpty();
     }
 
-    /** Returns criteria that have a threshold only if a flag was given. */
-    Criteria criteria(String by) {
-        return isGiven() ? gate(by) : new Criteria(by, OptionalDouble.empty(), List.of());
+    boolean listsAll() {
+        return listsAll;
     }
 
-    /** Returns criteria that have a threshold in any case. */
-    Criteria gate(String by) {
+    /** Takes the flags of an earlier command in place of missing ones. */
+    void inherit(GateFlags earlier) {
+        if (!isGate()) {
+            threshold = earlier.threshold;
+            failOn = earlier.failOn;
+        }
+        if (lessIsBetter.isEmpty() && moreIsBetter.isEmpty()) {
+            lessIsBetter = earlier.lessIsBetter;
+            moreIsBetter = earlier.moreIsBetter;
+        }
+    }
+
+    /** Returns a gate that has a threshold only if a flag asks for one. */
+    QualityGate gate() {
+        return isGate() ? gateWithThreshold() : new QualityGate(OptionalDouble.empty(), failOn, directions());
+    }
+
+    QualityGate gateWithThreshold() {
         double percent = Objects.requireNonNullElse(threshold, USUAL_PERCENT);
         OptionRules.require(percent >= 0, "--threshold must be 0 or more, not " + percent);
-        return new Criteria(by, OptionalDouble.of(percent), failOn);
+        return new QualityGate(OptionalDouble.of(percent), failOn, directions());
+    }
+
+    private Map<String, Boolean> directions() {
+        Map<String, Boolean> directions = new LinkedHashMap<>();
+        lessIsBetter.forEach(figure -> directions.put(figure, false));
+        for (String figure : moreIsBetter) {
+            OptionRules.require(!lessIsBetter.contains(figure),
+                    "--less-is-better and --more-is-better both name " + figure + "; leave one out");
+            directions.put(figure, true);
+        }
+        return directions;
     }
 }

@@ -1,10 +1,11 @@
 package gcounter.bench.cli;
 
 import gcounter.bench.jmh.report.BenchReport;
+import gcounter.bench.jmh.results.Axes;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.results.ScoreGroup;
 import gcounter.bench.jmh.runner.FileErrors;
+import gcounter.lab.comparison.Case;
 import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,14 +38,16 @@ final class ReportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        boolean isGate = flags.criteria().isGate();
+        boolean isGate = flags.criteria().gate().hasThreshold();
         Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
         Results stored = Results.read(results);
-        flags.criteria().requireVariantsIn(stored.scores());
-        Criteria criteria = flags.criteriaFor(stored);
-        boolean hasVariants = ScoreGroup.of(stored.scores(), criteria.by()).stream().anyMatch(ScoreGroup::hasVariants);
-        OptionRules.require(!isGate || hasVariants,
-                "--threshold and --fail-on need variants to compare; name a parameter with --by");
+        Axes.check(stored.scores(), flags.criteria());
+        flags.inherit(stored);
+        Criteria criteria = flags.criteria();
+        if (isGate) {
+            OptionRules.require(Axes.cases(stored.scores(), criteria).stream().anyMatch(Case::hasVariants),
+                    "--threshold and --fail-on need variants to compare; name a parameter with --by");
+        }
         BenchContext.requireDistinct(results, target.resolve(BenchReport.JSON));
         BenchReport report;
         try {
@@ -53,7 +56,7 @@ final class ReportCommand implements Callable<Integer> {
             throw new IOException("the report can't be written to " + target + ": " + FileErrors.describe(e)
                     + "; choose another directory with --out", e);
         }
-        context.printAnswer(target, report);
-        return isGate ? report.findings().verdicts().outcome().status() : 0;
+        context.printAnswer(target, report, flags.listsAll());
+        return isGate ? report.findings().outcome().status() : 0;
     }
 }

@@ -4,9 +4,8 @@ import gcounter.bench.jmh.report.BenchReport;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.runner.BuiltVariant;
 import gcounter.bench.jmh.runner.Experiment;
-import gcounter.lab.comparison.Answer;
 import gcounter.lab.comparison.OverallVerdict;
-import gcounter.lab.experiment.ExperimentResult;
+import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Variant;
 import gcounter.lab.flags.VariantFlags;
 import gcounter.lab.profile.Profile;
@@ -62,7 +61,7 @@ final class RunCommand implements Callable<Integer> {
                 + " lock. cpu also lists the functions that changed most. Default: none")
     private Profile profile;
 
-    @Option(names = "--bisect", description = ExperimentResult.BISECT_HELP)
+    @Option(names = "--bisect", description = OverallVerdict.BISECT_HELP)
     private boolean bisect;
 
     @Option(names = {"-h", "--help"}, description = "Show this help, and JMH's options.")
@@ -122,6 +121,7 @@ final class RunCommand implements Callable<Integer> {
     private int run(CommandLineOptions options) throws Exception {
         List<Variant> wanted = variants.variants();
         Criteria criteria = criteriaFlags.criteria();
+        boolean isGate = criteria.gate().hasThreshold();
         OptionRules.require(wanted.size() == 1 || criteria.by().isEmpty(),
                 "--by is not possible with --rev, --jdk or --java-opts, because a run compares along one thing only;"
                 + " run without it, and then use 'bench report DIR --by " + criteria.by() + "'");
@@ -134,24 +134,24 @@ final class RunCommand implements Callable<Integer> {
         Experiment experiment = new Experiment(typed, List.of(options), List.of(BuiltVariant.NONE), profile, rule,
                 criteria);
         experiment.check(line -> context.err().println("bench: " + line));
-        OptionRules.require(!(bisect || criteria.isGate()) || wanted.size() > 1 || experiment.hasVariants(),
+        OptionRules.require(!(bisect || isGate) || wanted.size() > 1 || experiment.hasVariants(),
                 (bisect ? "--bisect needs" : "--threshold and --fail-on need") + " a variant to compare with, such as"
                 + " --rev, --by, or two values of -p options");
         try {
             experiment = experiment.with(wanted, context.home(), context.err()::println);
         } catch (Revision.BuildException e) {
             context.err().println("bench: " + e.getMessage());
-            return bisect && e.isBrokenRevision() ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
+            return bisect && e.isBrokenRevision() ? OverallVerdict.UNDECIDED.bisectStatus() : ExitStatus.COULD_NOT_RUN;
         }
-        BenchReport report = context.answer(context.directory(directory), experiment);
+        BenchReport report = context.answer(context.directory(directory), experiment, criteriaFlags.listsAll());
         if (profile == null) {
-            report.answers().profileHint("counter-bench/bench", typed).ifPresent(context.err()::println);
+            Explanation.hint(report.findings(), "counter-bench/bench", typed).ifPresent(context.err()::println);
         }
-        OverallVerdict outcome = report.findings().verdicts().outcome();
+        OverallVerdict outcome = report.findings().outcome();
         if (bisect) {
             return outcome.bisectStatus();
         }
-        return criteria.isGate() ? outcome.status() : 0;
+        return isGate ? outcome.status() : 0;
     }
 
     /** Prints the list that one of JMH's options asks for. Returns false if none does. */

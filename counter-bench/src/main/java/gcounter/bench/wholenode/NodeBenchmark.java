@@ -1,7 +1,7 @@
 package gcounter.bench.wholenode;
 
 import gcounter.bench.Mix;
-import gcounter.lab.comparison.Phase;
+import gcounter.lab.measurement.Phase;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,6 @@ import picocli.CommandLine;
 class BenchHelpTest extends HelpContract {
     @Override
     protected CommandLine program() {
-        return Bench.commandLine(new BenchContext(Path.of(""), System.out, System.err, null));
+        return Bench.commandLine(new BenchContext(Path.of(""), System.out, System.err));
     }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,7 +33,7 @@ class PlainJmhIT {
                 @AuxCounters @State(Scope.Thread)
                 public static class Counter { public long hits; }
                 public static class Nested extends Base {
-                    @Param({"a", "b"}) public String impl;
+                    @Param({"a", "b"}) public String variant;
                     @Benchmark @Fork(jvmArgsAppend = {"--add-modules", "java.sql"})
                     public void counted(Counter counter) { counter.hits++; }
                 }
@@ -70,10 +71,25 @@ class PlainJmhIT {
         return List.of(score.key(), score.key().mode(), score.key().threads(), conditions, figures).toString();
     }
 
-    @Test
-    void runsWhatJmhRuns() throws Exception {
+    @BeforeEach
+    void compile() throws Exception {
         Files.writeString(directory.resolve("Outer.java"), FIXTURES);
         run("javac", "-processor", "org.openjdk.jmh.generators.BenchmarkProcessor", "-d", ".", "Outer.java");
+    }
+
+    @Test
+    void aVariantKeepsTheBenchmarksOwnParameterAndOptions() throws Exception {
+        run("java", "-Djmh.ignoreLock=true", Bench.class.getName(), "run", "counted", "-f", "1", "--out", "ours",
+                "--java-opts", "x=--add-modules java.xml");
+
+        assertThat(cases("ours")).hasSize(4).filteredOn(one -> one.contains("bench.variant=x")).hasSize(2)
+                .allMatch(one -> one.contains("--add-modules java.sql --add-modules java.xml"));
+        assertThat(directory.resolve("ours/report.txt")).content().contains("x: ", "JVM options --add-modules java.xml",
+                "variant=a: Can't tell: the speed of x", "variant=b: Can't tell: the speed of x");
+    }
+
+    @Test
+    void runsWhatJmhRuns() throws Exception {
         run("java", "-Djmh.ignoreLock=true", "org.openjdk.jmh.Main", "mine", "-f", "1", "-rf", "json");
         run("java", "-Djmh.ignoreLock=true", Bench.class.getName(), "run", "mine", "-f", "1", "--out", "ours");
 

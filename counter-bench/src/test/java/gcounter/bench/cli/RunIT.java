@@ -67,6 +67,17 @@ class RunIT {
     }
 
     @Test
+    void resumeAddsRoundsWithAFurtherBudget() throws Exception {
+        assertThat(run("--by", "path=node")).as(err::toString).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("the speed of lock was measured in 1 round");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("bench resume " + directory + " --budget");
+
+        assertThat(bench("resume", directory.toString(), "--budget", "1s")).as(err::toString).isZero();
+
+        assertThat(Results.read(directory).scores()).hasSize(2).allMatch(score -> score.rounds() > 1);
+    }
+
+    @Test
     void measuresEachOfSeveralBenchmarksByItself() throws Exception {
         assertThat(bench("run", "AddPathBenchmark.handlers[12]$", "-p", "path=lock,node", "-p", "burst=64", "-f", "0",
                 "-wi", "0", "-i", "1", "-r", "10ms", "--out", directory.toString())).as(err::toString).isZero();

@@ -83,7 +83,7 @@ class VerdictsTest {
         List<JmhJson> both = List.of(time("a.B.one", 1), time("a.B.two", 1));
 
         assertThat(compare(both, both.subList(0, 1))).isEqualTo(2);
-        assertThat(output()).contains("1 can't tell.", "Only in the old run: B.two").doesNotContain("more forks");
+        assertThat(output()).contains("1 can't tell.", "Missing for new: B.two").doesNotContain("more forks");
         assertThat(directory.resolve("comparison.html")).content().contains("B.two", "no ratio");
         assertThat(compare(both.subList(0, 1), both)).isZero();
     }
@@ -95,7 +95,7 @@ class VerdictsTest {
         List<JmhJson> oneOfThree = List.of(JmhJson.node(forks(2)).field("measurementIterations", 3));
 
         assertThat(compare(alone, oneOfTwo)).isEqualTo(2);
-        assertThat(output()).contains("Different processors: not pinned, then pinned.");
+        assertThat(output()).contains("Different processors: not pinned for old, pinned for new.");
         assertThat(compare(oneOfTwo, oneOfThree)).isZero();
         assertThat(output()).doesNotContain("Different");
     }
@@ -106,7 +106,7 @@ class VerdictsTest {
         JmhJson now = time("a.B.c", 300).field("jdkVersion", "25");
 
         assertThat(compare(List.of(old), List.of(now))).isOne();
-        assertThat(output()).contains("Different jdkVersion: 17, then 25.");
+        assertThat(output()).contains("Different jdkVersion: 17 for old, 25 for new.");
         assertThat(report(old, now)).contains("B.c jdkVersion=17 100 ", "B.c jdkVersion=25 300 ");
     }
 
@@ -195,7 +195,7 @@ class VerdictsTest {
         Random random = new Random(1);
         List<JmhJson> entries = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            entries.add(variant("v" + i % 2, random.doubles(6, 80, 120).toArray()).param("pair", "" + i / 2));
+            entries.add(variant("v" + i % 2, random.doubles(6, 80, 120).toArray()).param("pair", "p" + i / 2));
         }
 
         assertThat(report(entries.toArray(JmhJson[]::new))).as("seed 1").contains("Among so many comparisons")
@@ -212,7 +212,8 @@ class VerdictsTest {
         assertThat(bench("report", file, "--by", "impl", "--threshold", "900")).isZero();
         assertThat(bench("report", file, "--by", "impl", "--threshold", "50")).isOne();
         assertThat(directory.resolve("report.md")).content().startsWith("### Slower")
-                .contains("`x|<b>@y` has 9.00 times", "| `x\\|<b>@y` | 9 | cheap | 1 |");
+                .contains("`x|<b>@y` has 9.00 times", "| `x\\|<b>@y` is | cheap | `x\\|<b>@y` |",
+                        "| 0.99 to 1.01 | 8.91 to 9.09 |");
         JsonNode verdicts = new ObjectMapper().readTree(directory.resolve("verdicts.json").toFile());
         assertThat(verdicts.at("/comparisons/0/verdict").asText()).isEqualTo("slower");
         String manual = Files.readString(Path.of("doc/reports.md"));

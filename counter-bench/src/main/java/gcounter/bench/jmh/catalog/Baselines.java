@@ -1,5 +1,6 @@
 package gcounter.bench.jmh.catalog;
 
+import gcounter.lab.comparison.Axis;
 import java.util.List;
 import java.util.Map;
 
@@ -34,6 +35,12 @@ public record Baselines(String param, String ours, String subject, List<String> 
             "adder+queue", "lock-free too, with an object for each add",
             "scanner", "the node's general parser",
             "databind", "Jackson Databind");
+
+    /** Returns the axis of ours and the baselines. The options are part of a node's name, because others lack them. */
+    public Axis axis() {
+        List<String> params = equals(NODES) ? List.of(param, ResultKey.OPTIONS) : List.of(param);
+        return Axis.along(params.stream().map(ResultKey::parameter).toList());
+    }
 
     /** Returns the name of a variant in a picture. A whole node goes by the name of its launcher. */
     public String nameOf(String variant) {

@@ -17,7 +17,7 @@ public final class Catalog {
             AuxCounter.microsPerRequest("driverCpu", "driver's CPU time per request"));
     static final Description NODE = node("NodeBenchmark", Kind.DRIVEN_NODE, Baselines.NODES,
             NODE_CPU,
-            AuxCounter.mean(AuxCounter.COLD_CPU, "cold CPU time per request", "us/op"));
+            AuxCounter.mean(AuxCounter.COLD_CPU, "CPU time per request", "us/op"));
     static final Description STORE = node("StoreBenchmark", Kind.DRIVEN_NODE, Baselines.NODES);
     static final Description ONE_ADD = node("OneAddBenchmark", Kind.DRIVEN_NODE, Baselines.NODES);
     static final Description ARRIVAL = node("ArrivalBenchmark", Kind.PACED_NODE, Baselines.NODES,

@@ -2,11 +2,16 @@ package gcounter.bench.jmh.catalog;
 
 import com.google.common.hash.Hashing;
 import gcounter.bench.wholenode.NodeSettings;
+import gcounter.lab.measurement.Coordinate;
+import gcounter.lab.measurement.Coordinates;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Identifies what was measured. These are all fields of a JMH result that do so. Immutable.
@@ -21,12 +26,59 @@ public record ResultKey(String benchmark, String mode, int threads, Map<String, 
     public static final String NODE = NodeSettings.NODE;
     /** The parameter with the options of our node. */
     public static final String OPTIONS = NodeSettings.OPTIONS;
+    /** The parameter with the name of a variant of the node, such as another revision. */
+    public static final String VARIANT = "variant";
+    /** Takes the place of {@link #VARIANT} in a benchmark that has a parameter of that name. No field can have this. */
+    public static final String BENCH_VARIANT = "bench.variant";
+
+    /** The package and the class. */
+    public static final Coordinate BENCHMARK = new Coordinate("benchmark", Coordinate.Kind.NAME);
+    public static final Coordinate METHOD = new Coordinate("method", Coordinate.Kind.NAME);
+    public static final Coordinate MODE = new Coordinate("mode", Coordinate.Kind.SETTING);
+    public static final Coordinate THREADS = new Coordinate("threads", Coordinate.Kind.SETTING);
+    /** The coordinates that make up {@link #benchmark}. */
+    public static final List<Coordinate> NAME = List.of(BENCHMARK, METHOD);
+    /** Sets two files apart. */
+    public static final Coordinate RUN = new Coordinate("run", Coordinate.Kind.NAME);
+
+    private static final Set<String> PARAMS_WITH_NAMES = Set.of(VARIANT, BENCH_VARIANT, OPTIONS);
     private static final String SAMPLED = "sample";
 
     public ResultKey {
         Map<String, String> given = new LinkedHashMap<>(params);
         given.values().removeIf(value -> value == null || value.isEmpty());
         params = Collections.unmodifiableMap(given);
+    }
+
+    /** Returns the key of a measurement, or as much of it as a case has. Without threads, it has 0. */
+    public static ResultKey of(Coordinates coordinates) {
+        Map<String, String> params = new LinkedHashMap<>();
+        coordinates.values().forEach((coordinate, value) -> {
+            if (coordinate.equals(parameter(coordinate.name()))) {
+                params.put(coordinate.name(), value);
+            }
+        });
+        String benchmark = NAME.stream().map(coordinates::get).filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("."));
+        int threads = coordinates.get(THREADS).isEmpty() ? 0 : Integer.parseInt(coordinates.get(THREADS));
+        return new ResultKey(benchmark, coordinates.get(MODE), threads, params);
+    }
+
+    /** Returns the coordinate of a parameter. */
+    public static Coordinate parameter(String name) {
+        boolean hasNames = PARAMS_WITH_NAMES.contains(name);
+        return new Coordinate(name, hasNames ? Coordinate.Kind.NAME : Coordinate.Kind.PARAMETER);
+    }
+
+    public Coordinates coordinates() {
+        int dot = benchmark.lastIndexOf('.');
+        Map<Coordinate, String> all = new LinkedHashMap<>();
+        all.put(BENCHMARK, benchmark.substring(0, Math.max(0, dot)));
+        all.put(METHOD, benchmark.substring(dot + 1));
+        params.forEach((name, value) -> all.put(parameter(name), value));
+        all.put(MODE, mode);
+        all.put(THREADS, Integer.toString(threads));
+        return new Coordinates(all);
     }
 
     public Description description() {
@@ -63,23 +115,9 @@ public record ResultKey(String benchmark, String mode, int threads, Map<String, 
         return new ResultKey(benchmark, mode, threads, others);
     }
 
-    /** Returns the part of the key that is shared by results which are compared along a parameter. */
-    public ResultKey apartFrom(String param) {
-        return selectsNode(param) ? without(param).without(OPTIONS) : without(param);
-    }
-
-    /** Returns the name of this result among those. The options are part of a node's name, because others lack them. */
-    public String nameAlong(String param) {
-        return selectsNode(param) ? (param(param) + " " + param(OPTIONS)).strip() : param(param);
-    }
-
-    private boolean selectsNode(String param) {
-        return param.equals(NODE) && description().isWholeNode();
-    }
-
     /** Returns whether it measures a whole node other than {@code counter}, which gets no options. */
     public boolean isBaselineNode() {
-        return selectsNode(description().baselines().param()) && !isProduct();
+        return description().baselines().param().equals(NODE) && !isProduct();
     }
 
     /** Returns whether the times of single operations were sampled, so that there are percentiles. */

@@ -7,7 +7,6 @@ import gcounter.bench.jmh.report.ChartData;
 import gcounter.bench.jmh.report.Overview;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.results.ScoreGroup;
 import gcounter.bench.jmh.runner.Calibration;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.DataTable;
@@ -101,7 +100,7 @@ public enum FigureTable {
         List<Score> scores = scores(results);
         String table = switch (this) {
             case SPEED -> picture(scores, plots);
-            case ADD_PATH -> table(ranges(new ChartData(Questions.ADD_PATH, ScoreGroup.of(scores))));
+            case ADD_PATH -> table(ranges(ChartData.of(Questions.ADD_PATH, scores)));
             case QUESTIONS -> table(headlines(ChartData.of(scores)));
             case WORKBENCH -> table(WorkbenchRuns.testRows(scores));
             case DAEMON -> table(WorkbenchRuns.daemonRows(scores));

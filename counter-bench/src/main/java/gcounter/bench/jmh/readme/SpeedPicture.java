@@ -4,7 +4,6 @@ import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.report.ChartData;
 import gcounter.bench.jmh.report.Overview;
 import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.results.ScoreGroup;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.report.RatioLabel;
@@ -40,7 +39,7 @@ final class SpeedPicture {
 
     private static RatioLabel ratio(PictureRow row, List<Score> scores) throws IOException {
         List<Score> sides = scores.stream().filter(score -> row.needs(score.key())).toList();
-        ChartData chart = new ChartData(row.question(), ScoreGroup.of(sides));
+        ChartData chart = ChartData.of(row.question(), sides);
         PictureRow.Step step = row.step();
         if (chart.variants().size() <= step.rivals().size()) {
             throw FigureTable.SPEED.missing(row.label() + ", " + step.subject() + " against "

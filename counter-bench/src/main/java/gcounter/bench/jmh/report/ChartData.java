@@ -2,13 +2,16 @@ package gcounter.bench.jmh.report;
 
 import gcounter.bench.jmh.catalog.Question;
 import gcounter.bench.jmh.catalog.Questions;
-import gcounter.bench.jmh.results.Figure;
+import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.results.Axes;
+import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Labels;
 import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.results.ScoreGroup;
+import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Comparison;
-import gcounter.lab.comparison.Phase;
-import gcounter.lab.comparison.Quantity;
+import gcounter.lab.measurement.Figure;
+import gcounter.lab.measurement.Phase;
+import gcounter.lab.measurement.Quantity;
 import gcounter.lab.stats.ForkValues;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,51 +29,62 @@ public final class ChartData {
 
     private final Question question;
     /** By case. */
-    private final Map<String, ScoreGroup> cells = new LinkedHashMap<>();
+    private final Map<String, Case<Score>> cells = new LinkedHashMap<>();
     private final List<Score> scores = new ArrayList<>();
     /** As JMH spells it. */
     private String unit;
 
-    /** Takes the groups that belong to the question: the first one for each case. */
-    public ChartData(Question question, List<ScoreGroup> groups) {
+    /** Takes the scores that belong to the question. */
+    public static ChartData of(Question question, List<Score> scores) {
+        return new ChartData(question, casesWithBaselines(scores));
+    }
+
+    private ChartData(Question question, List<Case<Score>> cases) {
         this.question = question;
         this.unit = question.unit();
-        for (ScoreGroup group : groups) {
-            if (hasBaselines(group) && question.asks(group.key())) {
-                question.figures().forEach(figure -> add(group, figure));
+        for (Case<Score> one : cases) {
+            if (question.asks(key(one))) {
+                question.figures().forEach(figure -> add(one, figure));
             }
         }
     }
 
     /** The data of all questions that these scores answer. */
     public static List<ChartData> of(List<Score> scores) {
-        List<ScoreGroup> groups = ScoreGroup.of(scores).stream().filter(ChartData::hasBaselines).toList();
+        List<Case<Score>> cases = casesWithBaselines(scores);
         Labels labels = new Labels(scores);
         List<ChartData> charts = new ArrayList<>();
-        Questions.ALL.forEach(question -> charts.add(new ChartData(question, groups)));
-        for (ScoreGroup group : groups) {
-            Score first = group.first();
-            for (String figure : first.judged()) {
-                if (charts.stream().noneMatch(chart -> chart.shows(first, figure))) {
-                    charts.add(new ChartData(Question.about(group.key(), figure, labels.of(group)), List.of(group)));
+        Questions.ALL.forEach(question -> charts.add(new ChartData(question, cases)));
+        for (Case<Score> one : cases) {
+            for (String figure : one.first().judged()) {
+                if (charts.stream().noneMatch(chart -> chart.shows(one.first(), figure))) {
+                    Question question = Question.about(key(one), figure, labels.of(one.coordinates()));
+                    charts.add(new ChartData(question, List.of(one)));
                 }
             }
         }
         return charts.stream().filter(chart -> !chart.scores.isEmpty()).toList();
     }
 
-    private static boolean hasBaselines(ScoreGroup group) {
-        return !group.param().isEmpty() && group.param().equals(group.key().description().baselines().param());
+    private static List<Case<Score>> casesWithBaselines(List<Score> scores) {
+        return Axes.cases(scores, Criteria.USUAL).stream().filter(one -> !one.hasVariants())
+                .filter(one -> !one.first().key().description().baselines().param().isEmpty()).toList();
     }
 
-    private void add(ScoreGroup group, String figure) {
+    private static ResultKey key(Case<Score> one) {
+        return ResultKey.of(one.coordinates());
+    }
+
+    /** Adds a case, unless an earlier one has the same name in this question. */
+    private void add(Case<Score> one, String figure) {
         if (unit.isEmpty()) {
-            unit = group.first().figure(figure).unit();
+            unit = one.first().figure(figure).unit();
         }
-        List<Score> measured = group.scores().stream().filter(one -> one.valuesIn(figure, unit).forks() > 0).toList();
-        String caseName = question.caseOf(group.key(), figure);
+        List<Score> measured = one.measurements().stream().filter(score -> score.valuesIn(figure, unit).forks() > 0)
+                .toList();
+        String caseName = question.caseOf(key(one), figure);
         if (!measured.isEmpty() && !cells.containsKey(caseName)) {
-            cells.put(caseName, new ScoreGroup(group.param(), measured, false));
+            cells.put(caseName, new Case<>(one.axis(), one.coordinates(), measured));
             scores.addAll(measured);
         }
     }
@@ -96,7 +110,7 @@ public final class ChartData {
     }
 
     private String variantOf(Score score) {
-        return score.key().nameAlong(question.baselines().param());
+        return question.baselines().axis().valueOf(score);
     }
 
     /** The variant that is compared with the others: ours, or the first one in a run without ours. */
@@ -123,7 +137,7 @@ public final class ChartData {
     public String headline() {
         List<String> ranked = new ArrayList<>();
         for (Map<String, String> params : question.cases().headlines()) {
-            cases().stream().filter(name -> cells.get(name).key().has(params)).forEach(ranked::add);
+            cases().stream().filter(name -> key(cells.get(name)).has(params)).forEach(ranked::add);
         }
         ranked.addAll(cases());
         return ranked.stream().filter(name -> !comparisons(name).isEmpty()).findFirst().orElse(ranked.get(0));
@@ -131,8 +145,7 @@ public final class ChartData {
 
     /** Null if this was not measured. */
     Score score(String variant, String caseName) {
-        return cells.get(caseName).scores().stream().filter(one -> variantOf(one).equals(variant)).findFirst()
-                .orElse(null);
+        return cells.get(caseName).find(variant).orElse(null);
     }
 
     /** Null if this was not measured. */

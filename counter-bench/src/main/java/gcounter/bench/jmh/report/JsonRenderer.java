@@ -4,9 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import gcounter.bench.jmh.catalog.ResultKey;
-import gcounter.bench.jmh.results.Change;
-import gcounter.bench.jmh.results.Verdicts;
 import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Finding;
+import gcounter.lab.comparison.Findings;
+import gcounter.lab.comparison.Pair;
+import gcounter.lab.measurement.Measurement;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.Samples;
@@ -35,23 +37,27 @@ final class JsonRenderer {
 
     private JsonRenderer() {}
 
-    static String render(Verdicts verdicts) throws JsonProcessingException {
-        Double threshold = finite(verdicts.standard().threshold().orElse(Double.NaN));
-        List<Row> rows = verdicts.changes().stream().map(JsonRenderer::row).toList();
-        Document document = new Document(FORMAT, word(verdicts.outcome()), threshold, rows, verdicts.remarks());
+    static String render(Findings findings) throws JsonProcessingException {
+        Double threshold = finite(findings.gate().threshold().orElse(Double.NaN));
+        List<Row> rows = findings.largestFirst().stream().map(JsonRenderer::row).toList();
+        Document document = new Document(FORMAT, word(findings.outcome()), threshold, rows, findings.remarks());
         return JSON.writeValueAsString(document) + "\n";
     }
 
-    private static Row row(Change change) {
-        ResultKey key = change.key();
-        Comparison comparison = change.comparison();
+    /** The parameters are those of the case. Method and threads are the variant's, because the axis may be either. */
+    private static Row row(Finding finding) {
+        Pair pair = finding.pair();
+        Measurement own = pair.variant().isMissing() ? pair.guide() : pair.variant().measurement();
+        ResultKey key = ResultKey.of(own.coordinates());
+        Map<String, String> params = ResultKey.of(pair.inCase().coordinates()).params();
+        Comparison comparison = finding.comparison();
         Samples samples = comparison.samples();
         Ratio ratio = comparison.ratio();
-        return new Row(key.benchmark(), key.mode(), key.threads(), key.params(), change.figure(), change.unit(),
+        return new Row(key.benchmark(), key.mode(), key.threads(), params, finding.figure(), finding.unit(),
                 comparison.quantity().moreIsBetter(), new Side(comparison.variant().name(), samples.variant()),
                 new Side(comparison.reference().name(), samples.reference()), samples.isPaired(),
-                finite(ratio.value()), finite(ratio.low()), finite(ratio.high()), word(change.verdict()),
-                change.counts());
+                finite(ratio.value()), finite(ratio.low()), finite(ratio.high()), word(finding.verdict()),
+                finding.counts());
     }
 
     private static String word(Enum<?> constant) {

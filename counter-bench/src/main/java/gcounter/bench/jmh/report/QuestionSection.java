@@ -3,15 +3,15 @@ package gcounter.bench.jmh.report;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.Score;
 import gcounter.lab.comparison.Comparison;
-import gcounter.lab.comparison.Quantity;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.document.plot.LinePlot;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.measurement.Quantity;
+import gcounter.lab.report.ForkPlots;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
-import gcounter.lab.stats.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,22 +21,23 @@ import java.util.stream.Stream;
 
 /** Presents the answer to one question as a sentence, a plot, a table and the command that measures it again. */
 record QuestionSection(ChartData data) {
-    /** The heading over {@link #sharedMeans}. */
-    static final String SHARED_MEANS = "#means in shared rounds";
-
-    private static final List<String> COLORS = List.of("blue", "orange", "purple", "teal", "ochre", "slate");
-
     String sentence() {
         String headline = data.headline();
         boolean needsCase = !headline.isEmpty() && data.question().figures().size() == 1;
-        return data.againstBest(headline).map(pair -> (needsCase ? headline + " – " : "") + pair.sentence())
+        return data.againstBest(headline).map(QuestionSection::withOutliers)
+                .map(sentence -> needsCase ? headline + " – " + sentence : sentence)
                 .orElse("There is nothing to compare " + data.subject() + " with in these results.");
+    }
+
+    private static String withOutliers(Comparison comparison) {
+        return Stream.concat(Stream.of(comparison.sentence()), comparison.outliers().stream())
+                .collect(Collectors.joining(" "));
     }
 
     Drawing plot() {
         Quantity quantity = data.quantity(data.headline());
-        String title = (data.question().figures().size() > 1 ? "latency" : quantity.name()) + " in " + data.unit()
-                + (quantity.moreIsBetter() ? ", more is better" : ", less is better");
+        String noun = data.question().figures().size() > 1 ? "latency" : quantity.name();
+        String title = ForkPlots.title(noun, data.unit(), quantity);
         return data.hasSteps() ? lines(title) : dots(title);
     }
 
@@ -52,21 +53,15 @@ record QuestionSection(ChartData data) {
     private Drawing dots(String title) {
         DotPlot plot = DotPlot.ofValues(title);
         forEachCell((variant, caseName) -> plot.add(data.cases().size() > 1 ? caseName : "",
-                row(data.forks(variant, caseName), variant, color(variant))));
+                ForkPlots.row(data.forks(variant, caseName), variant, color(variant))));
         return plot;
-    }
-
-    /** The forks as points around their mean. */
-    static DotPlot.Row row(ForkValues forks, String label, String color) {
-        double mean = forks.mean();
-        return new DotPlot.Row(label, color, Double.NaN, mean, Double.NaN, forks.points(), Numbers.brief(mean), "");
     }
 
     /** A usual baseline keeps its colour in every plot, whichever others were measured. */
     private String color(String variant) {
         List<String> order = Stream.of(List.of(data.subject()), data.question().baselines().names(), data.variants())
                 .flatMap(List::stream).distinct().toList();
-        return COLORS.get(order.indexOf(variant) % COLORS.size());
+        return ForkPlots.color(order.indexOf(variant));
     }
 
     DataTable table() {
@@ -78,19 +73,11 @@ record QuestionSection(ChartData data) {
             Object verdict = comparison.<Object>map(pair -> RatioLabel.of(pair).cell()).orElse("");
             rows.add(List.of(caseName, variant, verdict, Numbers.format(forks.mean()), forks, forks.forks(),
                     data.score(variant, caseName).allocation(),
-                    comparison.map(QuestionSection::sharedMeans).orElse("")));
+                    comparison.map(ForkPlots::sharedMeans).orElse("")));
         });
         return new DataTable(List.of("case", "variant", "against it, " + data.subject() + " is",
-                "#mean " + data.unit(), "#range", "#forks", "#bytes/op", SHARED_MEANS), rows).withoutEmptyColumns();
-    }
-
-    /** Returns the means behind a verdict, if a side has further forks. The machine may have drifted during those. */
-    static String sharedMeans(Comparison comparison) {
-        Samples shared = comparison.samples();
-        boolean areAllShared = shared.variant().forks() == comparison.variant().values().forks()
-                && shared.reference().forks() == comparison.reference().values().forks();
-        return areAllShared ? ""
-                : Numbers.brief(shared.variant().mean()) + " against " + Numbers.brief(shared.reference().mean());
+                "#mean " + data.unit(), "#range", "#forks", "#bytes/op", ForkPlots.SHARED_MEANS), rows)
+                .withoutEmptyColumns();
     }
 
     private void forEachCell(BiConsumer<String, String> action) {

@@ -1,15 +1,16 @@
 package gcounter.bench.jmh.report;
 
-import gcounter.bench.jmh.results.Figure;
-import gcounter.bench.jmh.results.Labels;
+import gcounter.bench.jmh.results.ComparedResults;
 import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.results.ScoreGroup;
-import gcounter.lab.comparison.Quantity;
+import gcounter.lab.comparison.Case;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.measurement.Figure;
+import gcounter.lab.measurement.Quantity;
 import gcounter.lab.report.Block;
-import gcounter.lab.stats.ForkValues;
+import gcounter.lab.report.FindingSummary;
+import gcounter.lab.report.ForkPlots;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -26,11 +27,11 @@ final class ScoreSection {
             + " interval: JMH writes 99.9 % over the iterations, and bench 95 % over the forks. The range is that of"
             + " the forks.";
 
-    private final Labels labels;
     private final List<Row> rows = new ArrayList<>();
     private final Set<String> onlyNamed = new TreeSet<>();
 
-    private record Row(Score score, String name) {
+    /** @param label names the score */
+    private record Row(String label, Score score, String name) {
         Figure figure() {
             return score.figure(name);
         }
@@ -41,14 +42,13 @@ final class ScoreSection {
     }
 
     /** For our benchmarks, it only names the figures that JMH and profilers add. */
-    ScoreSection(List<ScoreGroup> groups, List<ChartData> charts, Labels labels) {
-        this.labels = labels;
-        for (ScoreGroup group : groups) {
-            for (Score score : group.scores()) {
-                for (String figure : remainingFigures(group, score, charts)) {
+    ScoreSection(ComparedResults compared, List<ChartData> charts) {
+        for (Case<Score> one : compared.cases()) {
+            for (Score score : one.measurements()) {
+                for (String figure : remainingFigures(one, score, charts)) {
                     boolean isKnown = figure.equals(score.decisive()) || score.described().contains(figure);
                     if (isKnown || score.key().description().isForeign()) {
-                        rows.add(new Row(score, figure));
+                        rows.add(new Row(compared.labels().of(one, score), score, figure));
                     } else {
                         onlyNamed.add(figure);
                     }
@@ -57,12 +57,13 @@ final class ScoreSection {
         }
     }
 
-    private static Set<String> remainingFigures(ScoreGroup group, Score score, List<ChartData> charts) {
+    private static Set<String> remainingFigures(Case<Score> one, Score score, List<ChartData> charts) {
         Set<String> figures = new LinkedHashSet<>(score.judged());
         figures.addAll(score.figures().keySet());
         figures.removeIf(figure -> charts.stream().anyMatch(chart -> chart.shows(score, figure)));
-        if (group.hasVariants()) {
-            score.compared().forEach(figures::remove);
+        if (one.hasVariants() && one.measurements().size() > 1) {
+            score.judged().forEach(figures::remove);
+            score.watched().forEach(figures::remove);
         }
         if (!score.allocation().isEmpty()) {
             figures.remove(Score.ALLOCATION);
@@ -83,14 +84,13 @@ final class ScoreSection {
         Map<String, DotPlot> plots = new LinkedHashMap<>();
         for (Row row : rows) {
             if (row.isMain() && row.figure().forks().forks() > 0) {
-                String label = labels.of(row.score);
+                String label = row.label;
                 String owner = label.substring(0, Math.max(0, label.split(" ", 2)[0].lastIndexOf('.')));
                 Quantity quantity = row.score.quantity(row.name);
-                String title = owner + ": " + quantity.name() + " in " + row.figure().unitText()
-                        + (quantity.moreIsBetter() ? ", more is better" : ", less is better");
+                String title = ForkPlots.title(owner + ": " + quantity.name(), row.figure().unitText(), quantity);
                 String shortLabel = owner.isEmpty() ? label : label.substring(owner.length() + 1);
                 plots.computeIfAbsent(title, DotPlot::ofValues)
-                        .add("", QuestionSection.row(row.figure().forks(), shortLabel, "blue"));
+                        .add("", ForkPlots.row(row.figure().forks(), shortLabel, "blue"));
             }
         }
         return plots.values();
@@ -111,21 +111,19 @@ final class ScoreSection {
         if (main.isEmpty()) {
             return List.of();
         }
-        DataTable table = table(main.stream().limit(VerdictSummary.MAX_ROWS));
-        List<Block> blocks = new ArrayList<>(List.of(new Block.Table(table)));
-        if (table.text().contains("†")) {
-            blocks.add(new Block.Footnote(ForkValues.FOOTNOTE));
-        }
-        if (main.size() > VerdictSummary.MAX_ROWS) {
-            blocks.add(VerdictSummary.moreRows(main.size() - VerdictSummary.MAX_ROWS));
+        DataTable table = table(main.stream().limit(FindingSummary.MAX_ROWS));
+        List<Block> blocks = new ArrayList<>(ForkPlots.withFootnote(table));
+        if (main.size() > FindingSummary.MAX_ROWS) {
+            blocks.add(FindingSummary.moreRows(main.size() - FindingSummary.MAX_ROWS));
         }
         return blocks;
     }
 
     private List<?> cells(Row row) {
         Figure figure = row.figure();
+        String label = (row.label + " " + row.score.label(row.name)).strip();
         String error = Double.isFinite(figure.error()) ? "± " + Numbers.format(figure.error()) : "";
-        return List.of(labels.of(row.score, row.name), Numbers.format(figure.score()), figure.unitText(), error,
+        return List.of(label, Numbers.format(figure.score()), figure.unitText(), error,
                 figure.forks(), figure.forks().forks(), row.isMain() ? row.score.allocation() : "");
     }
 }

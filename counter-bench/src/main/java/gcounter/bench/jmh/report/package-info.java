@@ -1,2 +1,2 @@
-/** Turns JMH's results into reports: {@link BenchReport} for one run, {@link RegressionReport} for two. Main thread. */
+/** Turns JMH's results into a {@link BenchReport}, which is the same for one run and for two. Main thread. */
 package gcounter.bench.jmh.report;

@@ -8,6 +8,8 @@ import gcounter.bench.jmh.catalog.AuxCounter;
 import gcounter.bench.jmh.catalog.Catalog;
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.lab.measurement.Figure;
+import gcounter.lab.measurement.Unit;
 import gcounter.lab.stats.ForkValues;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ import java.util.stream.IntStream;
 record JmhEntry(String benchmark, String mode, String measuredMode, int threads, Map<String, String> params,
         String jvm, String rounds, JmhMetric primaryMetric, Map<String, JmhMetric> secondaryMetrics) {
     private static final List<String> PERCENTILES = List.of(Description.P50, "p90", Description.P99, "p99.9");
+    private static final double HARNESS_BYTES = 0.05;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     JmhEntry {
@@ -76,7 +79,7 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
         }
         // Older releases ran the variants of a benchmark in turn, or else its options and baselines.
         ResultKey key = key();
-        ResultKey shared = key.params().containsKey(ScoreGroup.VARIANT) ? key.without(ScoreGroup.VARIANT)
+        ResultKey shared = key.params().containsKey(ResultKey.VARIANT) ? key.without(ResultKey.VARIANT)
                 : key.without(ResultKey.OPTIONS).without(key.description().baselines().param());
         return olderRun + "/" + shared.fileName() + "/" + threads;
     }
@@ -96,10 +99,15 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
                     .orElseGet(() -> plain(metric, description));
             figures.put(figures.containsKey(name) ? "secondary " + name : name, figure);
         });
-        // Fractions of a byte are JMH's own allocations, spread over the operations.
-        figures.computeIfPresent(Score.ALLOCATION, (name, bytes) -> bytes.with(bytes.forks().map(Math::rint)));
+        figures.computeIfPresent(Score.ALLOCATION, (name, bytes) -> withoutTheHarness(bytes));
         figures.values().removeIf(figure -> figure.forks().forks() == 0);
         return figures;
+    }
+
+    /** A benchmark that allocates nothing still reports JMH's own allocations, spread over its operations. */
+    private static Figure withoutTheHarness(Figure bytes) {
+        return bytes.forks().max() < HARNESS_BYTES ? new Figure(bytes.unit(), bytes.forks().map(each -> 0 * each))
+                : bytes;
     }
 
     private static Figure plain(JmhMetric metric, Description description) {

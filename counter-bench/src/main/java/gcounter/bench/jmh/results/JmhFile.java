@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.lab.measurement.Figure;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.run.AtomicFile;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class JmhFile {
                             + " has " + token.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " on line "
                             + parser.currentTokenLocation().getLineNr());
                 }
-                String run = mayHaveRounds ? "run from entry " + entry : "";
+                String run = mayHaveRounds ? file.toRealPath() + " from entry " + entry : "";
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
                     entry++;
                     Score score = JmhEntry.read(JSON.readTree(parser), run);
@@ -90,11 +91,12 @@ final class JmhFile {
 
     /** Writes the scores of one experiment as JMH would, for {@link #read} and for other tools. */
     static void write(Path file, List<Score> scores) throws IOException {
+        String rounds = Results.newRunId();
         ArrayNode entries = JSON.createArrayNode();
         for (Score score : scores) {
             ResultKey key = score.key();
             ObjectNode entry = entries.addObject().put("benchmark", key.benchmark()).put("mode", key.mode())
-                    .put("threads", key.threads()).put("rounds", "all");
+                    .put("threads", key.threads()).put("rounds", rounds);
             entry.set("params", JSON.valueToTree(key.params()));
             metric(entry.putObject("primaryMetric"), score.figure(Description.SCORE));
             ObjectNode secondary = entry.putObject("secondaryMetrics");

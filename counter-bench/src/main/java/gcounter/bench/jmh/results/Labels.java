@@ -1,90 +1,77 @@
 package gcounter.bench.jmh.results;
 
-import gcounter.bench.jmh.catalog.Description;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import gcounter.bench.jmh.catalog.ResultKey;
-import gcounter.lab.program.Conditions;
+import gcounter.lab.comparison.Case;
+import gcounter.lab.measurement.Coordinate;
+import gcounter.lab.measurement.Coordinates;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
-/** Names the scores of a report: as briefly as possible, and so that no two share a name. Immutable. */
+/** Names the cases and scores of a report: as briefly as possible, and so that no two share a name. Immutable. */
 public final class Labels {
-    private final Map<String, Set<String>> benchmarksByName = new HashMap<>();
-    private final Map<String, Set<String>> modesByBenchmark = new HashMap<>();
-    private final Map<String, Set<Integer>> threadsByBenchmark = new HashMap<>();
+    private final SetMultimap<String, String> classesBySimpleName = HashMultimap.create();
+    /** The modes and threads, by each name that a case can have: class and method, or either alone. */
+    private final SetMultimap<Coordinates, String> modes = HashMultimap.create();
+    private final SetMultimap<Coordinates, Integer> threads = HashMultimap.create();
     private final Set<String> foreignModes = new HashSet<>();
-    private final Map<ResultKey, Set<String>> varyingConditions = new HashMap<>();
 
     public Labels(List<Score> scores) {
-        addRun(scores);
-    }
-
-    Labels(List<Score> before, List<Score> now) {
-        addRun(before);
-        addRun(now);
-    }
-
-    private void addRun(List<Score> scores) {
-        Map<ResultKey, Conditions> firstConditions = new HashMap<>();
         for (Score score : scores) {
             ResultKey key = score.key();
-            benchmarksByName.computeIfAbsent(key.name(), unseen -> new HashSet<>()).add(key.benchmark());
-            modesByBenchmark.computeIfAbsent(key.benchmark(), unseen -> new HashSet<>()).add(key.mode());
-            threadsByBenchmark.computeIfAbsent(key.benchmark(), unseen -> new HashSet<>()).add(key.threads());
+            Coordinates name = score.coordinates().only(ResultKey.NAME);
+            classesBySimpleName.put(simpleName(name.get(ResultKey.BENCHMARK)), name.get(ResultKey.BENCHMARK));
+            for (Coordinates part : List.of(name, name.only(List.of(ResultKey.BENCHMARK)),
+                    name.only(List.of(ResultKey.METHOD)))) {
+                modes.put(part, key.mode());
+                threads.put(part, key.threads());
+            }
             if (key.description().isForeign()) {
                 foreignModes.add(key.mode());
             }
-            Conditions first = firstConditions.computeIfAbsent(key, unseen -> score.conditions());
-            varyingConditions.computeIfAbsent(key, unseen -> new TreeSet<>())
-                    .addAll(first.differences(score.conditions()));
         }
     }
 
-    public String of(Score score) {
-        return label(score, score.key());
+    private static String simpleName(String className) {
+        return className.substring(className.lastIndexOf('.') + 1);
     }
 
-    /** Names a figure of a score. JMH's own score needs no name. */
-    public String of(Score score, String figure) {
-        return of(score) + suffix(score, figure);
+    /** Names one score of a case. */
+    public String of(Case<Score> inCase, Score score) {
+        Map<Coordinate, String> all = new LinkedHashMap<>(score.coordinates().values());
+        all.putAll(inCase.coordinates().values());
+        return of(new Coordinates(all));
     }
 
-    /** Names a figure that the scores of a group have. */
-    String of(ScoreGroup group, String figure) {
-        return of(group) + suffix(group.first(), figure);
-    }
-
-    private static String suffix(Score score, String figure) {
-        if (figure.equals(Description.SCORE) && !score.key().isSampled()) {
-            return "";
-        }
-        return " " + (figure.equals(Score.ALLOCATION) ? "allocation" : figure);
-    }
-
-    /** Names what the scores of a group have in common. */
-    public String of(ScoreGroup group) {
-        return label(group.first(), group.key());
-    }
-
-    private String label(Score score, ResultKey key) {
-        List<String> words = new ArrayList<>();
-        boolean needsPackage = benchmarksByName.get(key.name()).size() > 1;
-        words.add(needsPackage ? key.benchmark() : key.name());
-        key.params().forEach((param, value) -> words.add(param + "=" + value));
-        Set<String> modes = key.description().isForeign() ? foreignModes : modesByBenchmark.get(key.benchmark());
-        if (modes.size() > 1) {
-            words.add("mode=" + key.mode());
-        }
-        if (threadsByBenchmark.get(key.benchmark()).size() > 1) {
-            words.add("threads=" + key.threads());
-        }
-        for (String condition : varyingConditions.get(score.key())) {
-            words.add(condition + "=" + score.conditions().get(condition));
-        }
+    /** Names the coordinates of a score, or those that a case has. */
+    public String of(Coordinates coordinates) {
+        Coordinates name = coordinates.only(ResultKey.NAME);
+        List<String> words = new ArrayList<>(List.of(shortName(name)));
+        coordinates.without(ResultKey.NAME).values().forEach((coordinate, value) -> {
+            if (isNeeded(coordinate, name)) {
+                words.add(coordinate.name() + "=" + value);
+            }
+        });
         return String.join(" ", words);
+    }
+
+    private String shortName(Coordinates name) {
+        String simple = simpleName(name.get(ResultKey.BENCHMARK));
+        boolean needsPackage = classesBySimpleName.get(simple).size() > 1;
+        return ResultKey.of(needsPackage ? name : name.with(ResultKey.BENCHMARK, simple)).benchmark();
+    }
+
+    /** Mode and threads are named only where they vary. In foreign benchmarks, the mode explains the unit too. */
+    private boolean isNeeded(Coordinate coordinate, Coordinates name) {
+        if (coordinate.equals(ResultKey.MODE)) {
+            boolean isForeign = ResultKey.of(name).description().isForeign();
+            return modes.get(name).size() > 1 || (isForeign && foreignModes.size() > 1);
+        }
+        return !coordinate.equals(ResultKey.THREADS) || threads.get(name).size() > 1;
     }
 }

@@ -3,8 +3,13 @@ package gcounter.bench.jmh.results;
 import gcounter.bench.jmh.catalog.AuxCounter;
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
-import gcounter.lab.comparison.Quantity;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.measurement.Coordinates;
+import gcounter.lab.measurement.Figure;
+import gcounter.lab.measurement.Measurement;
+import gcounter.lab.measurement.Phase;
+import gcounter.lab.measurement.Quantity;
+import gcounter.lab.measurement.Unit;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.stats.ForkValues;
 import java.util.ArrayList;
@@ -15,18 +20,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The result of one benchmark with one set of parameters, reduced to one value for each figure and fork. Immutable.
  *
  * @param figures by name: JMH's score, percentiles where single operations were sampled, and the secondary metrics
+ * @param run     the name of its file, if two are compared; otherwise empty
  */
-public record Score(ResultKey key, Conditions conditions, Map<String, Figure> figures) {
+public record Score(ResultKey key, Conditions conditions, Map<String, Figure> figures, String run)
+        implements Measurement {
     /** Bytes that an operation allocates. */
     public static final String ALLOCATION = "gc.alloc.rate.norm";
     /** The names under which JMH repeats percentiles among the secondary figures, such as {@code get:p0.99}. */
     private static final Pattern PERCENTILE = Pattern.compile("(.*\\W)?p\\d+(\\.\\d+)?");
+
+    public Score(ResultKey key, Conditions conditions, Map<String, Figure> figures) {
+        this(key, conditions, figures, "");
+    }
 
     /**
      * Makes a score from a single measurement that did not come from JMH.
@@ -64,6 +74,20 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
         return new Score(key, conditions, pooled);
     }
 
+    Score inRun(String name) {
+        return new Score(key, conditions, figures, name);
+    }
+
+    @Override
+    public Coordinates coordinates() {
+        return key.coordinates().with(ResultKey.RUN, run);
+    }
+
+    @Override
+    public Set<String> essentialConditions() {
+        return JmhConditions.ESSENTIAL;
+    }
+
     public int rounds() {
         return figures.values().stream().mapToInt(figure -> figure.forks().rounds()).max().orElse(0);
     }
@@ -76,11 +100,6 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
         return figures.containsKey(figure);
     }
 
-    /** Returns a figure. One that was not measured has no forks. */
-    public Figure figure(String name) {
-        return figures.getOrDefault(name, new Figure("", new ForkValues()));
-    }
-
     /** Returns one value for each round: NaN if that round's fork lacks the figure. */
     public ForkValues values(String figure) {
         return figure(figure).forks().resized(rounds());
@@ -91,7 +110,7 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
         return figure(figure).in(unit).map(Figure::forks).orElse(new ForkValues()).resized(rounds());
     }
 
-    /** Returns the measured figures that must not get worse, the decisive one first. There is at least one. */
+    @Override
     public List<String> judged() {
         List<String> wanted = key.description().judgedFigures(key.isSampled());
         List<String> measured = wanted.stream().filter(this::has).toList();
@@ -117,7 +136,7 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
      * Returns the parts of a {@code @Group}: the secondary figures of several threads that have the score's unit. JMH's
      * file does not tell them from counters of operations.
      */
-    public List<String> parts() {
+    private List<String> parts() {
         if (!key.description().isForeign() || key.threads() < 2) {
             return List.of();
         }
@@ -126,18 +145,43 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
                 .filter(name -> !name.equals(Description.SCORE) && !PERCENTILE.matcher(name).matches()).toList();
     }
 
-    /** Returns the figures whose changes are shown, but count only on request: the parts, and the allocation. */
+    /** Returns the other figures whose meaning is known, the parts, and the allocation. */
+    @Override
     public List<String> watched() {
-        List<String> watched = new ArrayList<>(parts());
+        List<String> watched = new ArrayList<>(described());
+        watched.removeAll(judged());
+        watched.addAll(parts());
         if (hasAllocation()) {
             watched.add(ALLOCATION);
         }
         return watched;
     }
 
-    /** Returns all figures that are compared, the decisive one first. */
-    public List<String> compared() {
-        return Stream.concat(described().stream(), watched().stream()).toList();
+    @Override
+    public List<String> selectors(String figure) {
+        if (figure.equals(ALLOCATION) && hasAllocation()) {
+            return List.of("alloc", figure);
+        }
+        return parts().contains(figure) ? List.of(figure, "parts") : List.of(figure);
+    }
+
+    /** JMH's own score needs no name if it is the only figure that is judged. */
+    @Override
+    public String label(String figure) {
+        if (figure.equals(Description.SCORE) && judged().equals(List.of(figure))) {
+            return "";
+        }
+        return figure.equals(ALLOCATION) ? "allocation" : figure;
+    }
+
+    /** A foreign benchmark may have a counter of the same name as ours, with another meaning. */
+    @Override
+    public Phase phase(String figure) {
+        return switch (key.description().counter(figure).map(AuxCounter::name).orElse("")) {
+            case AuxCounter.NODE_CPU -> Phase.WARM;
+            case AuxCounter.COLD_CPU -> Phase.COLD;
+            default -> Phase.UNNAMED;
+        };
     }
 
     /** Returns whether JMH's score is a rate. The unit decides; the mode does if the unit is unknown. */
@@ -146,24 +190,31 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
         return unit.map(Unit::isRate).orElse(key.mode().equals(ResultKey.THROUGHPUT));
     }
 
-    /** Returns the meaning of one of the {@link #described()} or {@link #watched()} figures, or of a percentile. */
+    /** Of a figure whose meaning is unknown, more is better if it is a rate, and less otherwise. */
+    @Override
     public Quantity quantity(String figure) {
         if (figure.equals(Description.SCORE)) {
             return isRate() ? Quantity.SPEED : cost("time per operation");
         }
         if (figure.equals(ALLOCATION)) {
-            return new Quantity("allocation", "allocates", "more", "less", false);
+            return Quantity.ALLOCATION;
         }
-        if (parts().contains(figure)) {
-            Quantity rate = new Quantity(figure + " rate", "is", "faster in " + figure, "slower in " + figure, true);
-            return isRate() ? rate : cost("time per " + figure);
+        Optional<AuxCounter> counter = key.description().counter(figure);
+        if (counter.isPresent()) {
+            return cost(counter.get().meaning());
         }
-        return cost(key.description().counter(figure).map(AuxCounter::meaning).orElse(figure + " latency"));
+        if (PERCENTILE.matcher(figure).matches()) {
+            return cost(figure + " latency");
+        }
+        boolean isPart = parts().contains(figure);
+        if (isPart ? isRate() : Unit.parse(figure(figure).unit()).filter(Unit::isRate).isPresent()) {
+            return new Quantity(figure + " rate", "is", "faster in " + figure, "slower in " + figure, true);
+        }
+        return isPart ? cost("time per " + figure) : Quantity.of(figure, "has", false);
     }
 
     private static Quantity cost(String name) {
-        String verb = name.endsWith("latency") ? "has" : "takes";
-        return new Quantity(name, verb, "more " + name, "less " + name, false);
+        return Quantity.of(name, name.endsWith("latency") ? "has" : "takes", false);
     }
 
     /** For a whole node, JMH sees only the driver's allocation. */

@@ -3,7 +3,6 @@ package gcounter.bench.jmh.runner;
 import gcounter.bench.jmh.catalog.Catalog;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.results.ScoreGroup;
 import gcounter.bench.wholenode.NodeSettings;
 import gcounter.lab.experiment.ExperimentException;
 import java.util.ArrayList;
@@ -78,8 +77,8 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
 
     /** Whether cases can share a fork. The fork's own parameters must then be the same for all. */
     static boolean canShareAFork(List<BenchmarkCase> cases) {
-        long setups = cases.stream().map(one -> one.resultKey().apartFrom(ResultKey.NODE).without(ScoreGroup.VARIANT))
-                .distinct().count();
+        long setups = cases.stream().map(one -> one.resultKey().without(one.variantParam()))
+                .map(key -> key.without(ResultKey.NODE).without(ResultKey.OPTIONS)).distinct().count();
         return setups == 1 && cases.stream().allMatch(BenchmarkCase::canTakeTurns);
     }
 
@@ -105,8 +104,13 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
 
     private ResultKey resultKey(int threads) {
         Map<String, String> all = new LinkedHashMap<>(params);
-        all.put(ScoreGroup.VARIANT, variant.name());
+        all.put(variantParam(), variant.name());
         return new ResultKey(benchmark, mode.shortLabel(), threads, all);
+    }
+
+    /** Returns the parameter under which the results have the variant's name. */
+    String variantParam() {
+        return params.containsKey(ResultKey.VARIANT) ? ResultKey.BENCH_VARIANT : ResultKey.VARIANT;
     }
 
     /** Returns a copy with one more JVM option. */

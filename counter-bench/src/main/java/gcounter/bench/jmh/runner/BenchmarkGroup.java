@@ -4,31 +4,36 @@ import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Question;
 import gcounter.bench.jmh.catalog.Questions;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.results.Axes;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.results.ScoreGroup;
-import gcounter.lab.comparison.Standard;
+import gcounter.lab.comparison.Axis;
+import gcounter.lab.comparison.Case;
+import gcounter.lab.comparison.Finding;
+import gcounter.lab.comparison.Pair;
+import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.experiment.Group;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.Holm;
-import gcounter.lab.stats.RatioVerdict;
 import gcounter.lab.stats.StoppingRule;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The cases of one benchmark that are compared with each other. Main thread. */
+/** The benchmarks of one {@link Case}, which run in the same rounds. Main thread. */
 final class BenchmarkGroup implements Group<BenchmarkCase> {
     /** A baseline that trails the best by more than this factor after the first rounds will not end up the best. */
     private static final double HOPELESS = 1.25;
 
-    private final ScoreGroup group;
+    /** The scores that are to be measured, without figures. */
+    private final Case<Score> plan;
     private final List<BenchmarkCase> cases;
     private final Instrument instrument;
-    private final Criteria criteria;
-    private final Standard standard;
-    /** The questions that have a headline about these cases. */
+    private final QualityGate gate;
+    /** The number of pairs in the whole run. */
+    private final int pairs;
+    /** The questions whose leading sentences are about these cases. */
     private final List<Question> headlines;
 
     /** Measures cases, and keeps their scores. */
@@ -38,24 +43,22 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         void measure(List<BenchmarkCase> cases, int round) throws IOException, InterruptedException;
     }
 
-    private BenchmarkGroup(ScoreGroup group, List<BenchmarkCase> all, Instrument instrument, Criteria criteria,
-            Standard standard) {
-        this.group = group;
-        this.cases = group.scores().stream()
+    private BenchmarkGroup(Case<Score> plan, List<BenchmarkCase> all, Instrument instrument, QualityGate gate,
+            int pairs) {
+        this.plan = plan;
+        this.cases = plan.measurements().stream()
                 .flatMap(key -> all.stream().filter(one -> one.isOf(key)).limit(1)).toList();
         this.instrument = instrument;
-        this.criteria = criteria;
-        this.standard = standard;
-        this.headlines = Questions.ALL.stream().filter(question -> question.isHeadline(group.key())).toList();
+        this.gate = gate;
+        this.pairs = pairs;
+        this.headlines = Questions.ALL.stream().filter(question -> question.isHeadline(plan.first().key())).toList();
     }
 
-    /** Sorts the cases of a run into groups. */
+    /** Sorts the cases of a run into groups, in the same way as their results will be. */
     static List<BenchmarkGroup> of(List<BenchmarkCase> cases, Instrument instrument, Criteria criteria) {
-        List<ScoreGroup> groups = ScoreGroup.of(BenchmarkCase.unmeasured(cases), criteria.by());
-        int comparisons = groups.stream().filter(ScoreGroup::hasVariants).mapToInt(one -> one.others().size()).sum();
-        // The strictest level that Holm's correction can ask for.
-        Standard standard = new Standard(criteria.threshold(), Holm.SIGNIFICANCE / Math.max(1, comparisons));
-        return groups.stream().map(group -> new BenchmarkGroup(group, cases, instrument, criteria, standard)).toList();
+        List<Case<Score>> plans = Axes.cases(BenchmarkCase.unmeasured(cases), criteria);
+        int pairs = plans.stream().mapToInt(plan -> plan.pairs().size()).sum();
+        return plans.stream().map(plan -> new BenchmarkGroup(plan, cases, instrument, criteria.gate(), pairs)).toList();
     }
 
     @Override
@@ -63,10 +66,19 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         return cases;
     }
 
+    /** Without variants, each baseline runs beside the product. */
     @Override
     public BenchmarkCase reference(BenchmarkCase one) {
-        Score planned = group.scores().get(cases.indexOf(one));
-        return cases.get(group.scores().indexOf(group.reference(planned)));
+        if (!plan.hasVariants()) {
+            return cases.get(0);
+        }
+        String reference = plan.axis().references().get(value(one));
+        return cases.stream().filter(other -> value(other).equals(reference)).findFirst().orElse(one);
+    }
+
+    /** Returns the place of a case on the axis. */
+    private String value(BenchmarkCase one) {
+        return plan.axis().valueOf(plan.measurements().get(cases.indexOf(one)));
     }
 
     @Override
@@ -88,7 +100,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     @Override
     public boolean isHeadline() {
-        return group.hasVariants() || !headlines.isEmpty();
+        return plan.hasVariants() || !headlines.isEmpty();
     }
 
     @Override
@@ -98,7 +110,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         return rule.isForMany() && isPictured ? PictureRow.ROUNDS : 0;
     }
 
-    /** A comparison is decided when all figures of its headlines are. */
+    /** Rounds end when the ratios that the report leads with are precise, and the gate has its verdicts. */
     @Override
     public boolean isDecided(BenchmarkCase one, StoppingRule rule) {
         if (rule.isForMany() && !favourites().contains(one)) {
@@ -106,28 +118,32 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         }
         Score score = score(one).orElseThrow();
         Score theirs = score(reference(one)).orElseThrow();
-        if (group.hasVariants() && lacksAVerdict(score, theirs)) {
+        if (plan.hasVariants() && lacksAVerdict(score, theirs)) {
             return false;
         }
         int shared = Math.min(score.rounds(), theirs.rounds());
-        return figures(score).stream().allMatch(figure -> group.compare(score, theirs, figure).isDecided(rule)
-                && !isVague(score.values(figure).resized(shared), rule)
-                && !isVague(theirs.values(figure).resized(shared), rule));
+        return figures(score).stream().allMatch(figure -> {
+            ForkValues own = score.valuesIn(figure, theirs.figure(figure).unit()).resized(shared);
+            ForkValues reference = theirs.values(figure).resized(shared);
+            boolean areMeansKnown = !isVague(own, rule) && !isVague(reference, rule);
+            return areMeansKnown && rule.isDecided(reference.byRound(), own.byRound());
+        });
     }
 
     /** A precise ratio may still straddle the threshold, or be one of many. More rounds settle both. */
     private boolean lacksAVerdict(Score score, Score reference) {
-        return score.compared().stream()
-                .filter(figure -> figure.equals(score.decisive()) || criteria.failsOn(score, figure))
-                .map(figure -> group.compare(score, reference, figure).judgedBy(standard))
-                .filter(comparison -> comparison.isMeasured() && !comparison.samples().isOneTickApart())
-                .anyMatch(comparison -> comparison.againstThreshold() == RatioVerdict.UNDECIDED);
+        Axis axis = plan.axis();
+        Pair pair = new Case<>(axis, plan.coordinates(), List.of(reference, score))
+                .pair(axis.valueOf(score), axis.valueOf(reference));
+        long figures = gate.compare(pair, Holm.SIGNIFICANCE).stream().filter(Finding::counts).count();
+        double strictestLevel = Holm.SIGNIFICANCE / (pairs * figures); // as if all other pairs had no verdict
+        return gate.compare(pair, strictestLevel).stream().filter(Finding::counts).anyMatch(Finding::needsForks);
     }
 
     /** Returns the figures that the rounds have to decide: those of all headlines, or the decisive one. */
     private List<String> figures(Score score) {
         List<String> asked = headlines.stream().map(question -> question.figures().get(0)).filter(score::has).toList();
-        return asked.isEmpty() || group.hasVariants() ? List.of(score.decisive()) : asked;
+        return asked.isEmpty() || plan.hasVariants() ? List.of(score.decisive()) : asked;
     }
 
     /** Returns whether a mean is too uncertain to be quoted without its ratio. */
@@ -137,9 +153,8 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     /** Returns the cases that a headline may name: the baselines that can still turn out to be the best. */
     private List<BenchmarkCase> favourites() {
-        List<String> names = group.key().description().baselines().names();
-        List<BenchmarkCase> baselines = cases.stream()
-                .filter(one -> names.contains(one.resultKey().param(group.param()))).toList();
+        List<String> names = plan.first().key().description().baselines().names();
+        List<BenchmarkCase> baselines = cases.stream().filter(one -> names.contains(value(one))).toList();
         double best = baselines.stream().mapToDouble(this::earlySpeed).max().orElse(0);
         // Each of several headlines may have another best baseline.
         return baselines.isEmpty() ? cases : baselines.stream()

@@ -5,6 +5,7 @@ import gcounter.bench.jmh.results.JmhTables;
 import gcounter.bench.jmh.results.Results;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Interruption;
+import gcounter.lab.experiment.Rounds;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.RunDirectory;
@@ -44,11 +45,14 @@ public final class BenchmarkRun {
         this.earlier = directory.elapsed();
     }
 
-    /** @throws IOException if a benchmark fails; earlier results are kept */
-    public BenchReport measure() throws IOException, InterruptedException {
+    /**
+     * @param further the time for more rounds, beyond those that the experiment has planned; null for none
+     * @throws IOException if a benchmark fails; earlier results are kept
+     */
+    public BenchReport measure(Duration further) throws IOException, InterruptedException {
         List<BenchmarkCase> cases = experiment.cases();
         requireSameProgram();
-        ResultsFile results = new ResultsFile(file, cases, experiment.criteria().by(), directory.isResumed(),
+        ResultsFile results = new ResultsFile(file, cases, experiment.criteria(), directory.isResumed(),
                 this::replaceEarlierRun);
         MachineLock lock = new MachineLock();
         try (lock; JmhLog log = new JmhLog(experiment.jmh(), directory);
@@ -57,7 +61,7 @@ public final class BenchmarkRun {
                 writeEnvironment(List.of()); // now, so that a killed run can be resumed
             }
             try {
-                run(cases, new Forks(experiment.jmh(), log, results, directory.path(), interruption, err));
+                run(cases, new Forks(experiment.jmh(), log, results, directory.path(), interruption, err), further);
             } finally {
                 finish(results);
             }
@@ -102,11 +106,13 @@ public final class BenchmarkRun {
         writeEnvironment(List.of());
     }
 
-    private void run(List<BenchmarkCase> cases, Forks forks) throws IOException, InterruptedException {
+    private void run(List<BenchmarkCase> cases, Forks forks, Duration further)
+            throws IOException, InterruptedException {
         List<BenchmarkGroup> groups = BenchmarkGroup.of(cases, forks, experiment.criteria());
         long start = System.nanoTime();
-        experiment.rounds(groups.size()).run(groups, () -> earlier.plusNanos(System.nanoTime() - start),
-                line -> err.println("bench: " + line));
+        Rounds rounds = further == null ? experiment.rounds(groups.size())
+                : experiment.roundsUntil(earlier.plus(further));
+        rounds.run(groups, () -> earlier.plusNanos(System.nanoTime() - start), line -> err.println("bench: " + line));
         forks.profilers().announce(cases, err);
         if (experiment.profile() != null) {
             for (BenchmarkGroup group : groups) {

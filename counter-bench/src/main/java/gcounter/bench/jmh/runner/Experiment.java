@@ -1,8 +1,9 @@
 package gcounter.bench.jmh.runner;
 
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.results.Axes;
 import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.ScoreGroup;
+import gcounter.lab.comparison.Case;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.experiment.Variant;
@@ -64,7 +65,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         for (BenchmarkCase one : cases) {
             ParameterCheck.check(one);
         }
-        criteria.requireVariantsIn(BenchmarkCase.unmeasured(cases));
+        Axes.check(BenchmarkCase.unmeasured(cases), criteria);
         JmhProfilers.check(jmh().getProfilers());
         if (jmh().getForkCount().hasValue() && rule != null) {
             console.accept("-f sets the number of rounds, so --budget has no effect");
@@ -79,8 +80,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
 
     /** Returns whether its parameters alone give variants to compare: node options, or the values of {@code --by}. */
     public boolean hasVariants() throws ExperimentException {
-        return ScoreGroup.of(BenchmarkCase.unmeasured(cases()), criteria.by()).stream()
-                .anyMatch(ScoreGroup::hasVariants);
+        return Axes.cases(BenchmarkCase.unmeasured(cases()), criteria).stream().anyMatch(Case::hasVariants);
     }
 
     /** Builds the variants, and returns the same plan for all of them. */
@@ -122,6 +122,11 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
                 : StoppingRule.within(Duration.ofMinutes(Math.max(LEAST_MINUTES, comparisons))));
     }
 
+    /** Returns the rounds of a run that goes on with a further budget. JMH's {@code -f} no longer limits them. */
+    Rounds roundsUntil(Duration end) {
+        return Rounds.atLeast(0, rule != null ? rule.withBudget(end) : StoppingRule.within(end));
+    }
+
     /** An experiment with variants of the node runs baselines only if the user names them. */
     private boolean isAskedFor(BenchmarkCase one, Options selection) {
         boolean comparesOptions = one.isWholeNode()
@@ -132,6 +137,6 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
 
     private boolean isNamed(BenchmarkCase one, Options selection) {
         String param = one.resultKey().description().baselines().param();
-        return selection.getParameter(param).hasValue() || param.equals(criteria.by());
+        return selection.getParameter(param).hasValue() || param.equals(criteria.coordinate());
     }
 }

@@ -1,11 +1,11 @@
 package gcounter.bench.jmh.runner;
 
 import gcounter.bench.jmh.catalog.Description;
-import gcounter.bench.jmh.results.Figure;
 import gcounter.bench.jmh.results.Score;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Interruption;
+import gcounter.lab.measurement.Figure;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.profile.Profiler;
 import gcounter.lab.profile.Recorder;

@@ -6,12 +6,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterables;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.results.Axes;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.JmhCorrections;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.results.ScoreGroup;
 import gcounter.bench.wholenode.NodeSettings;
+import gcounter.lab.comparison.Case;
 import gcounter.lab.run.AtomicFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
@@ -40,7 +40,7 @@ final class ResultsFile {
     private final Path file;
     private final Preparation preparation;
     private final List<BenchmarkCase> order;
-    private final List<ScoreGroup> groups;
+    private final List<Case<Score>> groups;
     private final Map<ResultKey, JsonNode> entries = new LinkedHashMap<>();
     /** Sets this run's rounds apart from those of other runs, in case their files are joined. */
     private final String runId;
@@ -53,15 +53,15 @@ final class ResultsFile {
     }
 
     /**
-     * @param order the order of the cases in the file, which decides their references
-     * @param by    as in {@link Criteria}; it decides which cases share their rounds
-     * @param keep  whether to keep the results that are in the file
+     * @param order    the order of the cases in the file, which decides their references
+     * @param criteria decides which cases share their rounds
+     * @param keep     whether to keep the results that are in the file
      */
-    ResultsFile(Path file, List<BenchmarkCase> order, String by, boolean keep, Preparation preparation)
+    ResultsFile(Path file, List<BenchmarkCase> order, Criteria criteria, boolean keep, Preparation preparation)
             throws IOException {
         this.file = file;
         this.order = order;
-        this.groups = ScoreGroup.of(BenchmarkCase.unmeasured(order), by);
+        this.groups = Axes.cases(BenchmarkCase.unmeasured(order), criteria);
         this.preparation = preparation;
         if (keep && Files.exists(file)) {
             scores = Results.read(file).scores();
@@ -70,7 +70,7 @@ final class ResultsFile {
             }
         }
         this.runId = entries.values().stream().map(entry -> entry.path(ROUNDS).asText().replaceFirst("/.*", ""))
-                .findFirst().orElse(Long.toHexString(ThreadLocalRandom.current().nextLong()));
+                .findFirst().orElse(Results.newRunId());
     }
 
     /** Adds the results of a fork, and writes the file. */
@@ -123,11 +123,11 @@ final class ResultsFile {
         try (PrintStream out = new PrintStream(json, false, StandardCharsets.UTF_8)) {
             ResultFormatFactory.getInstance(ResultFormatType.JSON, out).writeOut(List.of(result));
         }
-        int group = Iterables.indexOf(groups, each -> each.scores().stream().anyMatch(one::isOf));
+        int group = Iterables.indexOf(groups, each -> each.measurements().stream().anyMatch(one::isOf));
         ObjectNode entry = ((ObjectNode) JSON.readTree(json.toByteArray()).get(0)).put("jvm", "java")
                 .put("forks", result.getBenchmarkResults().size()).put(ROUNDS, runId + "/" + group);
         if (!one.variant().name().isEmpty()) {
-            entry.withObject("/params").put(ScoreGroup.VARIANT, one.variant().name());
+            entry.withObject("/params").put(one.variantParam(), one.variant().name());
         }
         entry.withArray("jvmArgs").removeIf(flag -> NodeSettings.isOption(flag.asText()));
         JmhCorrections.correctScores(entry);

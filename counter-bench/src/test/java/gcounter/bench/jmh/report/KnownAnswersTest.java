@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.bench.jmh.results.ComparedResults;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.JmhCorrections;
-import gcounter.bench.jmh.results.Regressions;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Sample;
 import gcounter.bench.jmh.results.Score;
@@ -73,21 +73,21 @@ class KnownAnswersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            avgt  | 5    | us/op   | 5000 | ns/op  | not slower (1.00 to 1.00) 5,000 5,000 ns/op
-            avgt  | 5000 | ns/op   | 10   | us/op  | 2.00× slower (2.00 to 2.00) 5 10 µs/op
-            thrpt | 60   | ops/min | 2    | ops/s  | 2.00× faster (2.00 to 2.00) 1 2 ops/s
+            avgt  | 5    | us/op   | 5000 | ns/op  | not slower (1.00 to 1.00) 5 5 µs/op
+            avgt  | 5000 | ns/op   | 10   | us/op  | 2.00× slower (2.00 to 2.00) 5,000 10,000 ns/op
+            thrpt | 60   | ops/min | 2    | ops/s  | 2.00× faster (2.00 to 2.00) 60 120 ops/min
             thrpt | 4000 | ops/s   | 1    | ops/ms | 4.00× slower
             avgt  | 100  | ops/s   | 200  | ops/s  | 2.00× faster
             avgt  | 100  | ops/s   | 200  | ops/s  | mode avgt, but the unit ops/s. The unit decides: more is better.
             thrpt | 100  | ms/op   | 200  | ms/op  | 2.00× slower
-            avgt  | 1    | ops/s   | 9    | s/op   | be compared: the old run is in ops/s, the new one in s/op.
+            avgt  | 1    | ops/s   | 9    | s/op   | be compared: old is in ops/s, and new is in s/op.
             thrpt | 9    | MB/s    | 1    | GB/s   | 0 slower, 0 faster, 0 not slower
             """)
     void twoRunsAreComparedInOneUnit(String mode, int old, String oldUnit, int now, String unit, String expected)
             throws Exception {
-        Regressions regressions = new Regressions(read(entry("A.b", "", mode, oldUnit, thrice(old))),
+        ComparedResults compared = ComparedResults.of(read(entry("A.b", "", mode, oldUnit, thrice(old))),
                 read(entry("A.b", "", mode, unit, thrice(now))), Sample.FIVE_PERCENT);
-        assertThat(new RegressionReport(regressions).text(true).replaceAll(" +", " ")).contains(expected);
+        assertThat(new BenchReport(compared, List.of()).answer(true).replaceAll(" +", " ")).contains(expected);
     }
 
     @Test
@@ -182,7 +182,7 @@ class KnownAnswersTest {
         String node = "wholenode.NodeBenchmark.request";
         assertThat(report(with(entry(node, "variant=before", "thrpt", "ops/s", thrice(10)), "nodeCpu", "#", thrice(1)),
                 with(entry(node, "variant=now", "thrpt", "ops/s", thrice(20)), "nodeCpu", "#", thrice(3))))
-                .contains("CPU time per request now before 3.00× worse (3.00 to 3.00) 3 µs/op",
+                .contains("CPU time per request once warm now before 3.00× worse (3.00 to 3.00) 3 µs/op",
                         "speed now before 2.00× better (2.00 to 2.00) 20 ops/s");
     }
 

@@ -2,10 +2,11 @@ package gcounter.bench.jmh.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.jmh.results.ComparedResults;
 import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Regressions;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Sample;
+import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.document.Browser;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
@@ -25,7 +26,8 @@ import org.openqa.selenium.WebElement;
 /** Opens each kind of report in Chromium. Skipped without Chromium, unless {@code CHROMIUM_REQUIRED} is set. */
 @Thorough
 class ReportBrowserIT {
-    private static final List<String> PAGES = List.of("full/report.html", "experiment/report.html", "comparison.html");
+    private static final List<String> PAGES =
+            List.of("full/report.html", "experiment/report.html", "comparison.html", "scale/report.html");
 
     @TempDir
     private static Path directory;
@@ -42,8 +44,14 @@ class ReportBrowserIT {
                 Criteria.USUAL, directory.resolve("experiment"));
         String json = Files.readString(Path.of("results", Results.FILE)).replace("ops/s", "ops/ms");
         Results faster = Results.read(Files.writeString(directory.resolve("faster.json"), json));
-        new RegressionReport(new Regressions(committed, faster, Sample.FIVE_PERCENT)).page(directory, directory)
-                .write(directory.resolve("comparison.html"));
+        new BenchReport(ComparedResults.of(committed, faster, Sample.FIVE_PERCENT), List.of())
+                .writeComparison(directory);
+        Sample scale = new Sample(1, 0.05);
+        for (int handlers = 1; handlers <= 30; handlers++) {
+            scale.oneMethod("lock", handlers, 40).oneMethod("node", handlers, 10.0 * handlers);
+        }
+        BenchReport.write(scale.results(directory.resolve("b.json")), new Criteria("path", QualityGate.USUAL),
+                directory.resolve("scale"));
     }
 
     @AfterAll

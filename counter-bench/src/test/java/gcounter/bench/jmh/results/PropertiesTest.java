@@ -3,6 +3,7 @@ package gcounter.bench.jmh.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Findings;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.testkit.TestSize;
@@ -90,19 +91,18 @@ class PropertiesTest {
         return Results.read(Files.writeString(directory.resolve(Results.FILE), entries.toList().toString()));
     }
 
-    private Verdicts compare(List<Measured> old, List<Measured> fresh) throws IOException {
-        return new Regressions(read(old.stream().map(Measured::json)), read(fresh.stream().map(Measured::json)),
-                Sample.FIVE_PERCENT).verdicts();
+    private Findings compare(List<Measured> old, List<Measured> fresh) throws IOException {
+        return ComparedResults.of(read(old.stream().map(one -> one.json().field("rounds", "earlier"))),
+                read(fresh.stream().map(Measured::json)), Sample.FIVE_PERCENT).findings();
     }
 
     /** Returns the gains that {@code compare} finds, and those that a report finds with the runs as variants. */
     private List<Ratio> gains(List<Measured> old, List<Measured> fresh) throws IOException {
         List<Ratio> gains = new ArrayList<>();
-        compare(old, fresh).changes().forEach(change -> gains.add(change.gain()));
+        compare(old, fresh).all().forEach(finding -> gains.add(finding.gain()));
         Results experiment = read(Stream.concat(old.stream().map(one -> one.json().param("variant", "old")),
                 fresh.stream().map(one -> one.json().param("variant", "new"))));
-        new Findings(experiment, Criteria.USUAL).answers(directory).all()
-                .forEach(answer -> gains.add(answer.decisive().gain()));
+        ComparedResults.of(experiment, Criteria.USUAL).findings().all().forEach(finding -> gains.add(finding.gain()));
         assertThat(gains).as("seed %d", seed).hasSize(2 * old.size());
         return gains;
     }
@@ -134,8 +134,8 @@ class PropertiesTest {
     void aRunNeverDiffersFromItself() throws IOException {
         assertThat(gains(now, shuffledInOtherUnits(now))).as("seed %d", seed)
                 .allMatch(gain -> isClose(gain.value(), 1) && RatioVerdict.of(gain.direction()) == RatioVerdict.EQUAL);
-        assertThat(compare(now, now).changes()).as("seed %d", seed)
-                .allMatch(change -> change.verdict() == RatioVerdict.NOT_SLOWER);
+        assertThat(compare(now, now).all()).as("seed %d", seed)
+                .allMatch(finding -> finding.verdict() == RatioVerdict.NOT_SLOWER);
     }
 
     @Test
@@ -163,9 +163,9 @@ class PropertiesTest {
         }
 
         assertThat(gains(before, larger)).as("seed %d", seed).allMatch(gain -> isClose(gain.factor(), factor));
-        assertThat(compare(before, larger).changes()).as("seed %d", seed)
-                .allMatch(change -> change.unit().startsWith("ops/") ? change.verdict().isWin()
-                        : change.verdict().isLoss());
+        assertThat(compare(before, larger).all()).as("seed %d", seed)
+                .allMatch(finding -> finding.unit().startsWith("ops/") ? finding.verdict().isWin()
+                        : finding.verdict().isLoss());
     }
 
     /** Multiplies the sum of a fork's iterations, by adding to any number of them. */
@@ -193,7 +193,7 @@ class PropertiesTest {
         for (int i = 0; i < 20; i++) {
             Results results = read(Stream.of(twoSpeeds("old", 100, "one"),
                     twoSpeeds("new", any(List.of(96.0, 100.0, 104.0)), any(List.of("one", "another")))));
-            Comparison comparison = new Findings(results, Criteria.USUAL).verdicts().changes().get(0).comparison();
+            Comparison comparison = ComparedResults.of(results, Criteria.USUAL).findings().all().get(0).comparison();
             double means = comparison.samples().variant().mean() / comparison.samples().reference().mean();
             String sentence = comparison.sentence();
 
@@ -207,9 +207,10 @@ class PropertiesTest {
 
     @Test
     void noTwoScoresShareALabel() throws IOException {
-        List<Score> scores = read(now.stream().map(Measured::json)).scores();
+        ComparedResults compared = ComparedResults.of(read(now.stream().map(Measured::json)), Criteria.USUAL);
+        Stream<String> labels = compared.cases().stream()
+                .flatMap(one -> one.measurements().stream().map(score -> compared.labels().of(one, score)));
 
-        assertThat(scores.stream().map(new Labels(scores)::of)).as("seed %d", seed).hasSameSizeAs(now)
-                .doesNotHaveDuplicates();
+        assertThat(labels).as("seed %d", seed).hasSameSizeAs(now).doesNotHaveDuplicates();
     }
 }

@@ -2,6 +2,8 @@ package gcounter.bench.jmh.results;
 
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.lab.comparison.QualityGate;
+import gcounter.lab.measurement.Figure;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
@@ -19,13 +21,15 @@ import java.util.stream.Collectors;
 /** Made-up results in JMH's format, with given scores and some noise from fork to fork. */
 public final class Sample {
     /** What {@code compare} uses by default. */
-    public static final Criteria FIVE_PERCENT = new Criteria("", OptionalDouble.of(5), List.of());
+    public static final QualityGate FIVE_PERCENT = new QualityGate(OptionalDouble.of(5), List.of(), Map.of());
 
     private static final int FORKS = 5;
     private static final int ITERATIONS = 2;
 
     private final Random random;
     private final double noise;
+    /** The name of its rounds, which no other sample shares. */
+    private final String rounds = Results.newRunId();
     private final StringBuilder json = new StringBuilder("[");
 
     /** @param noise the standard deviation, as a share of the score */
@@ -39,6 +43,12 @@ public final class Sample {
         return entry("gcounter.bench.addpath.AddPathBenchmark.handlers" + handlers, "thrpt", handlers,
                 "\"path\":\"" + path + "\",\"burst\":\"1\"",
                 "\"rawData\":" + raw(score), "ops/us");
+    }
+
+    /** The same for a foreign benchmark, which has one method for all numbers of threads. */
+    public Sample oneMethod(String path, int threads, double score) {
+        return entry("demo.Paths.add", "thrpt", threads, "\"path\":\"" + path + "\"", "\"rawData\":" + raw(score),
+                "ops/us");
     }
 
     /** What an idle node takes, in cores. */
@@ -79,7 +89,7 @@ public final class Sample {
             String secondary) {
         json.append(json.length() > 1 ? ",\n" : "").append("{\"benchmark\":\"").append(name).append("\",\"mode\":\"")
                 .append(mode).append("\",\"threads\":").append(threads)
-                .append(",\"rounds\":\"all\"")
+                .append(",\"rounds\":\"").append(rounds).append('"')
                 .append(",\"jvm\":\"/opt/somewhere/java\",\"jvmArgs\":[\"-Dhome=/root\",\"-Xmx256m\"],\"params\":{")
                 .append(params).append("},\"primaryMetric\":{\"score\":0,\"scoreUnit\":\"").append(unit).append("\",")
                 .append(raw).append("},\"secondaryMetrics\":").append(secondary).append('}');

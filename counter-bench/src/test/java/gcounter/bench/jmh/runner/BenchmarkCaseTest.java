@@ -117,6 +117,17 @@ class BenchmarkCaseTest {
     }
 
     @Test
+    void aParameterCalledVariantKeepsItsValue() {
+        BuiltVariant x = new BuiltVariant("x", null, new NodeJvm(null, ""));
+        Map<String, String> params = Map.of("variant", "dear");
+
+        assertThat(new BenchmarkCase("a.B.c", Mode.Throughput, params, BuiltVariant.NONE))
+                .hasToString("B.c variant=dear");
+        assertThat(new BenchmarkCase("a.B.c", Mode.Throughput, params, x))
+                .hasToString("B.c variant=dear bench.variant=x");
+    }
+
+    @Test
     void forksLoadTheClassesOfTheirVariant() {
         assertThat(new BuiltVariant("old", Path.of("/old/maelstrom/counter"), new NodeJvm(null, ""))
                 .classPath("bench.jar")).isEqualTo("/old/counter-node/target/counter-node-app.jar:bench.jar");

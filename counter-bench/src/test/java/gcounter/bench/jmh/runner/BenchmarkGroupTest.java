@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.within;
 import gcounter.bench.jmh.catalog.AuxCounter;
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.results.Axes;
 import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Figure;
 import gcounter.bench.jmh.results.Sample;
 import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.results.ScoreGroup;
 import gcounter.lab.experiment.Rounds;
+import gcounter.lab.measurement.Figure;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.NodeJvm;
 import gcounter.lab.stats.ForkValues;
@@ -103,8 +103,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         forks.put(variant("before"), List.of(1.0, 10.0, 100.0));
         forks.put(variant("now"), List.of(Double.NaN, 20.0, 200.0));
         run(3, Map.of(variant("before"), 0.0, variant("now"), 0.0));
-        ScoreGroup group = ScoreGroup.of(scores()).get(0);
-        Ratio ratio = group.compare(group.others().get(0), group.first(), Description.SCORE).ratio();
+        Ratio ratio = Axes.cases(scores(), Criteria.USUAL).get(0).pairs().get(0).compare(Description.SCORE).ratio();
         assertThat(order).isEmpty();
         assertThat(ratio.factor()).isCloseTo(2, within(1e-9));
     }

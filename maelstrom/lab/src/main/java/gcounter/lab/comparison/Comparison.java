@@ -1,15 +1,15 @@
 package gcounter.lab.comparison;
 
 import com.google.common.math.Quantiles;
+import gcounter.lab.measurement.Phase;
+import gcounter.lab.measurement.Quantity;
 import gcounter.lab.stats.Estimate;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.Outliers;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.lab.stats.Samples;
-import gcounter.lab.stats.StoppingRule;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One figure of a variant and of its reference: round by round, or as two runs if they share no round. Immutable. */
@@ -37,6 +37,17 @@ public record Comparison(Quantity quantity, Phase phase, Side variant, Side refe
         return new Comparison(quantity, phase, variant, reference, other);
     }
 
+    public Comparison in(Phase other) {
+        return new Comparison(quantity, other, variant, reference, standard);
+    }
+
+    /** Returns the same comparison with the direction that the user has chosen. */
+    Comparison inDirection(boolean moreIsBetter) {
+        boolean isTheSame = moreIsBetter == quantity.moreIsBetter();
+        Quantity directed = isTheSame ? quantity : Quantity.of(quantity.name(), "has", moreIsBetter);
+        return new Comparison(directed, phase, variant, reference, standard);
+    }
+
     /** Returns the forks that are compared. */
     public Samples samples() {
         return Samples.of(variant.values, reference.values);
@@ -49,7 +60,7 @@ public record Comparison(Quantity quantity, Phase phase, Side variant, Side refe
 
     /** Returns the probability of so large a difference between equal sides; NaN without an interval. */
     public double p() {
-        return estimateWithZeros().p();
+        return isBelowResolution() ? 1 : estimateWithZeros().p();
     }
 
     /** Rounds in which a side is 0 have no ratio, but Welch's test handles a side that is always 0. */
@@ -74,6 +85,9 @@ public record Comparison(Quantity quantity, Phase phase, Side variant, Side refe
 
     /** Returns whether the variant is better, equal or worse. */
     public RatioVerdict verdict() {
+        if (isBelowResolution()) {
+            return RatioVerdict.EQUAL;
+        }
         if (hasOneZero() && !samples().isOneTickApart()) {
             return gain().value() > 1 ? RatioVerdict.BETTER : RatioVerdict.WORSE;
         }
@@ -93,33 +107,55 @@ public record Comparison(Quantity quantity, Phase phase, Side variant, Side refe
      * threshold, however wide it is.
      */
     public RatioVerdict againstThreshold() {
-        Ratio gain = asGain(estimateWithZeros().ratio());
-        double limit = 1 + standard.tolerance();
-        boolean differs = standard.threshold().isPresent() ? p() <= standard.level() && gain.factor() > limit
+        if (isBelowResolution()) {
+            return RatioVerdict.NOT_SLOWER;
+        }
+        Ratio ratio = estimateWithZeros().ratio();
+        boolean isLarge = ratio.value() < standard.lowest() || ratio.value() > standard.highest();
+        boolean differs = standard.threshold().isPresent() ? p() <= standard.level() && isLarge
                 : verdict().isWin() || verdict().isLoss();
         if (differs) {
-            return gain.value() < 1 ? RatioVerdict.SLOWER : RatioVerdict.FASTER;
+            return asGain(ratio).value() < 1 ? RatioVerdict.SLOWER : RatioVerdict.FASTER;
         }
-        return gain.low() >= 1 / limit ? RatioVerdict.NOT_SLOWER : RatioVerdict.UNDECIDED;
+        boolean rulesOutALoss = quantity.moreIsBetter() ? ratio.low() >= standard.lowest()
+                : ratio.high() <= standard.highest();
+        return rulesOutALoss ? RatioVerdict.NOT_SLOWER : RatioVerdict.UNDECIDED;
+    }
+
+    /** Returns the variant's mean less that of its reference. */
+    public double growth() {
+        Samples samples = samples();
+        return samples.variant().mean() - samples.reference().mean();
+    }
+
+    /** Returns whether the sides differ by less than the quantity can resolve, so that their ratio means nothing. */
+    public boolean isBelowResolution() {
+        boolean hasForks = variant.values.forks() > 1 && reference.values.forks() > 1;
+        return quantity.resolution() > 0 && hasForks && Math.abs(growth()) < quantity.resolution();
+    }
+
+    /** Returns whether it has no verdict because the sides are one tick of the timer apart. */
+    public boolean isBelowTheTimer() {
+        return samples().isOneTickApart() && verdict() == RatioVerdict.UNDECIDED;
     }
 
     private boolean hasOneZero() {
         return (variant.isZero() && reference.isPositive()) || (reference.isZero() && variant.isPositive());
     }
 
+    /** Returns the verdict in words, with the ratio and its interval. */
     public String sentence() {
         if (variant.isZero() || reference.isZero()) {
             return "The " + quantity.name() + " of " + variant.name + " is " + variant.values + ", and that of "
                     + reference.name + " is " + reference.values + ".";
         }
-        if (samples().isOneTickApart() && verdict() == RatioVerdict.UNDECIDED) {
+        if (isBelowTheTimer()) {
             return "Can't tell: the " + quantity.name() + " of " + variant.name + " and of " + reference.name
                     + " are one tick of the timer apart.";
         }
         Ratio ratio = ratio();
-        String verdict = ratio.high() < TINY ? sentence(ratio.inverse(), reference, variant)
+        return ratio.high() < TINY ? sentence(ratio.inverse(), reference, variant)
                 : sentence(ratio, variant, reference);
-        return verdict + outliers().stream().map(note -> " " + note).collect(Collectors.joining());
     }
 
     private String sentence(Ratio ratio, Side subject, Side object) {
@@ -138,14 +174,14 @@ public record Comparison(Quantity quantity, Phase phase, Side variant, Side refe
                 "the " + quantity.name() + " of " + side.name).stream()).toList();
     }
 
-    /** Returns whether both sides have the figure. */
-    public boolean isMeasured() {
-        return ratio().rounds() > 0;
+    /** Returns whether both sides have values, though they may be 0. */
+    public boolean hasBothSides() {
+        return variant.values.forks() > 0 && reference.values.forks() > 0;
     }
 
-    /** Returns whether more rounds would not change the verdict. */
-    public boolean isDecided(StoppingRule rule) {
-        return rule.isDecided(reference.values.byRound(), variant.values.byRound());
+    /** Returns whether the sides have a ratio. */
+    public boolean isMeasured() {
+        return ratio().rounds() > 0;
     }
 
     public double referenceMedian() {

@@ -1,30 +1,28 @@
 package gcounter.lab.comparison;
 
-import gcounter.lab.stats.RatioVerdict;
-import java.util.List;
-import java.util.stream.Stream;
-
-/** The verdict on a set of comparisons, with its exit statuses. */
+/** The verdict on all findings, with its exit statuses. */
 public enum OverallVerdict {
-    NOT_SLOWER(0, 0),
-    SLOWER(1, 1),
-    UNDECIDED(2, Answer.CANT_TELL);
+    NOT_SLOWER("Not slower", 0, 0),
+    SLOWER("Slower", 1, 1),
+    /** With 125, {@code git bisect run} skips a commit. */
+    UNDECIDED("Can't tell", 2, 125);
 
+    /** The description of the flag {@code --bisect}. */
+    public static final String BISECT_HELP = "Exit as 'git bisect run' expects: 0 if no variant is slower than its "
+            + "reference, 1 if one is, 125 if the experiment can't tell or a revision can't be built. Default: off";
+
+    private final String words;
     private final int status;
     private final int bisectStatus;
 
-    OverallVerdict(int status, int bisectStatus) {
+    OverallVerdict(String words, int status, int bisectStatus) {
+        this.words = words;
         this.status = status;
         this.bisectStatus = bisectStatus;
     }
 
-    /** One slowdown decides. Otherwise each comparison has to rule one out, and there has to be at least one. */
-    public static OverallVerdict of(Stream<Comparison> comparisons) {
-        List<RatioVerdict> verdicts = comparisons.map(Comparison::againstThreshold).toList();
-        if (verdicts.contains(RatioVerdict.SLOWER)) {
-            return SLOWER;
-        }
-        return verdicts.isEmpty() || verdicts.contains(RatioVerdict.UNDECIDED) ? UNDECIDED : NOT_SLOWER;
+    public String words() {
+        return words;
     }
 
     public int status() {

@@ -1,5 +1,7 @@
 package gcounter.lab.comparison;
 
+import gcounter.lab.measurement.Phase;
+import gcounter.lab.measurement.Quantity;
 import gcounter.lab.stats.Outliers;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.StoppingRule;
@@ -48,12 +50,28 @@ public record Sentence(Ratio ratio, Ratio.Direction direction, double margin) {
 
     private String difference(String reference, Quantity quantity) {
         double value = ratio.value();
-        if (value >= TWICE || value <= 1 / TWICE) {
-            return " has " + times(value) + " times the " + quantity.name() + " of " + reference + " ("
-                    + times(ratio.low()) + " to " + times(ratio.high()) + ").";
+        String interval = isFactor(value) ? times(ratio.low()) + " to " + times(ratio.high())
+                : percents(ratio.low(), ratio.high());
+        return " " + difference(quantity, value, value, reference) + " (" + interval + ").";
+    }
+
+    /** Words ratios that lie on the same side of 1, as in "takes 36 to 40 % more time than quick". */
+    public static String difference(Quantity quantity, double least, double most, String reference) {
+        if (isFactor(least) || isFactor(most)) {
+            return "has " + range(times(least), times(most)) + " times the " + quantity.name() + " of " + reference;
         }
-        return " " + quantity.verb() + " " + percent(Math.abs(value - 1)) + " "
-                + (value > 1 ? quantity.more() : quantity.less()) + " than " + reference + " (" + interval() + ").";
+        double nearer = Math.min(Math.abs(least - 1), Math.abs(most - 1));
+        double farther = Math.max(Math.abs(least - 1), Math.abs(most - 1));
+        return quantity.verb() + " " + range(number(PERCENT * nearer), number(PERCENT * farther)) + " % "
+                + (most > 1 ? quantity.more() : quantity.less()) + " than " + reference;
+    }
+
+    private static boolean isFactor(double ratio) {
+        return ratio >= TWICE || ratio <= 1 / TWICE;
+    }
+
+    private static String range(String from, String to) {
+        return from.equals(to) ? from : from + " to " + to;
     }
 
     private String doubt(String reference) {
@@ -78,9 +96,9 @@ public record Sentence(Ratio ratio, Ratio.Direction direction, double margin) {
                 .findFirst().orElse("The rounds scatter too much: it takes a quieter machine.");
     }
 
-    private String interval() {
-        double one = Math.abs(ratio.low() - 1);
-        double other = Math.abs(ratio.high() - 1);
+    private static String percents(double low, double high) {
+        double one = Math.abs(low - 1);
+        double other = Math.abs(high - 1);
         return number(PERCENT * Math.min(one, other)) + " to " + percent(Math.max(one, other));
     }
 

@@ -11,10 +11,9 @@ import java.util.List;
  * @param <V> a variant
  */
 public interface Group<V> {
-    /** Returns all variants. Each but the first has a reference. */
     List<V> variants();
 
-    /** Returns the variant that this one is compared with, which differs from it in one thing only. */
+    /** Returns the variant that this one is compared with, or this one itself if it has no reference. */
     V reference(V variant);
 
     /** Returns the number of stored rounds, including those from before an interruption. */
@@ -38,6 +37,7 @@ public interface Group<V> {
 
     /** Returns the variants that have an answer. */
     default List<V> compared() {
-        return variants().stream().skip(1).filter(each -> rounds(each) > 0 && rounds(reference(each)) > 0).toList();
+        return variants().stream().filter(each -> !reference(each).equals(each))
+                .filter(each -> rounds(each) > 0 && rounds(reference(each)) > 0).toList();
     }
 }

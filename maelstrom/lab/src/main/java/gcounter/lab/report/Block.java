@@ -2,7 +2,7 @@ package gcounter.lab.report;
 
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.plot.Drawing;
-import gcounter.lab.experiment.ExperimentResult;
+import gcounter.lab.experiment.Explanation;
 import java.util.List;
 
 /** A part of a report. A report is a list of blocks, which {@link TextRenderer} and {@link HtmlRenderer} render. */
@@ -34,8 +34,8 @@ public sealed interface Block {
     /** A drawing, with a caption that says how to read it. */
     record Plot(Drawing drawing, String caption) implements Block {}
 
-    /** The functions that explain an experiment's answers. */
-    record Reasons(ExperimentResult answers) implements Block {}
+    /** The functions that explain a difference. */
+    record Reason(Explanation explanation) implements Block {}
 
     /** Details that a page hides until the reader clicks on the summary. */
     record Folded(String summary, List<Block> content) implements Block {}

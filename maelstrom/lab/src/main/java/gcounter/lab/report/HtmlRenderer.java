@@ -9,7 +9,11 @@ public final class HtmlRenderer {
     private HtmlRenderer() {}
 
     public static Page render(String title, List<Block> blocks) {
-        Page page = new Page(title);
+        return append(new Page(title), blocks);
+    }
+
+    /** Adds blocks to a page that has other content too. */
+    public static Page append(Page page, List<Block> blocks) {
         blocks.forEach(block -> add(block, page));
         return page;
     }
@@ -33,8 +37,8 @@ public final class HtmlRenderer {
             page.table(table.data());
         } else if (block instanceof Block.Plot plot) {
             page.drawing(plot.drawing(), plot.caption());
-        } else if (block instanceof Block.Reasons reasons) {
-            reasons.answers().explainOn(page);
+        } else if (block instanceof Block.Reason reason) {
+            reason.explanation().addTo(page);
         } else if (block instanceof Block.Folded folded) {
             page.folded(folded.summary(), () -> folded.content().forEach(each -> add(each, page)));
         }

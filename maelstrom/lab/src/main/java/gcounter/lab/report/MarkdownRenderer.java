@@ -49,7 +49,9 @@ public final class MarkdownRenderer {
     private static String table(DataTable table) {
         List<List<String>> rows = table.rows().stream()
                 .map(row -> row.stream().map(cell -> text(cell.toString())).toList()).toList();
-        return new DataTable(table.head(), rows).markdown().strip();
+        List<String> head = table.head().stream()
+                .map(heading -> heading.startsWith("#") ? "#" + text(heading.substring(1)) : text(heading)).toList();
+        return new DataTable(head, rows).markdown().strip();
     }
 
     private static String text(String text) {

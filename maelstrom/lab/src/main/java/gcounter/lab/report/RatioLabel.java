@@ -12,15 +12,16 @@ import java.util.Locale;
 /**
  * The words and the colour with which tables and plots show a ratio. Immutable.
  *
- * @param gain above 1 is better for rates and times alike, so a reader never has to ask which direction wins
+ * @param gain         above 1 is better for rates and times alike, so a plot has all wins on one side
+ * @param moreIsBetter whether the gain is the ratio of the variant to its reference, and not its inverse
  */
-public record RatioLabel(RatioVerdict verdict, Ratio gain) {
+public record RatioLabel(RatioVerdict verdict, Ratio gain, boolean moreIsBetter) {
     /** Explains a plot of ratios. */
     public static final String CAPTION =
             "Ratios with their 95 % confidence intervals (dashed if cut off). Equal means within 5 %.";
 
     public static RatioLabel of(Comparison comparison) {
-        return new RatioLabel(comparison.verdict(), comparison.gain());
+        return new RatioLabel(comparison.verdict(), comparison.gain(), comparison.quantity().moreIsBetter());
     }
 
     /** Such as {@code 1.98× better} or {@code equal}. */
@@ -46,7 +47,7 @@ public record RatioLabel(RatioVerdict verdict, Ratio gain) {
         };
     }
 
-    /** The interval of the factor that {@link #words()} names, or else that of the gain. */
+    /** The interval of the factor that {@link #words()} names, or else of variant by reference, as in sentences. */
     private String interval() {
         if (!Double.isFinite(gain.factor())) {
             return "no ratio";
@@ -54,7 +55,8 @@ public record RatioLabel(RatioVerdict verdict, Ratio gain) {
         if (Double.isNaN(gain.low())) {
             return number(gain.factor()) + "× " + (gain.value() < 1 ? "worse" : "better") + ", no interval";
         }
-        Ratio shown = verdict.isLoss() ? gain.inverse() : gain;
+        boolean isGain = verdict.isWin() || (!verdict.isLoss() && moreIsBetter);
+        Ratio shown = isGain ? gain : gain.inverse();
         return number(shown.low()) + " to " + number(shown.high());
     }
 

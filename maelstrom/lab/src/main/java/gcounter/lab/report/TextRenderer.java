@@ -30,8 +30,8 @@ public final class TextRenderer {
             lines.add(link.file());
         } else if (block instanceof Block.Table table) {
             lines.add("\n" + table.data().text());
-        } else if (block instanceof Block.Reasons reasons) {
-            reasons.answers().explanations().forEach(why -> lines.add("\n" + why.text()));
+        } else if (block instanceof Block.Reason reason) {
+            lines.add("\n" + reason.explanation().text());
         } else if (block instanceof Block.Folded folded) {
             lines.add(folded.summary());
             lines.add(render(folded.content()));

@@ -1,4 +1,5 @@
 /**
- * A report on an experiment, as a list of {@link Block}s, and its renderers for text, HTML and Markdown. Main thread.
+ * The {@link ComparisonReport} on findings, as a list of {@link Block}s, and the renderers for text, HTML and Markdown.
+ * Main thread.
  */
 package gcounter.lab.report;

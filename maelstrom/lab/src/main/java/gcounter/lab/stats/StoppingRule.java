@@ -39,6 +39,10 @@ public record StoppingRule(int leastRounds, double widest, Duration budget) {
         return new StoppingRule(3, Math.log(1.15), budget);
     }
 
+    public StoppingRule withBudget(Duration other) {
+        return new StoppingRule(leastRounds, widest, other);
+    }
+
     /** Returns whether many comparisons share the budget. */
     public boolean isForMany() {
         return widest < Double.POSITIVE_INFINITY;

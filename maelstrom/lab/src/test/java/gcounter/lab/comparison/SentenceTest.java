@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import gcounter.lab.experiment.RoundOrder;
+import gcounter.lab.measurement.Phase;
+import gcounter.lab.measurement.Quantity;
 import gcounter.lab.stats.PairedRounds;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.StoppingRule;

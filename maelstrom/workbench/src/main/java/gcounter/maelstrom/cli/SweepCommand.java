@@ -1,9 +1,9 @@
 package gcounter.maelstrom.cli;
 
-import gcounter.lab.comparison.Answer;
+import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.ExperimentException;
-import gcounter.lab.experiment.ExperimentResult;
+import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Revision;
@@ -114,7 +114,7 @@ final class SweepCommand implements Callable<Integer> {
                 + "graph. Default: none")
     private Profile profile;
 
-    @Option(names = "--bisect", description = ExperimentResult.BISECT_HELP)
+    @Option(names = "--bisect", description = OverallVerdict.BISECT_HELP)
     private boolean bisect;
 
     @Option(names = "--time-limit", paramLabel = "SECONDS", defaultValue = "10",
@@ -166,7 +166,7 @@ final class SweepCommand implements Callable<Integer> {
             return run(grid, explains, console);
         } catch (Revision.BuildException e) {
             console.line(e.getMessage());
-            return bisect && e.isBrokenRevision() ? Answer.CANT_TELL : ExitStatus.COULD_NOT_RUN;
+            return bisect && e.isBrokenRevision() ? OverallVerdict.UNDECIDED.bisectStatus() : ExitStatus.COULD_NOT_RUN;
         } catch (ExperimentException e) {
             console.line(e.getMessage());
             return ExitStatus.COULD_NOT_RUN;
@@ -219,7 +219,8 @@ final class SweepCommand implements Callable<Integer> {
     /** The speed of a node that counts wrongly means nothing, so a bisect skips it. */
     private int status(SweepReport report) {
         int status = report.valid().exitStatus();
-        return !bisect ? status : status == 0 ? report.answers().bisectStatus() : Answer.CANT_TELL;
+        OverallVerdict outcome = status == 0 ? report.answers().findings().outcome() : OverallVerdict.UNDECIDED;
+        return bisect ? outcome.bisectStatus() : status;
     }
 
     private void show(SweepReport report, Path sweep, Console console) throws IOException {
@@ -234,7 +235,7 @@ final class SweepCommand implements Callable<Integer> {
         out.print(report.answer());
         out.flush();
         if (profile == null) {
-            report.answers().profileHint("maelstrom/maelstrom", typed).ifPresent(console::line);
+            Explanation.hint(report.answers().findings(), "maelstrom/maelstrom", typed).ifPresent(console::line);
         }
     }
 

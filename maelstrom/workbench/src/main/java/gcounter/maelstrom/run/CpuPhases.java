@@ -1,6 +1,6 @@
 package gcounter.maelstrom.run;
 
-import gcounter.lab.comparison.Phase;
+import gcounter.lab.measurement.Phase;
 import gcounter.lab.program.CpuClock;
 import java.util.function.Consumer;
 

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.sweep;
 
+import gcounter.lab.comparison.Axis;
 import gcounter.lab.experiment.Builds;
 import gcounter.lab.program.Revision;
 import gcounter.lab.run.Provenance;
@@ -36,6 +37,18 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
     /** Returns whether series are compared at the same rates. */
     public boolean compares() {
         return series.size() > 1 && !isSearch();
+    }
+
+    String label(Series one) {
+        return one.label(series);
+    }
+
+    /** Returns the axis whose variants are the labels of the series. */
+    Axis axis() {
+        Map<String, String> references = new LinkedHashMap<>();
+        series.forEach(one -> references.put(label(one), label(one.reference(series))));
+        List<String> labels = List.copyOf(references.keySet());
+        return Axis.along(List.of(SeriesMeasurement.SERIES)).comparing(labels, references::get);
     }
 
     /** Returns the planned tests, round by round. */
@@ -75,7 +88,7 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
             throws IOException, InterruptedException, Revision.BuildException {
         Map<String, Provenance> all = new LinkedHashMap<>();
         for (Series one : series) {
-            Series reference = all.isEmpty() ? one : one.reference(series);
+            Series reference = one.reference(series);
             String program = (one.bin() + " " + String.join(" ", one.arguments())).strip();
             all.put(one.label(series),
                     builds.provenance(one.bin(), one.variant(), reference.variant()).withProgram(program));

@@ -36,7 +36,7 @@ public record Series(@JsonSerialize(using = ToStringSerializer.class) Path bin, 
 
     /**
      * Returns the series that this one is compared with, which differs from it in one thing only. That is the first of
-     * its {@link #choices} that differs from the first series.
+     * its {@link #choices} that differs from the first series. The first series is its own reference.
      *
      * @param all every combination of the choices
      */
@@ -45,6 +45,9 @@ public record Series(@JsonSerialize(using = ToStringSerializer.class) Path bin, 
         List<Object> usual = all.get(0).choices();
         List<Object> wanted = new ArrayList<>(choices());
         int changed = Arrays.mismatch(wanted.toArray(), usual.toArray());
+        if (changed < 0) {
+            return this;
+        }
         wanted.set(changed, changed > 0 ? usual.get(changed)
                 : variants.get(Variant.referenceOf(variants.indexOf(variant.name()), variants)));
         return all.stream().filter(series -> series.choices().equals(wanted)).findFirst().orElse(all.get(0));

@@ -2,93 +2,116 @@ package gcounter.maelstrom.sweep;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import gcounter.lab.comparison.Answer;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Comparison;
-import gcounter.lab.comparison.Phase;
+import gcounter.lab.comparison.Pair;
 import gcounter.lab.comparison.Sentence;
 import gcounter.lab.document.text.Numbers;
-import gcounter.lab.stats.ForkValues;
+import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.stats.Ratio;
+import gcounter.lab.stats.StoppingRule;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Compares a series with its reference at one rate, round by round. Immutable.
+ * A series and its reference at one rate: the laboratory's pair, and its row in {@code sweep.json} and in the table of
+ * ratios. Immutable.
  *
- * @param context   the words before each sentence; names the rate if the sweep has several
- * @param first     the reference's label
- * @param step      the tests of the series, in the rounds that both sides ran
- * @param reference the tests of the reference, in the same rounds
+ * @param rounds the number of rounds that both sides ran
+ * @param keptUp whether both kept up with the rate in these rounds
  */
 @JsonIncludeProperties({"series", "first", "rate", "ratios", "kept-up"})
-record SeriesComparison(String context, @JsonProperty("series") String label, String first, RateStep step,
-        RateStep reference) {
+@JsonPropertyOrder({"series", "first", "rate", "ratios", "kept-up"})
+record SeriesComparison(Pair pair, double rate, int rounds, @JsonProperty("kept-up") boolean keptUp) {
     private static final double TEN = 10;
 
     /** Returns all comparisons of a sweep that have at least one round. */
     static List<SeriesComparison> all(Grid grid, Map<Point, TestFigures> tests) {
-        return !grid.compares() ? List.of() : grid.rates().stream()
-                .flatMap(rate -> grid.series().stream().skip(1).map(series -> of(grid, tests, series, rate)))
-                .filter(comparison -> !comparison.step.tests().isEmpty()).toList();
+        return !grid.compares() ? List.of()
+                : grid.rates().stream().flatMap(rate -> at(rate, grid, tests).stream()).toList();
     }
 
-    static SeriesComparison of(Grid grid, Map<Point, TestFigures> tests, Series series, double rate) {
-        Series reference = series.reference(grid.series());
-        List<TestFigures> own = grid.rounds(series, rate, tests);
-        List<TestFigures> theirs = grid.rounds(reference, rate, tests);
-        int rounds = Math.min(own.size(), theirs.size());
-        return new SeriesComparison(grid.hasOneRate() ? "" : "At " + Numbers.format(rate) + "/s: ",
-                series.label(grid.series()), reference.label(grid.series()), new RateStep(rate, own.subList(0, rounds)),
-                new RateStep(rate, theirs.subList(0, rounds)));
+    /** Returns those at one rate. */
+    static List<SeriesComparison> at(double rate, Grid grid, Map<Point, TestFigures> tests) {
+        List<SeriesMeasurement> measured = grid.series().stream()
+                .map(one -> new SeriesMeasurement(grid.label(one), new RateStep(rate, grid.rounds(one, rate, tests))))
+                .filter(measurement -> !measurement.step().tests().isEmpty()).toList();
+        List<SeriesComparison> comparisons = new ArrayList<>();
+        for (Case<SeriesMeasurement> one : grid.axis().cases(measured)) {
+            one.pairs().stream().filter(Pair::isComplete).forEach(pair -> comparisons.add(of(one, pair)));
+        }
+        return comparisons;
+    }
+
+    private static SeriesComparison of(Case<SeriesMeasurement> one, Pair pair) {
+        SeriesMeasurement own = one.find(pair.variant().name()).orElseThrow();
+        SeriesMeasurement theirs = one.find(pair.reference().name()).orElseThrow();
+        int rounds = Math.min(own.step().tests().size(), theirs.step().tests().size());
+        boolean keptUp = own.keptUp(rounds) && theirs.keptUp(rounds);
+        // At a rate that both sides carry, they differ in its cost. Beyond that, they differ in how much they carry.
+        Pair judged = keptUp ? pair.comparing(List.of(cost(pair)), pair.watched()) : pair;
+        return new SeriesComparison(judged, own.step().rate(), rounds, keptUp);
+    }
+
+    private static String cost(Pair pair) {
+        String cpu = cpuFigure(pair);
+        return pair.compare(cpu).isMeasured() ? cpu : SweepFigure.P50.name();
+    }
+
+    private static String cpuFigure(Pair pair) {
+        boolean areWarm = pair.compare(SweepFigure.WARM_CPU.name()).isMeasured();
+        return (areWarm ? SweepFigure.WARM_CPU : SweepFigure.CPU).name();
+    }
+
+    /** Names the case of a rate. */
+    static String label(Coordinates coordinates) {
+        String rate = coordinates.get(SeriesMeasurement.RATE);
+        return rate.isEmpty() ? "" : "At " + Numbers.format(Double.parseDouble(rate)) + "/s";
+    }
+
+    /** Returns whether more rounds would not change the verdict on the decisive figure. */
+    boolean isDecided(StoppingRule rule) {
+        Comparison decisive = pair.compare(pair.judged().get(0));
+        return rule.isDecided(decisive.reference().values().resized(rounds).byRound(),
+                decisive.variant().values().resized(rounds).byRound());
+    }
+
+    /** Returns the CPU time that a profile divides among functions. */
+    Comparison cpu() {
+        return pair.compare(cpuFigure(pair));
     }
 
     @JsonProperty
-    double rate() {
-        return step.rate();
+    String series() {
+        return pair.variant().name();
     }
 
-    @JsonProperty("kept-up")
-    boolean keptUp() {
-        return step.keptUp() && reference.keptUp();
+    /** Returns the label of the reference. */
+    @JsonProperty
+    String first() {
+        return pair.reference().name();
     }
 
     @JsonProperty
     Map<SweepFigure, Ratio> ratios() {
         Map<SweepFigure, Ratio> ratios = new EnumMap<>(SweepFigure.class);
-        Stream.of(SweepFigure.values()).forEach(figure -> ratios.put(figure, in(figure, Phase.UNNAMED).ratio()));
+        Stream.of(SweepFigure.values()).forEach(figure -> ratios.put(figure, pair.compare(figure.name()).ratio()));
         return ratios;
-    }
-
-    Comparison in(SweepFigure figure, Phase phase) {
-        return new Comparison(figure.quantity(), phase, side(label, step, figure), side(first, reference, figure));
-    }
-
-    private static Comparison.Side side(String name, RateStep step, SweepFigure figure) {
-        double[] values = step.tests().stream().mapToDouble(test -> test.get(figure)).toArray();
-        return new Comparison.Side(name, new ForkValues(values));
-    }
-
-    /** At a rate that both sides carry, they differ in its cost. Beyond that, they differ in how much they carry. */
-    Answer answer() {
-        Comparison cold = in(SweepFigure.COLD_CPU, Phase.COLD);
-        Comparison warm = in(SweepFigure.WARM_CPU, Phase.WARM);
-        Phase whole = cold.isMeasured() ? Phase.WHOLE : Phase.UNNAMED;
-        Comparison cpu = warm.isMeasured() ? warm : in(SweepFigure.CPU, whole);
-        Comparison cost = cpu.isMeasured() ? cpu : in(SweepFigure.P50, whole);
-        return new Answer(context, keptUp() ? cost : in(SweepFigure.THROUGHPUT, whole), cold, cpu);
     }
 
     /** Returns its row in the table of ratios. */
     List<String> row(List<SweepFigure> columns) {
-        return Stream.concat(Stream.of(label, Numbers.format(rate()), Integer.toString(step.tests().size())),
+        return Stream.concat(Stream.of(series(), Numbers.format(rate), Integer.toString(rounds)),
                 columns.stream().map(ratios()::get).map(SeriesComparison::text)).toList();
     }
 
     /** Returns the head of that table, which all comparisons with the same reference share. */
     List<String> head(List<SweepFigure> columns) {
-        return Stream.concat(Stream.of("times " + first, "#at /s", "#rounds"),
+        return Stream.concat(Stream.of("times " + first(), "#at /s", "#rounds"),
                 columns.stream().map(column -> "#" + column.figure().heading())).toList();
     }
 

@@ -1,7 +1,6 @@
 package gcounter.maelstrom.sweep;
 
 import com.google.common.base.Stopwatch;
-import gcounter.lab.comparison.Answer;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Explanation;
@@ -104,7 +103,10 @@ public final class Sweep {
             }
             AtRate group = new AtRate(rate);
             for (Series series : group.compared()) {
-                Explanation.find(group.answer(series), profile, tests.store().directory(),
+                SeriesComparison comparison = group.comparison(series);
+                String context = grid.hasOneRate() ? "" : "At " + Numbers.format(rate) + "/s: ";
+                String title = context + comparison.series() + " against " + comparison.first();
+                Explanation.find(title, comparison.cpu(), profile, tests.store().directory(),
                         grid.point(group.reference(series), rate, 0).id(), grid.point(series, rate, 0).id())
                         .ifPresent(explanations::add);
             }
@@ -151,11 +153,12 @@ public final class Sweep {
 
         @Override
         public boolean isDecided(Series series, StoppingRule rule) {
-            return answer(series).decisive().isDecided(rule);
+            return comparison(series).isDecided(rule);
         }
 
-        Answer answer(Series series) {
-            return SeriesComparison.of(grid, finished, series, rate).answer();
+        SeriesComparison comparison(Series series) {
+            return SeriesComparison.at(rate, grid, finished).stream()
+                    .filter(comparison -> comparison.series().equals(grid.label(series))).findFirst().orElseThrow();
         }
     }
 

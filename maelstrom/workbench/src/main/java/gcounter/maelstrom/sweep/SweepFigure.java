@@ -1,6 +1,6 @@
 package gcounter.maelstrom.sweep;
 
-import gcounter.lab.comparison.Quantity;
+import gcounter.lab.measurement.Quantity;
 import gcounter.maelstrom.report.ResultFigure;
 
 /**

@@ -1,20 +1,20 @@
 package gcounter.maelstrom.sweep;
 
-import gcounter.lab.comparison.Comparison;
-import gcounter.lab.comparison.Phase;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.Page;
 import gcounter.lab.document.plot.Chart;
 import gcounter.lab.document.plot.Chart.Axis;
 import gcounter.lab.document.plot.Chart.Scale;
-import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
-import gcounter.lab.report.RatioLabel;
+import gcounter.lab.report.Block;
+import gcounter.lab.report.HtmlRenderer;
+import gcounter.lab.run.Environment;
 import gcounter.maelstrom.check.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -31,6 +31,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             + "99th percentile was within ten times the best of its series, or within the bound of a search, and every "
             + "test was valid. A red cross marks a rate at which a test was not valid or came to no verdict. Latency "
             + "counts from when an operation was due, so it includes the wait for a free client.";
+    private static final String RATIOS =
+            "Each figure is a ratio, compared round by round, with its 95 % confidence interval.";
     private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
 
     /**
@@ -43,7 +45,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 : "Throughput against latency");
         curves.stream().filter(curve -> curve.says() != null)
                 .forEach(curve -> page.paragraph(curve.label() + " " + curve.says() + "."));
-        differences(page);
+        Optional<Environment> environment = new SweepDirectory(links.directory()).run().earlier();
+        differences(page, environment.map(Environment::variantDescriptions).orElse(List.of()));
         if (!grid.hasOneRate()) {
             page.table(List.of("series", "#knee, operations/s", "#p50 ms there", "#p99 ms there"), knees())
                     .chart(latency(), CAPTION + withoutLatencies())
@@ -63,38 +66,28 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 .listing(command)
                 .paragraph("Nodes and workbench shared the machine. Each test has a JVM of its own. sweep.csv has "
                         + "every test.");
-        new SweepDirectory(links.directory()).run().earlier().ifPresent(run -> {
-            run.variantDescriptions().forEach(page::paragraph);
+        environment.ifPresent(run -> {
             run.description().forEach(page::paragraph);
             run.disturbances().forEach(page::paragraph);
         });
         page.write(links.directory().resolve("report.html"));
     }
 
-    private void differences(Page page) {
-        if (!report.comparisons().isEmpty()) {
-            report.sentences().forEach(page::lead);
-            report.coldWarning().ifPresent(page::paragraph);
-            if (grid.hasOneRate()) {
-                page.drawing(ratios(), RatioLabel.CAPTION);
-            } else {
-                report.ratioTables().forEach((head, rows) -> page.table(new DataTable(head, rows)));
-                page.paragraph("Each figure is a ratio, compared round by round, with its 95 % confidence interval.");
-            }
-            report.answers().explainOn(page);
+    /** Adds the laboratory's report. Over several rates, tables of ratios take the place of its long plot. */
+    private void differences(Page page, List<String> series) {
+        if (report.comparisons().isEmpty()) {
+            series.forEach(page::paragraph);
+            return;
         }
-    }
-
-    private DotPlot ratios() {
-        DotPlot plot = DotPlot.ofRatios("The series against their references", Double.POSITIVE_INFINITY);
-        report.comparisons().forEach(comparison -> comparison.ratios().forEach((figure, ratio) -> {
-            if (ratio.rounds() > 0) {
-                Comparison judged = comparison.in(figure, Phase.UNNAMED).judgedBy(report.standard());
-                plot.add(comparison.label() + " against " + comparison.first(),
-                        RatioLabel.of(judged).row(figure.figure().noun()));
-            }
-        }));
-        return plot;
+        List<Block> blocks = new ArrayList<>();
+        report.coldWarning().map(Block.Paragraph::new).ifPresent(blocks::add);
+        if (grid.hasOneRate()) {
+            report.answers().ratios().ifPresent(blocks::add);
+        } else {
+            report.ratioTables().forEach((head, rows) -> blocks.add(new Block.Table(new DataTable(head, rows))));
+            blocks.add(new Block.Paragraph(RATIOS));
+        }
+        HtmlRenderer.append(page, report.answers().opening(blocks, series));
     }
 
     private List<List<String>> knees() {

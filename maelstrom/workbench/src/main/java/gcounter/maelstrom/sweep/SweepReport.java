@@ -1,14 +1,15 @@
 package gcounter.maelstrom.sweep;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import gcounter.lab.comparison.Answer;
-import gcounter.lab.comparison.Phase;
-import gcounter.lab.comparison.Standard;
+import gcounter.lab.comparison.Findings;
+import gcounter.lab.comparison.Pair;
+import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.document.text.TextTable;
-import gcounter.lab.experiment.ExperimentResult;
 import gcounter.lab.experiment.Explanation;
-import gcounter.lab.stats.Holm;
+import gcounter.lab.measurement.Phase;
+import gcounter.lab.report.ComparisonReport;
+import gcounter.lab.report.Sentences;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import java.io.IOException;
@@ -21,7 +22,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,8 +35,7 @@ public final class SweepReport {
     private final Map<Point, TestFigures> tests;
     private final List<Curve> curves;
     private final List<SeriesComparison> comparisons;
-    private final Standard standard;
-    private final ExperimentResult answers;
+    private final ComparisonReport answers;
     /** The figures that some test measured. */
     private final List<SweepFigure> columns;
     private final int repetitions;
@@ -46,11 +45,9 @@ public final class SweepReport {
         this.tests = tests;
         this.curves = Curve.of(grid, tests);
         this.comparisons = SeriesComparison.all(grid, tests);
-        List<Answer> single = comparisons.stream().map(SeriesComparison::answer).toList();
-        double level = Holm.level(single.stream().mapToDouble(answer -> answer.decisive().p()));
-        this.standard = new Standard(OptionalDouble.empty(), level);
-        this.answers = new ExperimentResult(single.stream().map(answer -> answer.judgedBy(standard)).toList(),
-                explanations);
+        List<Pair> pairs = comparisons.stream().map(SeriesComparison::pair).toList();
+        Findings findings = QualityGate.USUAL.judge(pairs, SeriesComparison::label);
+        this.answers = new ComparisonReport(findings, sentences(findings, comparisons), explanations);
         this.columns = Stream.of(SweepFigure.values())
                 .filter(figure -> tests.values().stream().anyMatch(test -> !Double.isNaN(test.get(figure)))).toList();
         this.repetitions = tests.keySet().stream().mapToInt(Point::repetition).max().orElse(1);
@@ -76,7 +73,7 @@ public final class SweepReport {
         results.put("curves", curves);
         if (!comparisons.isEmpty()) {
             results.put("differences", comparisons);
-            results.put("answers", sentences());
+            results.put("answers", answers.sentences());
         }
         Files.writeString(directory.resolve("sweep.json"),
                 SweepJson.MAPPER.valueToTree(results).toPrettyString() + "\n");
@@ -147,23 +144,15 @@ public final class SweepReport {
         if (comparisons.isEmpty()) {
             return "";
         }
-        Stream<String> sentences = Stream.concat(coldWarning().stream(), sentences().stream());
-        Stream<String> explanations = answers.explanations().stream().map(why -> "\n" + why.text());
-        return Stream.concat(sentences, explanations).collect(Collectors.joining("\n", "\n", "\n"));
+        return "\n" + coldWarning().map(warning -> warning + "\n").orElse("") + answers.answer() + "\n";
     }
 
-    /** Returns the answers. All comparisons that have only one round share a sentence. */
-    List<String> sentences() {
-        List<String> sentences = new ArrayList<>();
-        boolean lacksRounds = false;
-        for (Answer answer : answers.all()) {
-            if (answer.decisive().ratio().rounds() == 1) {
-                lacksRounds = true;
-            } else {
-                sentences.addAll(answer.sentences());
-            }
-        }
-        if (lacksRounds) {
+    /** One round gives no interval, so the comparisons that have only one share a sentence. */
+    private static List<String> sentences(Findings findings, List<SeriesComparison> comparisons) {
+        Set<Pair> lackRounds = comparisons.stream().filter(comparison -> comparison.rounds() == 1)
+                .map(SeriesComparison::pair).collect(Collectors.toSet());
+        List<String> sentences = new ArrayList<>(Sentences.of(findings.only(one -> !lackRounds.contains(one.pair()))));
+        if (!lackRounds.isEmpty()) {
             sentences.add("Can't tell from one round whether the series differ: add --repeat "
                     + StoppingRule.RELIABLE_ROUNDS + ", or --budget 5m.");
         }
@@ -177,12 +166,7 @@ public final class SweepReport {
                         + " operations. To compare warm nodes, raise --time-limit, or use " + WARM_FLAGS + ".");
     }
 
-    /** Returns the standard of the verdicts, which is corrected for their number. */
-    Standard standard() {
-        return standard;
-    }
-
-    public ExperimentResult answers() {
+    public ComparisonReport answers() {
         return answers;
     }
 

@@ -3,6 +3,7 @@ package gcounter.maelstrom.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.experiment.Variant;
+import gcounter.lab.stats.RatioVerdict;
 import gcounter.maelstrom.check.Verdict;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -102,7 +103,7 @@ class SeriesComparisonTest {
     void allComparisonsOfOneRoundShareASentence() {
         Grid grid = new Grid(SERIES, List.of(100.0, 200.0, 400.0), 1, Double.NaN, List.of());
         grid.points().forEach(point -> tests.put(point, cpu(100, 1)));
-        assertThat(new SweepReport(grid, tests, List.of()).sentences()).hasSize(1);
+        assertThat(new SweepReport(grid, tests, List.of()).answers().sentences()).hasSize(1);
     }
 
     @Test
@@ -114,7 +115,8 @@ class SeriesComparisonTest {
                 FakeFigures.of(Verdict.VALID, 0, 1, Map.of("us-per-op", 100 * Math.exp(0.2 * noise.nextGaussian())))));
         SweepReport report = new SweepReport(grid, tests, List.of());
         assertThat(report.comparisons()).as("each judged alone")
-                .anyMatch(comparison -> !comparison.answer().sentences().get(0).contains("Can't tell"));
-        assertThat(report.sentences()).hasSize(100).allMatch(sentence -> sentence.contains("Can't tell"));
+                .anyMatch(comparison -> comparison.cpu().verdict() != RatioVerdict.UNDECIDED);
+        assertThat(report.answers().sentences())
+                .containsExactly("rate=100 to 10000: can't tell for the CPU per operation of now.");
     }
 }

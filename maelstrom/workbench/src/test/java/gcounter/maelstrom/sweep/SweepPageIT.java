@@ -46,6 +46,6 @@ class SweepPageIT {
     @Test
     void aSweepsPlotTellsColdFromWarm() {
         browser.openReport(report, 1280, "light");
-        assertThat(browser.one("figure").getText()).contains("cold node CPU", "warm node CPU");
+        assertThat(browser.one("figure").getText()).contains("while cold", "once warm");
     }
 }

@@ -11,6 +11,8 @@ public final class LinePlot implements Drawing {
     private static final int LEFT = 44;
     /** Series are shifted sideways by so many pixels, so that their points don't cover each other. */
     private static final int SHIFT = 6;
+    /** The width of a digit in the label of a step. */
+    private static final double DIGIT = 6.2;
 
     private final String title;
     private final List<String> steps;
@@ -44,7 +46,9 @@ public final class LinePlot implements Drawing {
             canvas.text("quiet end", LEFT - SHIFT, y.applyAsDouble(tick), Ruler.label(tick));
         }
         double stepWidth = (double) (right - LEFT) / steps.size();
-        for (int i = 0; i < steps.size(); i++) {
+        double labelWidth = SHIFT + DIGIT * steps.stream().mapToInt(String::length).max().orElse(0);
+        int stride = (int) Math.ceil(labelWidth / stepWidth); // skips labels that would overlap
+        for (int i = 0; i < steps.size(); i += stride) {
             canvas.text("quiet middle", LEFT + (i + 0.5) * stepWidth, bottom + Canvas.LINE, steps.get(i));
         }
         for (int i = lines.size() - 1; i >= 0; i--) { // the first line ends up on top

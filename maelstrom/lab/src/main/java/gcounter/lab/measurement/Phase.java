@@ -1,4 +1,4 @@
-package gcounter.lab.comparison;
+package gcounter.lab.measurement;
 
 import java.util.Locale;
 
@@ -21,7 +21,12 @@ public enum Phase {
         this.words = words;
     }
 
-    String prefix() {
+    /** Returns whether this is a part of a node's life. The figure of such a part gets a sentence of its own. */
+    public boolean isPart() {
+        return this == COLD || this == WARM;
+    }
+
+    public String prefix() {
         return words.isEmpty() ? "" : words + ", ";
     }
 

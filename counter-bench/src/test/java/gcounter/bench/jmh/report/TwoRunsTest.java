@@ -2,14 +2,18 @@ package gcounter.bench.jmh.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
-import gcounter.bench.jmh.results.Change;
-import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Regressions;
+import gcounter.bench.jmh.results.ComparedResults;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Sample;
 import gcounter.bench.jmh.results.Score;
+import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.OverallVerdict;
+import gcounter.lab.comparison.QualityGate;
+import gcounter.lab.measurement.Figure;
+import gcounter.lab.program.Conditions;
+import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.RatioVerdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,65 +23,66 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RegressionsTest {
-    private static final Criteria THRESHOLD = Sample.FIVE_PERCENT;
+class TwoRunsTest {
+    private static final QualityGate THRESHOLD = Sample.FIVE_PERCENT;
 
     @TempDir
     private Path directory;
 
-    private Regressions compare(Sample before, Sample now) throws Exception {
-        return new Regressions(before.results(directory.resolve("old.json")),
+    private ComparedResults compare(Sample before, Sample now) throws Exception {
+        return ComparedResults.of(before.results(directory.resolve("old.json")),
                 now.results(directory.resolve("new.json")), THRESHOLD);
     }
 
-    private static String text(Regressions regressions) {
-        return new RegressionReport(regressions).text(false);
+    private static String text(ComparedResults compared) {
+        return new BenchReport(compared, List.of()).answer(false);
     }
 
     @Test
-    void beginsWithWhatIsDecidedAndFoldsTheRest() {
+    void beginsWithWhatIsDecidedAndFoldsTheRest() throws Exception {
         List<Score> before = new ArrayList<>(rates("Clear", 100, 101, 102).scores());
         List<Score> now = new ArrayList<>(rates("Clear", 200, 202, 204).scores());
         for (int i = 0; i < 10; i++) {
             before.addAll(rates("Noisy" + i, 50, 100).scores());
             now.addAll(rates("Noisy" + i, 40, 90).scores());
         }
-        RegressionReport report = new RegressionReport(
-                new Regressions(new Results(before, null), new Results(now, null), THRESHOLD));
-        assertThat(report.text(false)).containsSubsequence("2.00× faster", "Noisy0", "Can't tell for 7 more")
+        BenchReport report = new BenchReport(
+                ComparedResults.of(new Results(before, null), new Results(now, null), THRESHOLD), List.of());
+        report.writeComparison(directory);
+        assertThat(report.answer(false)).containsSubsequence("2.00× faster", "Noisy0", "Can't tell for 7 more")
                 .doesNotContain("Noisy9");
-        assertThat(report.text(true)).contains("Noisy9");
-        assertThat(report.page(directory, directory).body().text())
-                .containsSubsequence("<svg", "2.00× faster", "<details><summary>Can't tell: 10", "Noisy9");
+        assertThat(report.answer(true)).contains("Noisy9");
+        assertThat(directory.resolve("comparison.html")).content()
+                .containsSubsequence("<svg", "2.00× faster", "<summary>Not slower, or can't tell: 7 more", "Noisy9");
     }
 
     @Test
     void findsWhatGotSlower() throws Exception {
-        Regressions regressions = compare(
+        ComparedResults compared = compare(
                 new Sample(1, 0.02).addPath("lock", 1, 40).addPath("lock", 4, 40).cold("counter", 80),
                 new Sample(2, 0.02).addPath("lock", 1, 30).addPath("lock", 4, 40).cold("counter", 60));
-        assertThat(regressions.verdicts().outcome()).isEqualTo(OverallVerdict.SLOWER);
-        assertThat(text(regressions)).contains("handlers1").doesNotContain("handlers4")
+        assertThat(compared.findings().outcome()).isEqualTo(OverallVerdict.SLOWER);
+        assertThat(text(compared)).contains("handlers1").doesNotContain("handlers4")
                 .contains("1 slower, 1 faster, 1 not slower by more than 5 %, 0 can't tell.");
     }
 
     @Test
     void aRateThatFallsAndATimeThatGrowsAreSlower() throws Exception {
-        Regressions regressions = compare(
+        ComparedResults compared = compare(
                 new Sample(1, 0.01).addPath("lock", 1, 40).cold("counter", 80).oneAdd("counter", 10, 11, 12),
                 new Sample(2, 0.01).addPath("lock", 1, 20).cold("counter", 160).oneAdd("counter", 20, 22, 24));
-        assertThat(regressions.verdicts().changes()).hasSize(4)
-                .allMatch(change -> change.verdict() == RatioVerdict.SLOWER)
-                .allMatch(change -> Math.abs(change.gain().inverse().value() - 2) < 0.1);
+        assertThat(compared.findings().only(Finding::counts).all()).hasSize(4)
+                .allMatch(finding -> finding.verdict() == RatioVerdict.SLOWER)
+                .allMatch(finding -> Math.abs(finding.gain().inverse().value() - 2) < 0.1);
     }
 
     @Test
     void whatCountsOfABenchmarkOfCostsIsTheCpuTime() throws Exception {
-        Regressions regressions = compare(
+        ComparedResults compared = compare(
                 new Sample(1, 0.01).cold("counter", 50), new Sample(2, 0.01).cold("counter", 100));
-        assertThat(regressions.verdicts().changes()).hasSize(1);
-        assertThat(regressions.verdicts().outcome()).isEqualTo(OverallVerdict.SLOWER);
-        assertThat(text(regressions)).contains("ColdBenchmark.requests node=counter").contains(" µs/op");
+        assertThat(compared.findings().all()).hasSize(1);
+        assertThat(compared.findings().outcome()).isEqualTo(OverallVerdict.SLOWER);
+        assertThat(text(compared)).contains("ColdBenchmark.requests node=counter").contains(" µs/op");
     }
 
     @Test
@@ -90,52 +95,53 @@ class RegressionsTest {
                 before.addPath("lock", handlers, 40);
                 now.addPath("lock", handlers, 40);
             }
-            alarms += compare(before, now).verdicts().outcome() == OverallVerdict.SLOWER ? 1 : 0;
+            alarms += compare(before, now).findings().outcome() == OverallVerdict.SLOWER ? 1 : 0;
         }
         assertThat(alarms).as("of 20 pairs of equal runs").isLessThanOrEqualTo(1);
     }
 
     @Test
     void aCertainButSmallSlowdownPasses() throws Exception {
-        Regressions regressions = compare(
+        ComparedResults compared = compare(
                 new Sample(1, 0.001).cold("counter", 100), new Sample(2, 0.001).cold("counter", 103));
-        assertThat(regressions.verdicts().outcome()).isEqualTo(OverallVerdict.NOT_SLOWER);
+        assertThat(compared.findings().outcome()).isEqualTo(OverallVerdict.NOT_SLOWER);
     }
 
     @Test
     void twoNoisyForksDoNotHideACollapse() throws Exception {
         Results before = rates("a", 170_000, 200_000);
-        Regressions regressions = new Regressions(before, rates("a", 5_000, 16_000), THRESHOLD);
-        assertThat(regressions.verdicts().changes()).extracting(Change::verdict)
+        ComparedResults compared = ComparedResults.of(before, rates("a", 5_000, 16_000), THRESHOLD);
+        assertThat(compared.findings().all()).extracting(Finding::verdict)
                 .containsExactly(RatioVerdict.UNDECIDED);
-        assertThat(regressions.verdicts().outcome()).isEqualTo(OverallVerdict.UNDECIDED);
-        assertThat(text(regressions)).contains("can't tell").contains("more forks");
-        assertThat(new Regressions(before, rates("a", 10_000, 11_000), THRESHOLD).verdicts().outcome())
+        assertThat(compared.findings().outcome()).isEqualTo(OverallVerdict.UNDECIDED);
+        assertThat(text(compared)).contains("can't tell").contains("more forks");
+        assertThat(ComparedResults.of(before, rates("a", 10_000, 11_000), THRESHOLD).findings().outcome())
                 .isEqualTo(OverallVerdict.SLOWER);
     }
 
     @Test
     void equalRunsAreNotSlowerOnlyWhenTheNoiseAllowsToSaySo() throws Exception {
         assertThat(compare(new Sample(1, 0.01).cold("counter", 100), new Sample(2, 0.01).cold("counter", 100))
-                .verdicts().outcome()).isEqualTo(OverallVerdict.NOT_SLOWER);
+                .findings().outcome()).isEqualTo(OverallVerdict.NOT_SLOWER);
         assertThat(compare(new Sample(1, 0.2).cold("counter", 100), new Sample(2, 0.2).cold("counter", 100))
-                .verdicts().outcome()).isEqualTo(OverallVerdict.UNDECIDED);
+                .findings().outcome()).isEqualTo(OverallVerdict.UNDECIDED);
     }
 
     private static Results rates(String name, double... forks) {
         ResultKey key = new ResultKey("gcounter.bench." + name + ".run", "thrpt", 1, Map.of());
-        return new Results(List.of(Sample.score(key, "ops/s", forks)), null);
+        Figure rate = new Figure("ops/s", new ForkValues(forks).withoutRounds());
+        return new Results(List.of(new Score(key, Conditions.NONE, Map.of(Description.SCORE, rate))), null);
     }
 
     @Test
     void namesBenchmarksThatOneRunLacks() throws Exception {
-        Regressions regressions = compare(
+        ComparedResults compared = compare(
                 new Sample(1, 0.1).cold("counter", 100), new Sample(2, 0.1).cold("mutex", 103));
-        assertThat(regressions.verdicts().outcome()).isEqualTo(OverallVerdict.UNDECIDED);
-        assertThat(text(regressions))
-                .contains("Only in the old run: ColdBenchmark.requests node=counter requests=9000.")
-                .contains("Only in the new run: ColdBenchmark.requests node=mutex requests=9000.")
-                .contains("No record of the machine").endsWith("The runs have no benchmark in common: can't tell.");
+        assertThat(compared.findings().outcome()).isEqualTo(OverallVerdict.UNDECIDED);
+        assertThat(text(compared))
+                .contains("Missing for new: ColdBenchmark.requests node=counter requests=9000.")
+                .contains("Missing for old, the reference: ColdBenchmark.requests node=mutex requests=9000.")
+                .contains("No record of the machine").endsWith("The sides have no benchmark in common: can't tell.");
     }
 
     @Test

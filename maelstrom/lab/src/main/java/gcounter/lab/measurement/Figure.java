@@ -1,22 +1,29 @@
-package gcounter.bench.jmh.results;
+package gcounter.lab.measurement;
 
 import gcounter.lab.stats.ForkValues;
 import java.util.Optional;
 
 /**
- * One measured quantity of a benchmark. Immutable.
+ * A measured number, with a value for each fork or test. Immutable.
  *
  * @param unit  as JMH spells it
  * @param score the value over all forks: JMH's own for a foreign benchmark, and otherwise their mean
  * @param error likewise: the one in the file, or else half of the mean's 95 % interval; may be NaN
  */
 public record Figure(String unit, ForkValues forks, double score, double error) {
+    /** A figure that was not measured. */
+    public static final Figure NONE = new Figure("", new ForkValues());
+
     public Figure(String unit, ForkValues forks) {
         this(unit, forks, forks.mean(), forks.error());
     }
 
-    Figure with(ForkValues others) {
+    public Figure with(ForkValues others) {
         return new Figure(unit, others, score, error);
+    }
+
+    public boolean isMeasured() {
+        return forks.forks() > 0;
     }
 
     /** Converts the figure to another unit. Empty if that is not possible. */

@@ -1,4 +1,4 @@
-package gcounter.bench.jmh.results;
+package gcounter.lab.measurement;
 
 import java.util.Map;
 import java.util.Optional;
@@ -9,12 +9,12 @@ import java.util.function.DoubleUnaryOperator;
  *
  * @param nanos the length of its unit of time
  */
-record Unit(boolean isRate, double nanos) {
+public record Unit(boolean isRate, double nanos) {
     private static final Map<String, Double> NANOS = Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9,
             "min", 60e9, "hr", 3600e9, "day", 86_400e9);
 
     /** Empty for any other unit. */
-    static Optional<Unit> parse(String text) {
+    public static Optional<Unit> parse(String text) {
         boolean isRate = text.startsWith("ops/");
         return Optional.ofNullable(NANOS.get(text.replaceFirst("^ops/|/op$", "")))
                 .map(nanos -> new Unit(isRate, nanos));
@@ -29,7 +29,7 @@ record Unit(boolean isRate, double nanos) {
     }
 
     /** A value in this unit, as operations per microsecond. */
-    double perMicrosecond(double value) {
+    public double perMicrosecond(double value) {
         return (isRate ? value : 1 / value) * (NANOS.get("us") / nanos);
     }
 }

@@ -1,0 +1,183 @@
+package gcounter.bench.jmh.results;
+
+import gcounter.bench.jmh.catalog.Baselines;
+import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.lab.comparison.Axis;
+import gcounter.lab.comparison.Case;
+import gcounter.lab.document.text.ShortList;
+import gcounter.lab.experiment.Variant;
+import gcounter.lab.measurement.Coordinate;
+import gcounter.lab.measurement.Coordinates;
+import gcounter.services.flags.OptionRules;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the axis along which each score is compared. It takes the first that applies: the run, the coordinate of
+ * {@code --by}, the variant, the node's options, and at last the baselines. One thread.
+ */
+public final class Axes {
+    static final String OLD = "old";
+    static final String NEW = "new";
+
+    private static final Axis RUNS = new Axis(List.of(ResultKey.RUN), Map.of(NEW, OLD), true);
+    /** The coordinates that {@code --by} takes beside the parameters. */
+    private static final List<Coordinate> BUILT_IN = List.of(ResultKey.THREADS, ResultKey.METHOD, ResultKey.BENCHMARK);
+    private static final List<Coordinate> NODE_WITH_OPTIONS =
+            List.of(ResultKey.parameter(ResultKey.NODE), ResultKey.parameter(ResultKey.OPTIONS));
+
+    /** The scores that have no axis yet. */
+    private List<Score> open;
+    private final List<Case<Score>> cases = new ArrayList<>();
+
+    private Axes(List<Score> scores) {
+        this.open = scores;
+    }
+
+    /** Sorts scores into cases. Each score is in exactly one. */
+    public static List<Case<Score>> cases(List<Score> scores, Criteria criteria) {
+        if (scores.stream().anyMatch(score -> !score.run().isEmpty())) {
+            return RUNS.cases(scores);
+        }
+        Axes axes = new Axes(scores);
+        if (!criteria.by().isEmpty()) {
+            axes.take(axis(criteria.coordinate(), scores), criteria.reference(), score -> true);
+        }
+        axes.take(parameter(ResultKey.BENCH_VARIANT), Optional.empty(), score -> true);
+        axes.take(parameter(ResultKey.VARIANT), Optional.empty(), score -> true);
+        axes.take(parameter(ResultKey.OPTIONS), Optional.empty(), axes.isBesideBaselineNodes().negate());
+        axes.takeBaselines();
+        return axes.cases;
+    }
+
+    private static Axis parameter(String name) {
+        return Axis.along(List.of(ResultKey.parameter(name)));
+    }
+
+    /** Returns the axis that {@code --by} means. A parameter goes before a built-in coordinate of the same name. */
+    private static Axis axis(String name, List<Score> scores) {
+        List<ResultKey> keys = scores.stream().map(Score::key).filter(key -> key.params().containsKey(name)).toList();
+        if (keys.isEmpty()) {
+            return BUILT_IN.stream().filter(coordinate -> coordinate.name().equals(name)).findFirst()
+                    .map(coordinate -> Axis.along(List.of(coordinate))).orElse(parameter(name));
+        }
+        Baselines baselines = keys.get(0).description().baselines();
+        return baselines.param().equals(name) ? baselines.axis() : parameter(name);
+    }
+
+    /** Makes cases of the open scores that vary along an axis. A case in which no score has a value stays open. */
+    private void take(Axis axis, Optional<String> reference, Predicate<Score> isEligible) {
+        Set<Coordinates> onTheAxis = open.stream().filter(score -> !axis.valueOf(score).isEmpty())
+                .map(score -> score.coordinates().without(axis.coordinates())).collect(Collectors.toSet());
+        List<Score> candidates = open.stream().filter(isEligible)
+                .filter(score -> onTheAxis.contains(score.coordinates().without(axis.coordinates()))).toList();
+        Collection<List<Score>> benchmarks = partition(candidates,
+                score -> score.coordinates().only(ResultKey.NAME).without(axis.coordinates()));
+        List<String> inFileOrder = values(axis, candidates);
+        Set<List<String>> valuesOfEach = benchmarks.stream().map(one -> values(axis, one)).collect(Collectors.toSet());
+        Set<Score> taken = new HashSet<>();
+        for (List<Score> benchmark : benchmarks) {
+            Set<String> expected = expected(axis, values(axis, benchmark), valuesOfEach);
+            List<String> variants = inFileOrder.stream().filter(expected::contains).toList();
+            if (variants.size() > 1) {
+                cases.addAll(axis.comparing(variants, one -> reference.orElse(usualReference(axis, one, variants)))
+                        .cases(benchmark));
+                taken.addAll(benchmark);
+            }
+        }
+        open = open.stream().filter(score -> !taken.contains(score)).toList();
+    }
+
+    /**
+     * Returns the variants that a benchmark should have: those of all benchmarks with which it shares one. So a variant
+     * that has crashed leaves a gap, but a parameter may mean different things in unrelated benchmarks. Methods belong
+     * to their class.
+     */
+    private static Set<String> expected(Axis axis, List<String> own, Set<List<String>> valuesOfEach) {
+        if (axis.coordinates().contains(ResultKey.METHOD)) {
+            return Set.copyOf(own);
+        }
+        return valuesOfEach.stream().filter(theirs -> !Collections.disjoint(own, theirs)).flatMap(List::stream)
+                .collect(Collectors.toSet());
+    }
+
+    /** The reference is the first value in the file. Among variants of the node, it may also be {@code now}. */
+    private static String usualReference(Axis axis, String variant, List<String> variants) {
+        String name = axis.coordinates().get(0).name();
+        boolean isOfTheNode = name.equals(ResultKey.VARIANT) || name.equals(ResultKey.BENCH_VARIANT);
+        return variants.get(isOfTheNode ? Variant.referenceOf(variants.indexOf(variant), variants) : 0);
+    }
+
+    /**
+     * Beside baseline nodes, our node with other options is one more baseline. Older releases ran the baselines once
+     * for each of the options, and never in the same rounds as our node.
+     */
+    private Predicate<Score> isBesideBaselineNodes() {
+        List<Score> baselines = open.stream().filter(score -> score.key().isBaselineNode()).toList();
+        if (baselines.stream().anyMatch(score -> score.key().params().containsKey(ResultKey.OPTIONS))) {
+            return score -> false;
+        }
+        Set<Coordinates> shared = baselines.stream().map(score -> score.coordinates().without(NODE_WITH_OPTIONS))
+                .collect(Collectors.toSet());
+        return score -> shared.contains(score.coordinates().without(NODE_WITH_OPTIONS));
+    }
+
+    /** Makes cases without variants, in which the product comes first. A foreign score is alone in its case. */
+    private void takeBaselines() {
+        for (List<Score> scores : partition(open, score -> score.key().description().baselines())) {
+            Axis axis = scores.get(0).key().description().baselines().axis();
+            for (Case<Score> one : axis.cases(scores)) {
+                cases.add(new Case<>(axis, one.coordinates(), one.measurements().stream()
+                        .sorted(Comparator.comparing(score -> !score.key().isProduct())).toList()));
+            }
+        }
+    }
+
+    /** Returns the values of {@code --by} that would find a pair. */
+    public static List<String> choices(List<Score> scores) {
+        Stream<String> params = scores.stream().flatMap(score -> score.key().params().keySet().stream());
+        return Stream.concat(params, BUILT_IN.stream().map(Coordinate::name)).distinct()
+                .filter(name -> axis(name, scores).cases(scores).stream()
+                        .anyMatch(one -> one.measurements().size() > 1)).toList();
+    }
+
+    /**
+     * Rejects a {@code --by} that finds no pair, or whose reference does not exist.
+     *
+     * @throws OptionRules.InvalidOptionException that names the choices
+     */
+    public static void check(List<Score> scores, Criteria criteria) {
+        if (criteria.by().isEmpty()) {
+            return;
+        }
+        String name = criteria.coordinate();
+        List<String> choices = choices(scores);
+        String advice = choices.isEmpty() ? "nothing else would do" : "choose from " + String.join(", ", choices);
+        OptionRules.require(choices.contains(name),
+                "--by " + name + " finds nothing to compare: no two results differ in it alone; " + advice);
+        List<String> values = values(axis(name, scores), scores);
+        criteria.reference().ifPresent(reference -> OptionRules.require(values.contains(reference), "--by " + name
+                + " has no value '" + reference + "'; choose from "
+                + ShortList.of(values.stream().filter(value -> !value.isEmpty()).toList())));
+    }
+
+    private static List<String> values(Axis axis, List<Score> scores) {
+        return scores.stream().map(axis::valueOf).distinct().toList();
+    }
+
+    private static <K> Collection<List<Score>> partition(List<Score> scores, Function<Score, K> by) {
+        return scores.stream().collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList())).values();
+    }
+}

@@ -1,0 +1,92 @@
+package gcounter.lab.comparison;
+
+import gcounter.lab.measurement.Coordinate;
+import gcounter.lab.measurement.Coordinates;
+import gcounter.lab.measurement.Measurement;
+import gcounter.lab.program.Conditions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The coordinate along which measurements are compared. Its values are the variants, and each of them but one has a
+ * reference. The references are the same in all cases, so the order of the measurements does not matter. Immutable.
+ *
+ * @param coordinates     usually one; a variant's name has the values of all
+ * @param references      the reference of each variant; empty if the axis only sorts measurements into cases
+ * @param allowsAdditions whether a variant may have cases that its reference lacks, as a later run has new benchmarks
+ */
+public record Axis(List<Coordinate> coordinates, Map<String, String> references, boolean allowsAdditions) {
+    /** Returns an axis without references. */
+    public static Axis along(List<Coordinate> coordinates) {
+        return new Axis(coordinates, Map.of(), false);
+    }
+
+    /** Returns this axis with variants. One that is its own reference is not compared. */
+    public Axis comparing(List<String> variants, UnaryOperator<String> referenceOf) {
+        Map<String, String> all = new LinkedHashMap<>();
+        variants.forEach(variant -> all.put(variant, referenceOf.apply(variant)));
+        all.entrySet().removeIf(variant -> variant.getKey().equals(variant.getValue()));
+        return new Axis(coordinates, all, allowsAdditions);
+    }
+
+    /** Returns the variant that a measurement belongs to. */
+    public String valueOf(Measurement measurement) {
+        return coordinates.stream().map(measurement.coordinates()::get).filter(value -> !value.isEmpty())
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Returns the words for a variant in a sentence. */
+    public String describe(String variant) {
+        return coordinates.get(0).describe(variant);
+    }
+
+    /** Sorts measurements into cases, in the order in which these first appear. */
+    public <M extends Measurement> List<Case<M>> cases(List<M> measurements) {
+        List<Case<M>> cases = new ArrayList<>();
+        group(measurements, one -> one.coordinates().without(coordinates))
+                .forEach((shared, members) -> cases.addAll(separateRuns(shared, inOrder(members))));
+        return cases;
+    }
+
+    /** Puts each reference before its variants. */
+    private <M extends Measurement> List<M> inOrder(List<M> members) {
+        List<String> order = references.entrySet().stream()
+                .flatMap(variant -> Stream.of(variant.getValue(), variant.getKey())).toList();
+        return members.stream().sorted(Comparator.comparingInt(one -> order.indexOf(valueOf(one)))).toList();
+    }
+
+    /**
+     * A variant occurs twice in a file that was joined from runs under different conditions. Then the conditions that
+     * differ are coordinates too.
+     */
+    private <M extends Measurement> List<Case<M>> separateRuns(Coordinates shared, List<M> members) {
+        if (members.stream().map(this::valueOf).distinct().count() == members.size()) {
+            return List.of(new Case<>(this, shared, members));
+        }
+        Conditions first = members.get(0).conditions();
+        Set<String> differing = new TreeSet<>();
+        members.forEach(one -> differing.addAll(first.differences(one.conditions())));
+        List<Case<M>> cases = new ArrayList<>();
+        group(members, Measurement::conditions).forEach((conditions, run) -> {
+            Coordinates all = shared;
+            for (String condition : differing) {
+                all = all.with(new Coordinate(condition, Coordinate.Kind.SETTING), conditions.get(condition));
+            }
+            cases.add(new Case<>(this, all, run));
+        });
+        return cases;
+    }
+
+    private static <K, M> Map<K, List<M>> group(List<M> measurements, Function<M, K> key) {
+        return measurements.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    }
+}

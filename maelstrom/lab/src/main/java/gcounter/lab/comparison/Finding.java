@@ -1,0 +1,85 @@
+package gcounter.lab.comparison;
+
+import gcounter.lab.stats.Ratio;
+import gcounter.lab.stats.RatioVerdict;
+import java.util.Comparator;
+
+/** The comparison of one figure of a pair, with the gate's verdict. Immutable. */
+public final class Finding {
+    /** Puts the largest change first, for better or for worse, and those without a ratio last. */
+    public static final Comparator<Finding> LARGEST_FIRST = Comparator.comparingDouble(finding -> -finding.size());
+
+    private final Pair pair;
+    private final String figure;
+    private final Comparison comparison;
+    private final boolean counts;
+    private final Ratio gain;
+    private final RatioVerdict verdict;
+
+    Finding(Pair pair, String figure, Comparison comparison, boolean counts) {
+        this.pair = pair;
+        this.figure = figure;
+        this.comparison = comparison;
+        this.counts = counts;
+        this.gain = comparison.gain();
+        this.verdict = comparison.againstThreshold();
+    }
+
+    public Pair pair() {
+        return pair;
+    }
+
+    public String figure() {
+        return figure;
+    }
+
+    public String unit() {
+        return pair.unit(figure);
+    }
+
+    public Comparison comparison() {
+        return comparison;
+    }
+
+    /** Returns whether its verdict enters the {@link OverallVerdict}. */
+    public boolean counts() {
+        return counts;
+    }
+
+    /** Returns the factor by which the variant is better. */
+    public Ratio gain() {
+        return gain;
+    }
+
+    /** Returns whether the variant is slower, faster or not slower, or that the gate can't tell. */
+    public RatioVerdict verdict() {
+        return verdict;
+    }
+
+    public boolean isDecisive() {
+        return pair.isDecisive(figure);
+    }
+
+    /** Returns whether the gate can't tell, but could with more forks. */
+    public boolean needsForks() {
+        return verdict == RatioVerdict.UNDECIDED && comparison.isMeasured() && !comparison.isBelowTheTimer();
+    }
+
+    /** Returns the factor between the sides, from 1 on; 0 if they have no ratio. */
+    public double size() {
+        if (comparison.isBelowResolution()) {
+            return 1;
+        }
+        return Double.isNaN(gain.factor()) ? 0 : gain.factor();
+    }
+
+    /** Returns whether the sides differ by more than the threshold, be it by chance or not. */
+    public boolean isLarge() {
+        return size() > 1 + comparison.standard().tolerance();
+    }
+
+    /** Returns the quantity's name, with the part of a node's life that it covers. */
+    public String noun() {
+        return comparison.quantity().name() + (comparison.phase().isPart() ? comparison.phase().suffix() : "");
+    }
+}

@@ -1,0 +1,57 @@
+package gcounter.lab.comparison;
+
+import gcounter.lab.measurement.Coordinates;
+import gcounter.lab.stats.RatioVerdict;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Everything that the gate has found. The exit status and all forms of the report come from this. Immutable.
+ *
+ * @param all          in the order of their pairs
+ * @param labels       names the cases
+ * @param remarks      sentences on the conditions, and on what could not be compared
+ * @param areFlagsUsed whether each of the gate's flags selects a figure. If not, the user may have mistyped it
+ */
+public record Findings(QualityGate gate, List<Finding> all, Function<Coordinates, String> labels, List<String> remarks,
+        boolean areFlagsUsed) {
+    public Findings withRemarks(Collection<String> more) {
+        List<String> together = Stream.concat(remarks.stream(), more.stream()).distinct().toList();
+        return new Findings(gate, all, labels, together, areFlagsUsed);
+    }
+
+    /** Returns some of the findings, with all remarks. */
+    public Findings only(Predicate<Finding> wanted) {
+        return new Findings(gate, all.stream().filter(wanted).toList(), labels, remarks, areFlagsUsed);
+    }
+
+    public List<Finding> largestFirst() {
+        return all.stream().sorted(Finding.LARGEST_FIRST).toList();
+    }
+
+    /** Returns the findings that enter the outcome and have this verdict, the largest first. */
+    public List<Finding> counted(RatioVerdict verdict) {
+        return only(finding -> finding.counts() && finding.verdict() == verdict).largestFirst();
+    }
+
+    public String label(Pair pair) {
+        return labels.apply(pair.inCase().coordinates());
+    }
+
+    /** Names the case and the figure. */
+    public String label(Finding finding) {
+        return (label(finding.pair()) + " " + finding.pair().guide().label(finding.figure())).strip();
+    }
+
+    /** One slowdown decides. Otherwise each finding has to rule one out, and there has to be at least one. */
+    public OverallVerdict outcome() {
+        if (!counted(RatioVerdict.SLOWER).isEmpty()) {
+            return OverallVerdict.SLOWER;
+        }
+        boolean isClear = all.stream().anyMatch(Finding::counts) && counted(RatioVerdict.UNDECIDED).isEmpty();
+        return isClear && areFlagsUsed ? OverallVerdict.NOT_SLOWER : OverallVerdict.UNDECIDED;
+    }
+}

@@ -1,0 +1,86 @@
+package gcounter.lab.comparison;
+
+import gcounter.lab.document.text.ShortList;
+import gcounter.lab.measurement.Coordinates;
+import gcounter.lab.measurement.Figure;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Collects what a reader has to know beside the verdicts: gaps, different conditions and odd rounds. One thread. */
+final class Remarks {
+    private static final String UNPAIRED = "The sides did not run in the same rounds, so Welch's test compares their"
+            + " forks. A drift of the machine may look like a difference.";
+
+    private final Function<Coordinates, String> labels;
+    private final Set<String> sentences = new LinkedHashSet<>();
+    /** The labels of cases, by the remark that they share. */
+    private final Map<String, Set<String>> cases = new LinkedHashMap<>();
+
+    private Remarks(Function<Coordinates, String> labels) {
+        this.labels = labels;
+    }
+
+    /** @param unmatched the flags that select no figure */
+    static List<String> on(List<Pair> pairs, List<Finding> findings, List<String> unmatched,
+            Function<Coordinates, String> labels) {
+        Remarks remarks = new Remarks(labels);
+        pairs.forEach(remarks::add);
+        remarks.cases.forEach((remark, names) -> remarks.sentences.add(remark + ": " + ShortList.of(names) + "."));
+        findings.stream().filter(finding -> finding.pair().isComparable()).forEach(remarks::add);
+        if (findings.stream().map(Finding::comparison).anyMatch(one -> one.isMeasured() && !one.samples().isPaired())) {
+            remarks.sentences.add(UNPAIRED);
+        }
+        unmatched.forEach(flag -> remarks.sentences.add(flag + " selects no figure of these results: can't tell."));
+        return List.copyOf(remarks.sentences);
+    }
+
+    private void add(Pair pair) {
+        Pair.Member variant = pair.variant();
+        Pair.Member reference = pair.reference();
+        if (reference.isMissing()) {
+            list(pair, "Missing for " + reference.name() + ", the reference");
+        }
+        if (variant.isMissing()) {
+            list(pair, "Missing for " + variant.name());
+        }
+        if (pair.isComplete()) {
+            sentences.addAll(reference.measurement().conditions()
+                    .contrast(reference.name(), variant.measurement().conditions(), variant.name()));
+        }
+        pair.obstacle().ifPresent(condition -> list(pair, "Not compared, because the sides differ in " + condition));
+    }
+
+    private void list(Pair pair, String remark) {
+        cases.computeIfAbsent(remark, unseen -> new LinkedHashSet<>()).add(labels.apply(pair.inCase().coordinates()));
+    }
+
+    private void add(Finding finding) {
+        Pair pair = finding.pair();
+        String label = (labels.apply(pair.inCase().coordinates()) + " " + pair.guide().label(finding.figure())).strip();
+        Comparison comparison = finding.comparison();
+        if (!comparison.hasBothSides() && finding.counts()) {
+            sentences.add(label + " can't be compared: " + reason(pair, finding.figure()) + ".");
+        }
+        if (comparison.isBelowTheTimer()) {
+            String consequence = finding.counts() ? "." : ", so it does not count.";
+            sentences.add(label + " differs by one tick of the timer" + consequence);
+        }
+        if (finding.counts()) {
+            comparison.outliers().forEach(sentence -> sentences.add(label + ": " + sentence));
+        }
+    }
+
+    private static String reason(Pair pair, String figure) {
+        Figure own = pair.variant().figure(figure);
+        Figure theirs = pair.reference().figure(figure);
+        if (own.isMeasured() && theirs.isMeasured()) {
+            return pair.reference().name() + " is in " + theirs.unitText() + ", and " + pair.variant().name()
+                    + " is in " + own.unitText();
+        }
+        return (own.isMeasured() ? pair.reference() : pair.variant()).name() + " has no value for it";
+    }
+}

@@ -1,0 +1,50 @@
+package gcounter.lab.measurement;
+
+import gcounter.lab.program.Conditions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Figures with coordinates: the result of a benchmark, or the tests of a sweep's series at one rate. It also says what
+ * its figures mean, and which of them matter. Immutable.
+ */
+public interface Measurement {
+    Coordinates coordinates();
+
+    /** Returns the measured figures, by name. */
+    Map<String, Figure> figures();
+
+    /** Returns the figures that must not get worse, the decisive one first. There is at least one. */
+    List<String> judged();
+
+    /** Returns the figures that are compared too, but count only on request. */
+    List<String> watched();
+
+    Quantity quantity(String figure);
+
+    Phase phase(String figure);
+
+    default Figure figure(String name) {
+        return figures().getOrDefault(name, Figure.NONE);
+    }
+
+    /** Returns the word that follows the label of a case to name a figure; empty if it needs none. */
+    default String label(String figure) {
+        return figure;
+    }
+
+    /** Returns the words by which a flag can select a figure, the usual one first. */
+    default List<String> selectors(String figure) {
+        return List.of(figure);
+    }
+
+    default Conditions conditions() {
+        return Conditions.NONE;
+    }
+
+    /** Returns the conditions that change the meaning of the figures, so that a ratio across them would have none. */
+    default Set<String> essentialConditions() {
+        return Set.of();
+    }
+}

@@ -1,0 +1,28 @@
+package gcounter.lab.measurement;
+
+/**
+ * The meaning of a figure, and the words for a difference in it: "b <i>takes</i> 5 % <i>more CPU</i> than a".
+ * Immutable.
+ *
+ * @param name         a noun, as in "the CPU per operation of b"
+ * @param verb         the verb before the percentage
+ * @param more         the words after the percentage, if the figure is larger
+ * @param less         the same, if it is smaller
+ * @param moreIsBetter whether the larger figure wins
+ */
+public record Quantity(String name, String verb, String more, String less, boolean moreIsBetter) {
+    /** Rates of work, such as operations per second. */
+    public static final Quantity SPEED = new Quantity("speed", "is", "faster", "slower", true);
+    /** The bytes that an operation allocates. */
+    public static final Quantity ALLOCATION = new Quantity("allocation", "allocates", "more", "less", false);
+
+    /** Returns a quantity of which one side has or takes "more" than the other. */
+    public static Quantity of(String name, String verb, boolean moreIsBetter) {
+        return new Quantity(name, verb, "more " + name, "less " + name, moreIsBetter);
+    }
+
+    /** Returns the smallest difference that counts. Fractions of a byte are allocations of the harness. */
+    public double resolution() {
+        return equals(ALLOCATION) ? 0.5 : 0;
+    }
+}

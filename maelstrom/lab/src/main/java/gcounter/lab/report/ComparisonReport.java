@@ -1,0 +1,182 @@
+package gcounter.lab.report;
+
+import com.google.common.base.Ascii;
+import gcounter.lab.comparison.Finding;
+import gcounter.lab.comparison.Findings;
+import gcounter.lab.comparison.Pair;
+import gcounter.lab.document.plot.DotPlot;
+import gcounter.lab.experiment.Explanation;
+import gcounter.lab.measurement.Quantity;
+import gcounter.lab.stats.RatioVerdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The report on findings, as blocks for the renderers. It is the same for two runs, for the variants of one and for the
+ * series of a sweep. Without a threshold, the answer is in its sentences. With one, it is in a table of what failed,
+ * and in the count of the verdicts. Immutable.
+ *
+ * @param sentences    usually those of {@link Sentences}
+ * @param explanations empty unless the variants were profiled
+ */
+public record ComparisonReport(Findings findings, List<String> sentences, List<Explanation> explanations) {
+    /** More sentences would push the picture off the first screen, or the verdicts off a terminal. */
+    private static final int MAX_LEADS = 2;
+    /** With more sentences, the Markdown has only its table. */
+    private static final int MAX_BRIEF_SENTENCES = 4;
+    /** With more sections, a gate's page folds those in which nothing has changed. */
+    private static final int MAX_OPEN_SECTIONS = 4;
+
+    private FindingSummary summary() {
+        return new FindingSummary(findings);
+    }
+
+    private boolean hasThreshold() {
+        return findings.gate().hasThreshold();
+    }
+
+    /** Returns whether a few sentences can lead. They would mislead if a figure fails that none of them is about. */
+    private boolean areSentencesEnough(int most) {
+        return sentences.size() <= most && findings.counted(RatioVerdict.SLOWER).stream().allMatch(Sentences::isStated);
+    }
+
+    /**
+     * Returns the text for a terminal. The deciding sentence, its explanation or the count of the verdicts comes last.
+     *
+     * @param listsAll whether the table has every finding
+     */
+    public String terminal(boolean listsAll) {
+        FindingSummary summary = summary();
+        List<Finding> rows = hasThreshold() ? summary.leading()
+                : summary.notable().stream().filter(finding -> !isImpliedBySentences(finding)).toList();
+        List<Block> blocks = new ArrayList<>(summary.table(listsAll ? findings.largestFirst() : rows));
+        int hidden = findings.counted(RatioVerdict.UNDECIDED).size() - FindingSummary.SUSPECTS;
+        if (hasThreshold() && !listsAll && hidden > 0) {
+            blocks.add(new Block.Paragraph("Can't tell for " + hidden + " more; --all lists them."));
+        }
+        blocks.addAll(paragraphs(findings.remarks()));
+        summary.uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
+        if (!hasThreshold() || areSentencesEnough(MAX_LEADS)) {
+            blocks.addAll(paragraphs(sentences));
+        }
+        blocks.addAll(reasons());
+        summary.tally().map(Block.Lead::new).ifPresent(blocks::add);
+        return TextRenderer.render(blocks);
+    }
+
+    /** A figure with a sentence needs no row. Neither does a judged figure that has the verdict of the decisive one. */
+    private boolean isImpliedBySentences(Finding finding) {
+        Pair pair = finding.pair();
+        boolean followsTheDecisive = pair.judged().contains(finding.figure()) && findings.counted(finding.verdict())
+                .stream().anyMatch(other -> other.isDecisive() && other.pair().equals(pair));
+        return Sentences.isStated(finding) || followsTheDecisive;
+    }
+
+    /** Returns the remarks, the sentences and the explanations, for a terminal that has its own table. */
+    public String answer() {
+        return TextRenderer.render(Stream.of(paragraphs(findings.remarks()), paragraphs(sentences), reasons())
+                .flatMap(List::stream).toList());
+    }
+
+    private List<Block> reasons() {
+        return explanations.stream().<Block>map(Block.Reason::new).toList();
+    }
+
+    /**
+     * Returns the first screen of a page.
+     *
+     * @param pictures usually the {@link #ratios()}
+     * @param variants a line for each variant that says what it is
+     */
+    public List<Block> opening(List<Block> pictures, List<String> variants) {
+        List<Block> blocks = new ArrayList<>();
+        boolean isBrief = areSentencesEnough(MAX_LEADS);
+        if (isBrief) {
+            sentences.forEach(sentence -> blocks.add(new Block.Lead(sentence)));
+        }
+        if (hasThreshold()) {
+            largestChange().map(Block.Paragraph::new).ifPresent(blocks::add);
+            summary().tally().map(Block.Lead::new).ifPresent(blocks::add);
+            summary().uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
+        }
+        blocks.addAll(pictures);
+        if (!isBrief) {
+            blocks.addAll(hasThreshold() ? List.of(new Block.Folded("In words", paragraphs(sentences)))
+                    : paragraphs(sentences));
+        }
+        blocks.addAll(paragraphs(variants));
+        blocks.addAll(paragraphs(findings.remarks()));
+        if (!explanations.isEmpty()) {
+            blocks.add(new Block.Heading("Why"));
+            blocks.addAll(reasons());
+        }
+        return blocks;
+    }
+
+    private Optional<String> largestChange() {
+        return summary().leading().stream().filter(finding -> finding.size() > 1).findFirst()
+                .map(largest -> "The largest change is in " + findings.label(largest) + ": "
+                        + new FindingLabel(largest) + ".");
+    }
+
+    /** Returns the plot of the ratios: the leading ones if the gate has found any, and otherwise all. */
+    public Optional<Block.Plot> ratios() {
+        List<Finding> leading = hasThreshold() ? summary().leading() : List.of();
+        List<Finding> shown = !leading.isEmpty() ? leading : findings.all().stream()
+                .filter(finding -> finding.comparison().hasBothSides())
+                .filter(finding -> finding.isLarge() || !finding.comparison().quantity().equals(Quantity.ALLOCATION))
+                .toList();
+        boolean hasOneFigureEach = shown.stream().map(Finding::pair).distinct().count() == shown.size();
+        DotPlot plot = DotPlot.ofRatios("The variants against their references", Double.POSITIVE_INFINITY);
+        for (Finding finding : shown) {
+            Pair pair = finding.pair();
+            String sides = pair.variant().name() + " against " + pair.reference().name();
+            if (hasOneFigureEach) {
+                plot.add(sides, new FindingLabel(finding).row(findings.label(finding)));
+            } else {
+                plot.add(sides + ": " + findings.label(pair), new FindingLabel(finding).row(finding.noun()));
+            }
+        }
+        return shown.isEmpty() ? Optional.empty() : Optional.of(new Block.Plot(plot, RatioLabel.CAPTION));
+    }
+
+    /** Returns a heading, a plot and a table for each case, or for all cases along a scale. */
+    public List<Block> details() {
+        List<Section> sections = Section.of(findings.all());
+        boolean folds = hasThreshold() && sections.size() > MAX_OPEN_SECTIONS;
+        Set<Finding> leading = Set.copyOf(summary().leading());
+        List<Block> open = new ArrayList<>();
+        List<Block> folded = new ArrayList<>();
+        for (Section section : sections) {
+            List<Block> blocks = folds && section.findings().stream().noneMatch(leading::contains) ? folded : open;
+            SectionDetails details = new SectionDetails(section);
+            blocks.add(new Block.Heading(section.label(findings.labels())));
+            blocks.add(details.plot());
+            blocks.addAll(ForkPlots.withFootnote(details.table()));
+        }
+        if (!folded.isEmpty()) {
+            long count = folded.stream().filter(Block.Heading.class::isInstance).count();
+            open.add(new Block.Folded("Not slower, or can't tell: " + count + " more", folded));
+        }
+        return open;
+    }
+
+    /** Returns the start of the text for a pull request. A gate's verdict leads its heading. */
+    public List<Block> brief(String title) {
+        List<Block> blocks = new ArrayList<>();
+        String verdict = findings.outcome().words() + ": ";
+        blocks.add(new Block.Heading(hasThreshold() ? verdict + Ascii.toLowerCase(title) : title));
+        summary().tally().map(Block.Paragraph::new).ifPresent(blocks::add);
+        if (areSentencesEnough(MAX_BRIEF_SENTENCES)) {
+            sentences.forEach(sentence -> blocks.add(new Block.Lead(sentence)));
+        }
+        return blocks;
+    }
+
+    private static List<Block> paragraphs(List<String> texts) {
+        return texts.stream().<Block>map(Block.Paragraph::new).toList();
+    }
+}

@@ -1,0 +1,117 @@
+package gcounter.lab.report;
+
+import gcounter.lab.comparison.Finding;
+import gcounter.lab.comparison.Findings;
+import gcounter.lab.comparison.OverallVerdict;
+import gcounter.lab.comparison.Pair;
+import gcounter.lab.document.DataTable;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.measurement.Figure;
+import gcounter.lab.measurement.Quantity;
+import gcounter.lab.stats.RatioVerdict;
+import gcounter.lab.stats.Samples;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Presents findings in brief: it counts them, picks those that matter, and puts them into one table. Immutable. */
+public record FindingSummary(Findings findings) {
+    /** More rows would bury the rest of a pull request. */
+    public static final int MAX_ROWS = 20;
+    /** So many undecided findings are always shown, because a collapse may hide behind too few forks. */
+    static final int SUSPECTS = 3;
+
+    /** Counts the verdicts against the threshold; empty without one. */
+    Optional<String> tally() {
+        if (!findings.gate().hasThreshold()) {
+            return Optional.empty();
+        }
+        if (findings.all().stream().noneMatch(finding -> finding.pair().isComplete())) {
+            return Optional.of("The sides have no benchmark in common: can't tell.");
+        }
+        List<Finding> undecided = findings.counted(RatioVerdict.UNDECIDED);
+        boolean needsForks = undecided.stream()
+                .anyMatch(finding -> finding.needsForks() && !finding.comparison().samples().isPaired());
+        return Optional.of(count(RatioVerdict.SLOWER) + " slower, " + count(RatioVerdict.FASTER) + " faster, "
+                + count(RatioVerdict.NOT_SLOWER) + " not slower by more than "
+                + Numbers.format(findings.gate().threshold().orElseThrow()) + " %, " + undecided.size() + " can't tell."
+                + (needsForks ? " To find out, measure both sides with more forks (-f)." : ""));
+    }
+
+    private int count(RatioVerdict verdict) {
+        return findings.counted(verdict).size();
+    }
+
+    /** Returns the large changes that don't count. An allocation hardly varies, so a single fork shows its change. */
+    List<Finding> notable() {
+        return findings.only(finding -> !finding.counts() && finding.isLarge()).largestFirst().stream()
+                .filter(finding -> finding.verdict().isWin() || finding.verdict().isLoss()
+                        || finding.comparison().quantity().equals(Quantity.ALLOCATION)).toList();
+    }
+
+    /** Returns the decided changes, the largest undecided ones and the notable ones, by their size. */
+    List<Finding> leading() {
+        List<Finding> leading = new ArrayList<>(findings.counted(RatioVerdict.SLOWER));
+        leading.addAll(findings.counted(RatioVerdict.FASTER));
+        findings.counted(RatioVerdict.UNDECIDED).stream().limit(SUSPECTS).forEach(leading::add);
+        leading.addAll(notable());
+        leading.sort(Finding.LARGEST_FIRST);
+        return leading;
+    }
+
+    /** Names the figures that got worse but don't count, if the verdict would be different with them. */
+    Optional<String> uncountedLosses() {
+        List<String> selectors = notable().stream().filter(finding -> finding.verdict().isLoss())
+                .filter(finding -> !finding.pair().judged().isEmpty() && !Sentences.isStated(finding))
+                .map(finding -> finding.pair().guide().selectors(finding.figure()).get(0)).distinct().toList();
+        if (selectors.isEmpty() || findings.outcome() == OverallVerdict.SLOWER) {
+            return Optional.empty();
+        }
+        return Optional.of("Worse, but counted only with --fail-on " + String.join(",", selectors) + ".");
+    }
+
+    /** Returns a table with the range of each side's forks. If all rows have the same sides, the head names them. */
+    List<Block> table(List<Finding> shown) {
+        if (shown.isEmpty()) {
+            return List.of();
+        }
+        Pair first = shown.get(0).pair();
+        boolean haveTheSameSides = shown.stream().map(FindingSummary::sides).distinct().count() == 1;
+        List<String> head = haveTheSameSides
+                ? List.of("benchmark", "", "", first.variant().name() + " is", "#" + first.reference().name(),
+                        "#" + first.variant().name(), "unit")
+                : List.of("benchmark", "variant", "against", "it is", "#reference", "#variant", "unit");
+        List<List<?>> rows = new ArrayList<>();
+        for (Finding finding : shown) {
+            List<String> sides = haveTheSameSides ? List.of("", "") : sides(finding);
+            Samples samples = finding.comparison().samples();
+            rows.add(List.of(findings.label(finding), sides.get(0), sides.get(1), new FindingLabel(finding).cell(),
+                    samples.reference(), samples.variant(), Figure.unitText(finding.unit())));
+        }
+        return ForkPlots.withFootnote(new DataTable(head, rows).withoutEmptyColumns());
+    }
+
+    private static List<String> sides(Finding finding) {
+        return List.of(finding.pair().variant().name(), finding.pair().reference().name());
+    }
+
+    /** Returns a short table of the findings that count or are large. A slowdown is never cut off for anything else. */
+    public List<Block> shortTable() {
+        boolean countsNone = findings.all().stream().noneMatch(Finding::counts);
+        List<Finding> wanted = findings.only(one -> countsNone || one.counts() || one.isLarge()).largestFirst();
+        List<Finding> shown = wanted.stream()
+                .sorted(Comparator.comparing(finding -> !(finding.counts() && finding.verdict().isLoss())))
+                .limit(MAX_ROWS).sorted(Finding.LARGEST_FIRST).toList();
+        List<Block> blocks = new ArrayList<>(table(shown));
+        if (wanted.size() > shown.size()) {
+            blocks.add(moreRows(wanted.size() - shown.size()));
+        }
+        uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
+        return blocks;
+    }
+
+    public static Block moreRows(int count) {
+        return new Block.Paragraph("Rows left out: " + count + ". The HTML page has all.");
+    }
+}

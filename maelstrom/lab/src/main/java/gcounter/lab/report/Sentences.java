@@ -1,0 +1,113 @@
+package gcounter.lab.report;
+
+import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Finding;
+import gcounter.lab.comparison.Findings;
+import gcounter.lab.comparison.Sentence;
+import gcounter.lab.measurement.Quantity;
+import gcounter.lab.stats.RatioVerdict;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Puts findings into words: a sentence for each pair, or one for all pairs along a scale. Stateless. */
+public final class Sentences {
+    /** With more steps that are not neighbours, a sentence only counts them. */
+    private static final int NAMED_STEPS = 4;
+
+    /** The findings along a scale that share a clause. */
+    private record Clause(String variant, String reference, Quantity quantity, RatioVerdict verdict) {
+        static Clause of(Finding finding) {
+            Comparison comparison = finding.comparison();
+            return new Clause(comparison.variant().name(), comparison.reference().name(), comparison.quantity(),
+                    comparison.verdict());
+        }
+    }
+
+    private Sentences() {}
+
+    /** Returns the sentences. That on the decisive figure comes after those on the parts of a node's life. */
+    public static List<String> of(Findings findings) {
+        List<Section> sections = Section.of(findings.all());
+        List<String> sentences = new ArrayList<>();
+        for (Section section : sections) {
+            boolean needsLabel = sections.size() > 1 || section.hasScale();
+            String context = needsLabel ? section.label(findings.labels()) + ": " : "";
+            List<Finding> stated = stated(section);
+            if (section.hasScale()) {
+                group(stated, finding -> finding.comparison().phase())
+                        .forEach((phase, ofPhase) -> sentences.add(context + phase.prefix() + trend(section, ofPhase)));
+            } else {
+                stated.forEach(finding -> sentences.add(context + finding.comparison().sentence()));
+            }
+        }
+        return sentences;
+    }
+
+    /** Returns whether a finding gets a sentence. A gap gets a remark instead. */
+    static boolean isStated(Finding finding) {
+        Comparison comparison = finding.comparison();
+        if (finding.isDecisive()) {
+            return comparison.hasBothSides();
+        }
+        return comparison.phase().isPart() && comparison.isMeasured();
+    }
+
+    private static List<Finding> stated(Section section) {
+        return group(section.findings().stream().filter(Sentences::isStated).toList(), Finding::pair).values().stream()
+                .flatMap(ofPair -> ofPair.stream().sorted(Comparator.comparing(Finding::isDecisive))).toList();
+    }
+
+    /** Has a clause for each variant and verdict, and names the steps unless a verdict holds at all of them. */
+    private static String trend(Section section, List<Finding> findings) {
+        List<String> clauses = new ArrayList<>();
+        for (List<Finding> ofVariant : group(findings, finding -> finding.pair().variant().name()).values()) {
+            ofVariant.sort(Comparator.comparing(finding -> finding.comparison().verdict() == RatioVerdict.UNDECIDED));
+            group(ofVariant, Clause::of).forEach((clause, alike) -> clauses.add(words(clause, alike)
+                    + where(section, alike.stream().map(one -> section.step(one.pair().inCase())).toList())));
+        }
+        return String.join("; ", clauses) + ".";
+    }
+
+    private static String words(Clause clause, List<Finding> alike) {
+        String noun = clause.quantity.name();
+        if (clause.verdict == RatioVerdict.EQUAL) {
+            return clause.variant + " has the same " + noun + " as " + clause.reference;
+        }
+        if (clause.verdict == RatioVerdict.UNDECIDED) {
+            return "can't tell for the " + noun + " of " + clause.variant;
+        }
+        DoubleSummaryStatistics ratios = alike.stream().map(Finding::gain)
+                .mapToDouble(gain -> clause.quantity.moreIsBetter() ? gain.value() : 1 / gain.value())
+                .summaryStatistics();
+        if (ratios.getMin() == 0 || Double.isInfinite(ratios.getMax())) {
+            return clause.variant + (clause.verdict.isWin() ? " is better than " : " is worse than ") + clause.reference
+                    + " in " + noun;
+        }
+        return clause.variant + " "
+                + Sentence.difference(clause.quantity, ratios.getMin(), ratios.getMax(), clause.reference);
+    }
+
+    private static String where(Section section, List<String> steps) {
+        List<String> all = section.cases().stream().map(section::step).toList();
+        String at = " at " + section.scale().name() + "=";
+        if (steps.equals(all)) {
+            return "";
+        }
+        if (steps.size() > 2 && Collections.indexOfSubList(all, steps) >= 0) {
+            return at + steps.get(0) + " to " + steps.get(steps.size() - 1);
+        }
+        return steps.size() <= NAMED_STEPS ? at + String.join(", ", steps)
+                : " in " + steps.size() + " of " + all.size() + " cases";
+    }
+
+    private static <K> Map<K, List<Finding>> group(List<Finding> findings, Function<Finding, K> key) {
+        return findings.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    }
+}

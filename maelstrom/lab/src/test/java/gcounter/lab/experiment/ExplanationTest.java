@@ -1,0 +1,59 @@
+package gcounter.lab.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Findings;
+import gcounter.lab.comparison.QualityGate;
+import gcounter.lab.comparison.TwoSides;
+import gcounter.lab.measurement.Phase;
+import gcounter.lab.profile.Profile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExplanationTest {
+    @TempDir
+    private Path directory;
+
+    private static Findings findings(Phase phase, double ratio) {
+        return TwoSides.judge(QualityGate.USUAL, TwoSides.CPU, phase, ratio, ratio);
+    }
+
+    @Test
+    void namesTheCommandThatExplainsADifference() {
+        List<String> typed = List.of("sweep", "--again", "--with", "a b", "--", "x");
+
+        assertThat(Explanation.hint(findings(Phase.WARM, 2), "m", typed))
+                .hasValue("To see why: m sweep --with 'a b' --profile cpu -- x");
+        assertThat(Explanation.hint(findings(Phase.WARM, 1), "m", typed)).isEmpty();
+    }
+
+    private Path graph(String name, double scan, double read) throws IOException {
+        Path file = directory.resolve(name + ".html");
+        new Stacks(Map.of("p/Main.run_[0];p/Scanner.scan_[i]", scan, "p/Main.run_[0];p/In.read_[j];sys_read_[k]", read,
+                "CompileBroker::compiler_thread_loop;Compile::Optimize", scan + read)).draw(name, file);
+        return file;
+    }
+
+    private Explanation explain(Phase phase) throws IOException {
+        Comparison cpu = findings(phase, 1.2).all().get(0).comparison();
+        return Explanation.of("<b> against a", cpu, Profile.cpu, graph("a", 20, 80), graph("b", 400, 800));
+    }
+
+    @Test
+    void blamesAFunctionThatGotSlowerWhateverTheNumberOfSamples() throws IOException {
+        Explanation why = explain(Phase.WARM);
+        assertThat(why.text().replaceAll(" {2,}", " | ")).containsSubsequence("µs per operation once warm | a | <b>",
+                "Scanner.scan | 0.100 | 0.200 | +0.100", "In.read | 0.400 | 0.400").doesNotContain("compiling");
+        assertThat(why.graph()).content().contains("&lt;b&gt; against a").doesNotContain("<b> against");
+    }
+
+    @Test
+    void countsTheCompilersOfAColdNodeAsOneRow() throws IOException {
+        assertThat(explain(Phase.COLD).text()).containsPattern("compiling +0.250 +0.300");
+    }
+}

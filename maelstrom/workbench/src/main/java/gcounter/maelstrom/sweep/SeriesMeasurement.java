@@ -1,0 +1,73 @@
+package gcounter.maelstrom.sweep;
+
+import gcounter.lab.measurement.Coordinate;
+import gcounter.lab.measurement.Coordinates;
+import gcounter.lab.measurement.Figure;
+import gcounter.lab.measurement.Measurement;
+import gcounter.lab.measurement.Phase;
+import gcounter.lab.measurement.Quantity;
+import gcounter.lab.stats.ForkValues;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The tests of one series at one rate, as the laboratory compares them. Each test is a round. Immutable.
+ *
+ * @param label that of the series
+ */
+record SeriesMeasurement(String label, RateStep step) implements Measurement {
+    static final Coordinate SERIES = new Coordinate("series", Coordinate.Kind.NAME);
+    static final Coordinate RATE = new Coordinate("rate", Coordinate.Kind.SETTING);
+
+    @Override
+    public Coordinates coordinates() {
+        return Coordinates.NONE.with(SERIES, label).with(RATE, Point.figure(step.rate()));
+    }
+
+    @Override
+    public Map<String, Figure> figures() {
+        Map<String, Figure> figures = new LinkedHashMap<>();
+        for (SweepFigure figure : SweepFigure.values()) {
+            double[] values = step.tests().stream().mapToDouble(test -> test.get(figure)).toArray();
+            figures.put(figure.name(), new Figure(figure.figure().unit(), new ForkValues(values)));
+        }
+        figures.values().removeIf(figure -> !figure.isMeasured());
+        return figures;
+    }
+
+    /** {@link SeriesComparison} picks a cost in its place if both sides have kept up with the rate. */
+    @Override
+    public List<String> judged() {
+        return List.of(SweepFigure.THROUGHPUT.name());
+    }
+
+    @Override
+    public List<String> watched() {
+        return List.copyOf(figures().keySet());
+    }
+
+    @Override
+    public Quantity quantity(String figure) {
+        return SweepFigure.valueOf(figure).quantity();
+    }
+
+    @Override
+    public Phase phase(String figure) {
+        return switch (SweepFigure.valueOf(figure)) {
+            case COLD_CPU -> Phase.COLD;
+            case WARM_CPU -> Phase.WARM;
+            default -> figure(SweepFigure.COLD_CPU.name()).isMeasured() ? Phase.WHOLE : Phase.UNNAMED;
+        };
+    }
+
+    @Override
+    public String label(String figure) {
+        return SweepFigure.valueOf(figure).figure().heading();
+    }
+
+    /** Returns whether most of its first tests kept up with the rate. */
+    boolean keptUp(int rounds) {
+        return new RateStep(step.rate(), step.tests().subList(0, rounds)).keptUp();
+    }
+}
