@@ -19,7 +19,7 @@ import java.util.Map;
 
 /**
  * The first screen of a report: the main ratios of a run, grouped by baseline. It shows every case against the closest
- * baseline. Against the others, it shows the key figures, and each loss to one that ours should beat.
+ * baseline. Against the others, it shows the headlines of {@link Questions#KEY}, and each loss to a usual baseline.
  */
 public final class Overview {
     /** The file name of the plot. */
@@ -62,28 +62,28 @@ public final class Overview {
     private void add(ChartData chart, String caseName, Comparison pair) {
         Question question = chart.question();
         Baselines baselines = question.baselines();
-        String rival = pair.reference().name();
+        String baseline = pair.reference().name();
         boolean isOurs = pair.variant().name().equals(baselines.ours());
-        boolean isUsual = baselines.names().contains(rival);
+        boolean isUsual = baselines.names().contains(baseline);
         boolean isMerged = isUsual && isOurs && !baselines.best().isEmpty()
                 && chart.variants().containsAll(baselines.names());
-        if (isMerged && !chart.againstBest(caseName).orElseThrow().reference().name().equals(rival)) {
+        if (isMerged && !chart.againstBest(caseName).orElseThrow().reference().name().equals(baseline)) {
             return;
         }
         boolean isKey = (caseName.equals(chart.headline()) && Questions.KEY.contains(question))
                 || (isUsual && pair.verdict().isLoss());
         String subject = isOurs ? baselines.subject() : pair.variant().name();
-        Heading heading = new Heading(subject, isMerged ? baselines.best() : name(baselines, rival));
+        Heading heading = new Heading(subject, isMerged ? baselines.best() : label(baselines, baseline));
         groups.computeIfAbsent(heading, unseen -> new ArrayList<>())
                 .add(new Line(question.label(caseName), RatioLabel.of(pair), isKey));
     }
 
-    /** Our node with options goes by these. */
-    private static String name(Baselines baselines, String rival) {
-        return rival.startsWith(baselines.ours() + " ") ? rival : baselines.nameOf(rival);
+    /** Returns the label of a baseline. When our node runs with options, its name and the options are the label. */
+    private static String label(Baselines baselines, String baseline) {
+        return baseline.startsWith(baselines.ours() + " ") ? baseline : baselines.nameOf(baseline);
     }
 
-    /** The first group of each subject. */
+    /** Returns the first heading of each subject, which is that of its closest baseline. */
     private List<Heading> closest() {
         Map<String, Heading> first = new LinkedHashMap<>();
         groups.keySet().forEach(heading -> first.putIfAbsent(heading.subject, heading));

@@ -21,32 +21,31 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The benchmarks of one {@link Case}, which run in the same rounds. Main thread. */
-final class BenchmarkGroup implements Group<BenchmarkCase> {
+/** The trials of one {@link Case}, which run in the same rounds. Main thread. */
+final class BenchmarkGroup implements Group<Trial> {
     /** A baseline that trails the best by more than this factor after the first rounds will not end up the best. */
     private static final double HOPELESS = 1.25;
 
     /** The scores that are to be measured, without figures. */
     private final Case<Score> plan;
-    private final List<BenchmarkCase> cases;
+    private final List<Trial> trials;
     private final Instrument instrument;
     private final QualityGate gate;
     /** The number of pairs in the whole run. */
     private final int pairs;
-    /** The questions whose leading sentences are about these cases. */
+    /** The questions for which this case is a headline. */
     private final List<Question> headlines;
 
-    /** Measures cases, and keeps their scores. */
+    /** Measures trials, and keeps their scores. */
     interface Instrument {
         List<Score> scores();
 
-        void measure(List<BenchmarkCase> cases, int round) throws IOException, InterruptedException;
+        void measure(List<Trial> trials, int round) throws IOException, InterruptedException;
     }
 
-    private BenchmarkGroup(Case<Score> plan, List<BenchmarkCase> all, Instrument instrument, QualityGate gate,
-            int pairs) {
+    private BenchmarkGroup(Case<Score> plan, List<Trial> all, Instrument instrument, QualityGate gate, int pairs) {
         this.plan = plan;
-        this.cases = plan.measurements().stream()
+        this.trials = plan.measurements().stream()
                 .flatMap(key -> all.stream().filter(one -> one.isOf(key)).limit(1)).toList();
         this.instrument = instrument;
         this.gate = gate;
@@ -54,46 +53,47 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         this.headlines = Questions.ALL.stream().filter(question -> question.isHeadline(plan.first().key())).toList();
     }
 
-    /** Sorts the cases of a run into groups, in the same way as their results will be. */
-    static List<BenchmarkGroup> of(List<BenchmarkCase> cases, Instrument instrument, Criteria criteria) {
-        List<Case<Score>> plans = Axes.cases(BenchmarkCase.unmeasured(cases), criteria);
+    /** Sorts the trials of a run into groups, in the same way as their results will be. */
+    static List<BenchmarkGroup> of(List<Trial> trials, Instrument instrument, Criteria criteria) {
+        List<Case<Score>> plans = Axes.cases(Trial.unmeasured(trials), criteria);
         int pairs = plans.stream().mapToInt(plan -> plan.pairs().size()).sum();
-        return plans.stream().map(plan -> new BenchmarkGroup(plan, cases, instrument, criteria.gate(), pairs)).toList();
+        QualityGate gate = criteria.gate();
+        return plans.stream().map(plan -> new BenchmarkGroup(plan, trials, instrument, gate, pairs)).toList();
     }
 
     @Override
-    public List<BenchmarkCase> variants() {
-        return cases;
+    public List<Trial> variants() {
+        return trials;
     }
 
     /** Without variants, each baseline runs beside the product. */
     @Override
-    public BenchmarkCase reference(BenchmarkCase one) {
+    public Trial reference(Trial one) {
         if (!plan.hasVariants()) {
-            return cases.get(0);
+            return trials.get(0);
         }
         String reference = plan.axis().references().get(value(one));
-        return cases.stream().filter(other -> value(other).equals(reference)).findFirst().orElse(one);
+        return trials.stream().filter(other -> value(other).equals(reference)).findFirst().orElse(one);
     }
 
-    /** Returns the place of a case on the axis. */
-    private String value(BenchmarkCase one) {
-        return plan.axis().valueOf(plan.measurements().get(cases.indexOf(one)));
+    /** Returns the place of a trial on the axis. */
+    private String value(Trial one) {
+        return plan.axis().valueOf(plan.measurements().get(trials.indexOf(one)));
     }
 
     @Override
-    public int rounds(BenchmarkCase one) {
+    public int rounds(Trial one) {
         return score(one).map(Score::rounds).orElse(0);
     }
 
     @Override
-    public void measure(List<BenchmarkCase> variants, int round) throws IOException, InterruptedException {
-        if (BenchmarkCase.canShareAFork(cases)) {
+    public void measure(List<Trial> variants, int round) throws IOException, InterruptedException {
+        if (Trial.canShareAFork(trials)) {
             instrument.measure(variants, round);
             return;
         }
-        // Cases that began in forks of their own stay there, because a shared fork would pin them.
-        for (BenchmarkCase one : variants) {
+        // Trials that began in forks of their own stay there, because a shared fork would pin them.
+        for (Trial one : variants) {
             instrument.measure(List.of(one), round);
         }
     }
@@ -104,7 +104,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
     }
 
     @Override
-    public int reservedRounds(BenchmarkCase one, StoppingRule rule) {
+    public int reservedRounds(Trial one, StoppingRule rule) {
         ResultKey key = one.resultKey();
         boolean isPictured = PictureRow.ALL.stream().anyMatch(row -> row.needs(key));
         return rule.isForMany() && isPictured ? PictureRow.ROUNDS : 0;
@@ -112,7 +112,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
 
     /** Rounds end when the ratios that the report leads with are precise, and the gate has its verdicts. */
     @Override
-    public boolean isDecided(BenchmarkCase one, StoppingRule rule) {
+    public boolean isDecided(Trial one, StoppingRule rule) {
         if (rule.isForMany() && !favourites().contains(one)) {
             return true;
         }
@@ -140,7 +140,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         return gate.compare(pair, strictestLevel).stream().filter(Finding::counts).anyMatch(Finding::needsForks);
     }
 
-    /** Returns the figures that the rounds have to decide: those of all headlines, or the decisive one. */
+    /** Returns the figures that the rounds have to decide: that of each question, or else the decisive one. */
     private List<String> figures(Score score) {
         List<String> asked = headlines.stream().map(question -> question.figures().get(0)).filter(score::has).toList();
         return asked.isEmpty() || plan.hasVariants() ? List.of(score.decisive()) : asked;
@@ -151,18 +151,18 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         return forks.error() > rule.widest() * forks.mean();
     }
 
-    /** Returns the cases that a headline may name: the baselines that can still turn out to be the best. */
-    private List<BenchmarkCase> favourites() {
+    /** Returns the trials that need more rounds: the baselines that can still turn out to be the best. */
+    private List<Trial> favourites() {
         List<String> names = plan.first().key().description().baselines().names();
-        List<BenchmarkCase> baselines = cases.stream().filter(one -> names.contains(value(one))).toList();
+        List<Trial> baselines = trials.stream().filter(one -> names.contains(value(one))).toList();
         double best = baselines.stream().mapToDouble(this::earlySpeed).max().orElse(0);
-        // Each of several headlines may have another best baseline.
-        return baselines.isEmpty() ? cases : baselines.stream()
+        // If several questions use these trials, each may have another best baseline.
+        return baselines.isEmpty() ? trials : baselines.stream()
                 .filter(one -> headlines.size() > 1 || earlySpeed(one) * HOPELESS >= best).toList();
     }
 
-    /** Later rounds don't count, because a case that has missed them must not come back. */
-    private double earlySpeed(BenchmarkCase one) {
+    /** Later rounds don't count, because a trial that has missed them must not come back. */
+    private double earlySpeed(Trial one) {
         Score score = score(one).orElseGet(() -> Score.unmeasured(one.resultKey()));
         String figure = figures(score).get(0);
         double mean = score.values(figure).resized(Rounds.FIRST_ROUNDS).mean();
@@ -172,7 +172,7 @@ final class BenchmarkGroup implements Group<BenchmarkCase> {
         return score.quantity(figure).moreIsBetter() ? mean : 1 / mean;
     }
 
-    private Optional<Score> score(BenchmarkCase one) {
+    private Optional<Score> score(Trial one) {
         return instrument.scores().stream().filter(one::isOf).findFirst();
     }
 }

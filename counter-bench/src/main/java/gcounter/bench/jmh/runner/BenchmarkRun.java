@@ -50,9 +50,9 @@ public final class BenchmarkRun {
      * @throws IOException if a benchmark fails; earlier results are kept
      */
     public BenchReport measure(Duration further) throws IOException, InterruptedException {
-        List<BenchmarkCase> cases = experiment.cases();
+        List<Trial> trials = experiment.trials();
         requireSameProgram();
-        ResultsFile results = new ResultsFile(file, cases, experiment.criteria(), directory.isResumed(),
+        ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), directory.isResumed(),
                 this::replaceEarlierRun);
         MachineLock lock = new MachineLock();
         try (lock; JmhLog log = new JmhLog(experiment.jmh(), directory);
@@ -61,7 +61,7 @@ public final class BenchmarkRun {
                 writeEnvironment(List.of()); // now, so that a killed run can be resumed
             }
             try {
-                run(cases, new Forks(experiment.jmh(), log, results, directory.path(), interruption, err), further);
+                run(trials, new Forks(experiment.jmh(), log, results, directory.path(), interruption, err), further);
             } finally {
                 finish(results);
             }
@@ -106,14 +106,14 @@ public final class BenchmarkRun {
         writeEnvironment(List.of());
     }
 
-    private void run(List<BenchmarkCase> cases, Forks forks, Duration further)
+    private void run(List<Trial> trials, Forks forks, Duration further)
             throws IOException, InterruptedException {
-        List<BenchmarkGroup> groups = BenchmarkGroup.of(cases, forks, experiment.criteria());
+        List<BenchmarkGroup> groups = BenchmarkGroup.of(trials, forks, experiment.criteria());
         long start = System.nanoTime();
         Rounds rounds = further == null ? experiment.rounds(groups.size())
                 : experiment.roundsUntil(earlier.plus(further));
         rounds.run(groups, () -> earlier.plusNanos(System.nanoTime() - start), line -> err.println("bench: " + line));
-        forks.profilers().announce(cases, err);
+        forks.profilers().announce(trials, err);
         if (experiment.profile() != null) {
             for (BenchmarkGroup group : groups) {
                 forks.profile(group.variants(), experiment.profile());

@@ -61,18 +61,19 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
 
     /** Fails if JMH's options can't work. It writes no file, so a mistake costs no earlier result. */
     public void check(Consumer<String> console) throws ExperimentException {
-        List<BenchmarkCase> cases = cases();
-        for (BenchmarkCase one : cases) {
+        List<Trial> trials = trials();
+        for (Trial one : trials) {
             ParameterCheck.check(one);
         }
-        Axes.check(BenchmarkCase.unmeasured(cases), criteria);
+        Axes.check(Trial.unmeasured(trials), criteria);
         JmhProfilers.check(jmh().getProfilers());
         if (jmh().getForkCount().hasValue() && rule != null) {
             console.accept("-f sets the number of rounds, so --budget has no effect");
         }
         for (int i = 1; i < arguments.size(); i++) {
             String param = arguments.get(i).replaceFirst("=.*", "");
-            if (arguments.get(i - 1).equals("-p") && cases.stream().noneMatch(one -> one.params().containsKey(param))) {
+            boolean isUnknown = trials.stream().noneMatch(one -> one.params().containsKey(param));
+            if (arguments.get(i - 1).equals("-p") && isUnknown) {
                 console.accept("-p " + param + " has no effect: none of these benchmarks has such a parameter");
             }
         }
@@ -80,17 +81,17 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
 
     /** Returns whether its parameters alone give variants to compare: node options, or the values of {@code --by}. */
     public boolean hasVariants() throws ExperimentException {
-        return Axes.cases(BenchmarkCase.unmeasured(cases()), criteria).stream().anyMatch(Case::hasVariants);
+        return Axes.cases(Trial.unmeasured(trials()), criteria).stream().anyMatch(Case::hasVariants);
     }
 
     /** Builds the variants, and returns the same plan for all of them. */
     public Experiment with(List<Variant> wanted, Path home, Consumer<String> console)
             throws IOException, InterruptedException, Revision.BuildException {
-        List<BenchmarkCase> baselines = cases().stream()
+        List<Trial> baselines = trials().stream()
                 .filter(one -> isNamed(one, jmh()) || wanted.size() == 1)
                 .filter(one -> !one.resultKey().isProduct()).toList();
         boolean hasRevisions = wanted.stream().anyMatch(variant -> !variant.revision().isEmpty());
-        if (hasRevisions && !baselines.stream().allMatch(BenchmarkCase::isWholeNode)) {
+        if (hasRevisions && !baselines.stream().allMatch(Trial::isWholeNode)) {
             console.accept("bench: --rev replaces only the node's classes in this benchmark; the code of its baselines"
                     + " is today's on all sides");
         }
@@ -100,17 +101,17 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     }
 
     /** Expands the benchmarks' patterns and parameters. */
-    List<BenchmarkCase> cases() throws ExperimentException {
-        Set<BenchmarkCase> cases = new LinkedHashSet<>();
+    List<Trial> trials() throws ExperimentException {
+        Set<Trial> trials = new LinkedHashSet<>();
         for (Options selection : selections) {
-            BenchmarkCase.of(selection, variants).stream().filter(one -> isAskedFor(one, selection))
-                    .forEach(cases::add);
+            Trial.of(selection, variants).stream().filter(one -> isAskedFor(one, selection))
+                    .forEach(trials::add);
         }
-        if (cases.isEmpty()) {
+        if (trials.isEmpty()) {
             throw new ExperimentException("no benchmark is called " + String.join(" or ", jmh().getIncludes())
                     + "; bench list shows all");
         }
-        return List.copyOf(cases);
+        return List.copyOf(trials);
     }
 
     /** JMH's {@code -f} fixes the number of rounds. With {@code -f 0} there is one, in this JVM. */
@@ -128,14 +129,14 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     }
 
     /** An experiment with variants of the node runs baselines only if the user names them. */
-    private boolean isAskedFor(BenchmarkCase one, Options selection) {
+    private boolean isAskedFor(Trial one, Options selection) {
         boolean comparesOptions = one.isWholeNode()
                 && selection.getParameter(ResultKey.OPTIONS).orElse(List.of()).size() > 1;
         boolean comparesVariants = variants.size() > 1 || comparesOptions;
         return !comparesVariants || one.resultKey().isProduct() || isNamed(one, selection);
     }
 
-    private boolean isNamed(BenchmarkCase one, Options selection) {
+    private boolean isNamed(Trial one, Options selection) {
         String param = one.resultKey().description().baselines().param();
         return selection.getParameter(param).hasValue() || param.equals(criteria.coordinate());
     }

@@ -36,15 +36,15 @@ final class ForkOptions extends OptionsBuilder {
 
     /**
      * @param run     the options of the whole run
-     * @param turns   the cases that take turns in the fork
+     * @param turns   the trials that take turns in the fork
      * @param stretch multiplies the number of measured iterations
      */
-    static ChainedOptionsBuilder of(Options run, List<BenchmarkCase> turns, List<ProfilerConfig> profilers,
+    static ChainedOptionsBuilder of(Options run, List<Trial> turns, List<ProfilerConfig> profilers,
             int stretch) {
-        BenchmarkCase first = turns.get(0);
+        Trial first = turns.get(0);
         ChainedOptionsBuilder fork = new ForkOptions(first.benchmark(), profilers).parent(run).mode(first.mode())
                 .forks(Math.min(1, run.getForkCount().orElse(1)))
-                .shouldFailOnError(true); // a case without a result would get its turn forever
+                .shouldFailOnError(true); // a trial without a result would get its turn forever
         first.params().forEach(fork::param);
         if (turns.size() * stretch > 1) {
             BenchmarkListEntry declared = first.declaration();
@@ -56,7 +56,7 @@ final class ForkOptions extends OptionsBuilder {
             fork.warmupIterations(turns.size() * warmUps).measurementIterations(turns.size() * stretch * iterations);
         }
         if (first.isWholeNode()) {
-            String nodes = NodeSettings.option(turns.stream().map(BenchmarkCase::node).toList());
+            String nodes = NodeSettings.option(turns.stream().map(Trial::node).toList());
             return withJvmOptions(fork, run, first, List.of(), List.of(nodes));
         }
         return withJvmOptions(fork, run, first, first.variant().applyTo(fork), List.of());
@@ -66,7 +66,7 @@ final class ForkOptions extends OptionsBuilder {
      * As in JMH, each of the command line's three lists replaces the annotation's list of the same name. A variant's
      * options replace those that they conflict with. Our defaults yield to all others.
      */
-    private static ChainedOptionsBuilder withJvmOptions(ChainedOptionsBuilder fork, Options run, BenchmarkCase first,
+    private static ChainedOptionsBuilder withJvmOptions(ChainedOptionsBuilder fork, Options run, Trial first,
             List<String> variant, List<String> properties) {
         BenchmarkListEntry declared = first.declaration();
         Collection<String> before = run.getJvmArgsPrepend().orElse(declared.getJvmArgsPrepend().orElse(List.of()));

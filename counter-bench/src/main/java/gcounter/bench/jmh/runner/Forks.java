@@ -50,8 +50,8 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
     }
 
     @Override
-    public void measure(List<BenchmarkCase> cases, int round) throws IOException, InterruptedException {
-        for (List<BenchmarkCase> turns : split(cases)) {
+    public void measure(List<Trial> trials, int round) throws IOException, InterruptedException {
+        for (List<Trial> turns : split(trials)) {
             String name = turns.get(0).fileName() + "-round-" + (round + 1);
             ChainedOptionsBuilder options = ForkOptions.of(jmh, turns, profilers().of(name), 1);
             RunResult fork = run(turns.get(0), round == 0 ? options : options.warmupForks(0));
@@ -62,7 +62,7 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
     }
 
     /** Returns a round's figures as the report has them. */
-    private String progress(BenchmarkCase one, int round) {
+    private String progress(Trial one, int round) {
         Score score = scores().stream().filter(one::isOf).findFirst().orElseThrow();
         List<String> figures = new ArrayList<>();
         for (String name : score.described()) {
@@ -74,11 +74,11 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
     }
 
     /** Benchmarks of whole nodes profile the node, and the others the fork. A resumed run keeps its graphs. */
-    void profile(List<BenchmarkCase> cases, Profile profile) throws IOException, InterruptedException {
+    void profile(List<Trial> trials, Profile profile) throws IOException, InterruptedException {
         Path parent = Files.createDirectories(directory.resolve(RunDirectory.FLAME_GRAPHS));
-        Map<BenchmarkCase, Path> graphs = new HashMap<>();
-        cases.forEach(one -> graphs.put(one, parent.resolve(profile.file(one.fileName()))));
-        for (List<BenchmarkCase> turns : split(cases)) {
+        Map<Trial, Path> graphs = new HashMap<>();
+        trials.forEach(one -> graphs.put(one, parent.resolve(profile.file(one.fileName()))));
+        for (List<Trial> turns : split(trials)) {
             if (!turns.stream().map(graphs::get).allMatch(Files::exists)) {
                 turns.forEach(one -> err.println("profiling  " + one));
                 draw(turns, profile, graphs);
@@ -86,15 +86,15 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
         }
     }
 
-    private void draw(List<BenchmarkCase> turns, Profile profile, Map<BenchmarkCase, Path> graphs)
+    private void draw(List<Trial> turns, Profile profile, Map<Trial, Path> graphs)
             throws IOException, InterruptedException {
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
             Profiler profiler = Profiler.unpack(profile, scratch.path());
-            Function<BenchmarkCase, Path> drawn = one -> scratch.path().resolve(graphs.get(one).getFileName());
-            List<BenchmarkCase> profiled = turns.stream()
+            Function<Trial, Path> drawn = one -> scratch.path().resolve(graphs.get(one).getFileName());
+            List<Trial> profiled = turns.stream()
                     .map(one -> one.with(profiler.option(one.fileName(), drawn.apply(one)))).toList();
             run(profiled.get(0), ForkOptions.of(jmh, profiled, List.of(), PROFILE_STRETCH).forks(1).warmupForks(0));
-            for (BenchmarkCase one : turns) {
+            for (Trial one : turns) {
                 if (Files.exists(drawn.apply(one))) {
                     Files.move(drawn.apply(one), graphs.get(one), StandardCopyOption.REPLACE_EXISTING);
                 }
@@ -104,13 +104,13 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
         }
     }
 
-    /** Puts all cases into one fork if they can take turns, and otherwise each into its own. */
-    private List<List<BenchmarkCase>> split(List<BenchmarkCase> cases) {
-        boolean share = jmh.getForkCount().orElse(1) > 0 && BenchmarkCase.canShareAFork(cases);
-        return share ? List.of(cases) : cases.stream().map(List::of).toList();
+    /** Puts all trials into one fork if they can take turns, and otherwise each into its own. */
+    private List<List<Trial>> split(List<Trial> trials) {
+        boolean share = jmh.getForkCount().orElse(1) > 0 && Trial.canShareAFork(trials);
+        return share ? List.of(trials) : trials.stream().map(List::of).toList();
     }
 
-    private RunResult run(BenchmarkCase first, ChainedOptionsBuilder options) throws IOException, InterruptedException {
+    private RunResult run(Trial first, ChainedOptionsBuilder options) throws IOException, InterruptedException {
         if (interruption.isRequested()) {
             throw new InterruptedException();
         }

@@ -64,9 +64,9 @@ record JmhProfilers(List<ProfilerConfig> asked, Path directory) {
     }
 
     /** Tells the user where the output is. */
-    void announce(List<BenchmarkCase> cases, PrintStream err) {
+    void announce(List<Trial> trials, PrintStream err) {
         if (!asked.isEmpty()) {
-            err.println("The output of -prof is in " + directory + (cases.stream().noneMatch(BenchmarkCase::isWholeNode)
+            err.println("The output of -prof is in " + directory + (trials.stream().noneMatch(Trial::isWholeNode)
                     ? "" : ". It shows the driver; --profile cpu shows the nodes."));
         }
     }

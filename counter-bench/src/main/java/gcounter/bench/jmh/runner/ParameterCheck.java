@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class ParameterCheck {
     private ParameterCheck() {}
 
-    static void check(BenchmarkCase one) throws ExperimentException {
+    static void check(Trial one) throws ExperimentException {
         for (Field field : owner(one.declaration().getUserClassQName()).getFields()) {
             String value = one.params().get(field.getName());
             if (value != null) {

@@ -30,8 +30,8 @@ import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
 
 /**
- * The journal of a run: JMH's JSON with a line for each case. The file is complete after each fork, so a run may end at
- * any time. Main thread.
+ * The journal of a run: JMH's JSON with a line for each trial. The file is complete after each fork, so a run may end
+ * at any time. Main thread.
  */
 final class ResultsFile {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -39,7 +39,7 @@ final class ResultsFile {
 
     private final Path file;
     private final Preparation preparation;
-    private final List<BenchmarkCase> order;
+    private final List<Trial> order;
     private final List<Case<Score>> groups;
     private final Map<ResultKey, JsonNode> entries = new LinkedHashMap<>();
     /** Sets this run's rounds apart from those of other runs, in case their files are joined. */
@@ -53,15 +53,15 @@ final class ResultsFile {
     }
 
     /**
-     * @param order    the order of the cases in the file, which decides their references
-     * @param criteria decides which cases share their rounds
+     * @param order    the order of the trials in the file, which decides their references
+     * @param criteria decides which trials share their rounds
      * @param keep     whether to keep the results that are in the file
      */
-    ResultsFile(Path file, List<BenchmarkCase> order, Criteria criteria, boolean keep, Preparation preparation)
+    ResultsFile(Path file, List<Trial> order, Criteria criteria, boolean keep, Preparation preparation)
             throws IOException {
         this.file = file;
         this.order = order;
-        this.groups = Axes.cases(BenchmarkCase.unmeasured(order), criteria);
+        this.groups = Axes.cases(Trial.unmeasured(order), criteria);
         this.preparation = preparation;
         if (keep && Files.exists(file)) {
             scores = Results.read(file).scores();
@@ -74,8 +74,8 @@ final class ResultsFile {
     }
 
     /** Adds the results of a fork, and writes the file. */
-    void add(Map<BenchmarkCase, RunResult> fork) throws IOException {
-        for (Map.Entry<BenchmarkCase, RunResult> result : fork.entrySet()) {
+    void add(Map<Trial, RunResult> fork) throws IOException {
+        for (Map.Entry<Trial, RunResult> result : fork.entrySet()) {
             append(entry(result.getKey(), result.getValue()));
         }
         if (scores.isEmpty()) {
@@ -96,7 +96,7 @@ final class ResultsFile {
         return Iterables.indexOf(order, one -> one.hasKey(key));
     }
 
-    /** Appends later forks to the earlier ones, because other tools expect one entry for each case. */
+    /** Appends later forks to the earlier ones, because other tools expect one entry for each trial. */
     static JsonNode join(JsonNode earlier, JsonNode later) throws IOException {
         int forks = earlier.path("forks").asInt();
         ObjectNode joined = earlier.<ObjectNode>deepCopy().put("forks", forks + later.path("forks").asInt());
@@ -117,8 +117,8 @@ final class ResultsFile {
         later.path(data).forEach(fork -> forks.add(fork.<JsonNode>deepCopy()));
     }
 
-    /** Returns JMH's JSON without the paths of this machine, and with the name of the rounds that the case ran in. */
-    private JsonNode entry(BenchmarkCase one, RunResult result) throws IOException {
+    /** Returns JMH's JSON without the paths of this machine, and with the name of the rounds that the trial ran in. */
+    private JsonNode entry(Trial one, RunResult result) throws IOException {
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(json, false, StandardCharsets.UTF_8)) {
             ResultFormatFactory.getInstance(ResultFormatType.JSON, out).writeOut(List.of(result));

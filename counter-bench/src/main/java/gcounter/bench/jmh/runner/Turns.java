@@ -12,23 +12,23 @@ import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.WorkloadParams;
 
 /**
- * Divides the result of a fork among the cases that took turns in it, one iteration each. JMH assumes that
- * all iterations were the first case's. Stateless.
+ * Divides the result of a fork among the trials that took turns in it, one iteration each. JMH assumes that
+ * all iterations were the first trial's. Stateless.
  */
 final class Turns {
     private Turns() {}
 
-    /** The result of each case, in their order. */
-    static Map<BenchmarkCase, RunResult> divide(RunResult fork, List<BenchmarkCase> cases) {
-        if (cases.size() == 1) {
-            return Map.of(cases.get(0), fork); // keeps the results of profilers that cover the whole fork
+    /** The result of each trial, in their order. */
+    static Map<Trial, RunResult> divide(RunResult fork, List<Trial> trials) {
+        if (trials.size() == 1) {
+            return Map.of(trials.get(0), fork); // keeps the results of profilers that cover the whole fork
         }
-        Map<BenchmarkCase, RunResult> results = new LinkedHashMap<>();
-        for (BenchmarkCase one : cases) {
+        Map<Trial, RunResult> results = new LinkedHashMap<>();
+        for (Trial one : trials) {
             BenchmarkParams params = params(fork.getParams(), one.params());
             int turn = results.size();
             results.put(one, new RunResult(params, fork.getBenchmarkResults().stream()
-                    .map(all -> new BenchmarkResult(params, part(all.getIterationResults(), turn, cases.size())))
+                    .map(all -> new BenchmarkResult(params, part(all.getIterationResults(), turn, trials.size())))
                     .toList()));
         }
         return results;

@@ -28,17 +28,17 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.annotations.Mode;
 
-/** Runs rounds on cases whose speed is simulated. A fork takes ten seconds. */
+/** Runs rounds on trials whose speed is simulated. A fork takes ten seconds. */
 class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     private final Random random = new Random(5);
-    private final Map<BenchmarkCase, List<Double>> forks = new HashMap<>();
-    private final List<BenchmarkCase> order = new ArrayList<>();
+    private final Map<Trial, List<Double>> forks = new HashMap<>();
+    private final List<Trial> order = new ArrayList<>();
     private final List<String> console = new ArrayList<>();
-    private Map<BenchmarkCase, Double> noise;
+    private Map<Trial, Double> noise;
     private List<Score> stored;
 
-    private static BenchmarkCase node(String name, String window) {
-        return new BenchmarkCase("gcounter.bench.wholenode.NodeBenchmark.request", Mode.Throughput,
+    private static Trial node(String name, String window) {
+        return new Trial("gcounter.bench.wholenode.NodeBenchmark.request", Mode.Throughput,
                 Map.of("node", name, "mix", "adds", "window", window), BuiltVariant.NONE);
     }
 
@@ -56,18 +56,18 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     }
 
     @Override
-    public void measure(List<BenchmarkCase> cases, int round) {
-        order.addAll(cases);
-        cases.forEach(one -> forks.computeIfAbsent(one, unseen -> new ArrayList<>())
+    public void measure(List<Trial> trials, int round) {
+        order.addAll(trials);
+        trials.forEach(one -> forks.computeIfAbsent(one, unseen -> new ArrayList<>())
                 .add(1e6 * Math.exp(noise.get(one) * random.nextGaussian())));
     }
 
-    /** @param shares the noise of each case, as a share of its speed */
-    private List<BenchmarkGroup> run(int count, Map<BenchmarkCase, Double> shares) throws Exception {
+    /** @param shares the noise of each trial, as a share of its speed */
+    private List<BenchmarkGroup> run(int count, Map<Trial, Double> shares) throws Exception {
         return run(count, StoppingRule.within(Duration.ofHours(1)), shares);
     }
 
-    private List<BenchmarkGroup> run(int count, StoppingRule rule, Map<BenchmarkCase, Double> shares) throws Exception {
+    private List<BenchmarkGroup> run(int count, StoppingRule rule, Map<Trial, Double> shares) throws Exception {
         noise = shares;
         List<BenchmarkGroup> groups = BenchmarkGroup.of(shares.keySet().stream().sorted(Comparator.comparing(
                 one -> one.variant().name() + new TreeMap<>(one.params()))).toList(), this, Criteria.USUAL);
@@ -76,9 +76,9 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         return groups;
     }
 
-    private static BenchmarkCase variant(String name) {
-        BenchmarkCase counter = node("counter", "64");
-        return new BenchmarkCase(counter.benchmark(), counter.mode(), counter.params(),
+    private static Trial variant(String name) {
+        Trial counter = node("counter", "64");
+        return new Trial(counter.benchmark(), counter.mode(), counter.params(),
                 new BuiltVariant(name, null, new NodeJvm(null, "")));
     }
 
@@ -109,9 +109,9 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     }
 
     @Test
-    void runsCasesInTurn() throws Exception {
-        BenchmarkCase counter = node("counter", "64");
-        BenchmarkCase mutex = node("mutex", "64");
+    void runsTrialsInTurn() throws Exception {
+        Trial counter = node("counter", "64");
+        Trial mutex = node("mutex", "64");
         run(4, Map.of(counter, 0.1, mutex, 0.1));
         assertThat(order).hasSize(8);
         for (int round = 0; round < 4; round++) {
@@ -121,9 +121,9 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
 
     @Test
     void leavesOutWhatIsDecided() throws Exception {
-        BenchmarkCase counter = node("counter", "4096");
-        BenchmarkCase quiet = node("mutex", "4096");
-        BenchmarkCase noisy = node("floor", "4096");
+        Trial counter = node("counter", "4096");
+        Trial quiet = node("mutex", "4096");
+        Trial noisy = node("floor", "4096");
         run(0, Map.of(counter, 0.005, quiet, 0.005, noisy, 0.05));
         assertThat(forks.get(quiet)).hasSize(6);
         assertThat(forks.get(noisy)).hasSizeGreaterThan(6).hasSameSizeAs(forks.get(counter));
@@ -131,8 +131,8 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
 
     @Test
     void goesOnUntilEachFigureIsKnown() throws Exception {
-        BenchmarkCase counter = node("counter", "4096");
-        BenchmarkCase noisy = node("mutex", "4096");
+        Trial counter = node("counter", "4096");
+        Trial noisy = node("mutex", "4096");
         run(0, StoppingRule.forMany(Duration.ofHours(1)), Map.of(counter, 0.001, noisy, 0.3));
         assertThat(forks.get(noisy)).hasSizeGreaterThan(8);
         double[] last = forks.get(noisy).stream().mapToDouble(fork -> fork).toArray();
@@ -140,10 +140,10 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     }
 
     @Test
-    void sparesCasesThatNoHeadlineIsAboutWhenTimeIsShort() throws Exception {
-        BenchmarkCase counter = node("counter", "4096");
-        BenchmarkCase mutex = node("mutex", "4096");
-        BenchmarkCase floor = node("floor", "4096");
+    void sparesTrialsThatNoHeadlineIsAboutWhenTimeIsShort() throws Exception {
+        Trial counter = node("counter", "4096");
+        Trial mutex = node("mutex", "4096");
+        Trial floor = node("floor", "4096");
         run(0, StoppingRule.forMany(Duration.ofHours(1)), Map.of(counter, 0.05, mutex, 0.05, floor, 0.3));
         assertThat(forks.get(floor)).hasSize(3);
         assertThat(forks.get(mutex)).hasSizeGreaterThan(6).hasSameSizeAs(forks.get(counter));
@@ -151,16 +151,16 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
 
     @Test
     void keepsAllBaselinesWhereSeveralHeadlinesHaveABestOfTheirOwn() throws Exception {
-        BenchmarkCase counter = cold("counter");
-        BenchmarkCase dear = cold("cas_per_add");
+        Trial counter = cold("counter");
+        Trial dear = cold("cas_per_add");
         run(0, StoppingRule.forMany(Duration.ofHours(1)), Map.of(counter, 0.05, cold("mutex"), 0.05, dear, 0.5));
         assertThat(forks.get(dear)).hasSizeGreaterThan(6);
     }
 
     @Test
-    void goesOnUntilEveryHeadlineAboutTheCasesIsDecided() {
-        BenchmarkCase counter = cold("counter");
-        BenchmarkCase mutex = cold("mutex");
+    void goesOnUntilEveryHeadlineAboutTheTrialsIsDecided() {
+        Trial counter = cold("counter");
+        Trial mutex = cold("mutex");
         BenchmarkGroup group = BenchmarkGroup.of(List.of(counter, mutex), this, Criteria.USUAL).get(0);
         StoppingRule rule = StoppingRule.forMany(Duration.ofHours(1));
         Score steady = cold(counter, 100, 101, 102, 100, 101, 102);
@@ -171,21 +171,21 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     }
 
     /** Six forks with the same CPU time, and with these latencies. */
-    private static Score cold(BenchmarkCase one, double... latencies) {
+    private static Score cold(Trial one, double... latencies) {
         return new Score(one.resultKey(), Conditions.NONE, Map.of(
                 AuxCounter.CPU, new Figure("us/op", new ForkValues(80, 81, 82, 80, 81, 82)),
                 Description.P50, new Figure("us", new ForkValues(latencies))));
     }
 
-    private static BenchmarkCase cold(String name) {
-        return new BenchmarkCase("gcounter.bench.wholenode.ColdBenchmark.requests", Mode.SingleShotTime,
+    private static Trial cold(String name) {
+        return new Trial("gcounter.bench.wholenode.ColdBenchmark.requests", Mode.SingleShotTime,
                 Map.of("node", name, "requests", "3000"), BuiltVariant.NONE);
     }
 
     @Test
     void goesOnWithTheHeadlinesFirst() throws Exception {
-        BenchmarkCase headline = node("counter", "4096");
-        BenchmarkCase other = node("counter", "128");
+        Trial headline = node("counter", "4096");
+        Trial other = node("counter", "128");
         run(0, Map.of(headline, 0.03, node("mutex", "4096"), 0.03, other, 0.03, node("mutex", "128"), 0.03));
         int decided = order.lastIndexOf(headline);
         assertThat(order.subList(0, decided)).filteredOn(other::equals).hasSize(3);
@@ -194,8 +194,8 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
 
     @Test
     void completesTheRoundThatWasInterrupted() throws Exception {
-        BenchmarkCase counter = node("counter", "64");
-        BenchmarkCase mutex = node("mutex", "64");
+        Trial counter = node("counter", "64");
+        Trial mutex = node("mutex", "64");
         forks.put(counter, new ArrayList<>(List.of(1.0, 1.0)));
         forks.put(mutex, new ArrayList<>(List.of(1.0)));
         run(2, Map.of(counter, 0.1, mutex, 0.1));

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Holds the catalog to the list of benchmarks that JMH's annotation processor writes. */
 class SelectionsIT {
     private static List<ResultKey> keys(List<String> selections) throws Exception {
-        return new Experiment(List.of(), Experiment.parse(selections), null).cases().stream()
-                .map(BenchmarkCase::resultKey).toList();
+        return new Experiment(List.of(), Experiment.parse(selections), null).trials().stream()
+                .map(Trial::resultKey).toList();
     }
 
     @Test

@@ -35,7 +35,7 @@ class TurnsTest {
     }
 
     @Test
-    void eachCaseGetsItsIterationsAndItsParameters() {
+    void eachTrialGetsItsIterationsAndItsParameters() {
         RunResult fork = new RunResult(params, List.of(new BenchmarkResult(params,
                 Arrays.stream(new long[] {10, 1, 20, 2, 30, 3}).mapToObj(this::iteration).toList())));
         Collection<RunResult> results =
@@ -45,7 +45,7 @@ class TurnsTest {
                 .containsExactly("counter", "mutex");
     }
 
-    private static BenchmarkCase one(String node) {
-        return new BenchmarkCase("a.B.c", Mode.Throughput, Map.of("node", node), BuiltVariant.NONE);
+    private static Trial one(String node) {
+        return new Trial("a.B.c", Mode.Throughput, Map.of("node", node), BuiltVariant.NONE);
     }
 }

@@ -25,8 +25,11 @@ public final class Sentences {
     private record Clause(String variant, String reference, Quantity quantity, RatioVerdict verdict) {
         static Clause of(Finding finding) {
             Comparison comparison = finding.comparison();
+            boolean hasThreshold = comparison.standard().threshold().isPresent();
+            boolean passes = hasThreshold && finding.verdict() == RatioVerdict.NOT_SLOWER;
+            RatioVerdict verdict = comparison.verdict();
             return new Clause(comparison.variant().name(), comparison.reference().name(), comparison.quantity(),
-                    comparison.verdict());
+                    passes && verdict == RatioVerdict.UNDECIDED ? RatioVerdict.NOT_SLOWER : verdict);
         }
     }
 
@@ -68,7 +71,7 @@ public final class Sentences {
     private static String trend(Section section, List<Finding> findings) {
         List<String> clauses = new ArrayList<>();
         for (List<Finding> ofVariant : group(findings, finding -> finding.pair().variant().name()).values()) {
-            ofVariant.sort(Comparator.comparing(finding -> finding.comparison().verdict() == RatioVerdict.UNDECIDED));
+            ofVariant.sort(Comparator.comparing(finding -> Clause.of(finding).verdict == RatioVerdict.UNDECIDED));
             group(ofVariant, Clause::of).forEach((clause, alike) -> clauses.add(words(clause, alike)
                     + where(section, alike.stream().map(one -> section.step(one.pair().inCase())).toList())));
         }
@@ -79,6 +82,9 @@ public final class Sentences {
         String noun = clause.quantity.name();
         if (clause.verdict == RatioVerdict.EQUAL) {
             return clause.variant + " has the same " + noun + " as " + clause.reference;
+        }
+        if (clause.verdict == RatioVerdict.NOT_SLOWER) {
+            return clause.variant + " is within the threshold";
         }
         if (clause.verdict == RatioVerdict.UNDECIDED) {
             return "can't tell for the " + noun + " of " + clause.variant;

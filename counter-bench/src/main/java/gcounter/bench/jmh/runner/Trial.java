@@ -15,36 +15,36 @@ import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.options.Options;
 
-/** One benchmark with one set of parameters, and one variant of the node. Immutable. */
-record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, BuiltVariant variant) {
-    /** Returns the cases that JMH's options select, in JMH's order, each with every variant. */
-    static List<BenchmarkCase> of(Options jmh, List<BuiltVariant> variants) throws ExperimentException {
-        List<BenchmarkCase> cases = new ArrayList<>();
+/** One benchmark with one set of parameters and one variant of the node. Its forks yield a score. Immutable. */
+record Trial(String benchmark, Mode mode, Map<String, String> params, BuiltVariant variant) {
+    /** Returns the trials that JMH's options select, in JMH's order, each with every variant. */
+    static List<Trial> of(Options jmh, List<BuiltVariant> variants) throws ExperimentException {
+        List<Trial> trials = new ArrayList<>();
         for (BenchmarkListEntry entry : Declarations.matching(jmh.getIncludes(), jmh.getExcludes())) {
             for (Mode mode : modes(jmh.getBenchModes().isEmpty() ? List.of(entry.getMode()) : jmh.getBenchModes())) {
                 for (Map<String, String> params : combinations(entry, jmh)) {
                     for (BuiltVariant variant : variants) {
-                        cases.add(new BenchmarkCase(entry.getUsername(), mode, params, variant).withTrueOptions());
+                        trials.add(new Trial(entry.getUsername(), mode, params, variant).withTrueOptions());
                     }
                 }
             }
         }
-        return cases;
+        return trials;
     }
 
-    /** Returns scores without figures, so that cases can be grouped as their results will be. */
-    static List<Score> unmeasured(List<BenchmarkCase> cases) {
-        return cases.stream().map(BenchmarkCase::resultKey).map(Score::unmeasured).toList();
+    /** Returns scores without figures, so that trials can be grouped as their results will be. */
+    static List<Score> unmeasured(List<Trial> trials) {
+        return trials.stream().map(Trial::resultKey).map(Score::unmeasured).toList();
     }
 
     /** Only our node gets options, so a baseline must not be labelled with them. */
-    private BenchmarkCase withTrueOptions() {
+    private Trial withTrueOptions() {
         if (!resultKey().isBaselineNode()) {
             return this;
         }
         Map<String, String> own = new LinkedHashMap<>(params);
         own.replace(ResultKey.OPTIONS, "");
-        return new BenchmarkCase(benchmark, mode, own, variant);
+        return new Trial(benchmark, mode, own, variant);
     }
 
     private static Collection<Mode> modes(Collection<Mode> modes) {
@@ -75,14 +75,14 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
         return Catalog.describe(benchmark).isWholeNode();
     }
 
-    /** Whether cases can share a fork. The fork's own parameters must then be the same for all. */
-    static boolean canShareAFork(List<BenchmarkCase> cases) {
-        long setups = cases.stream().map(one -> one.resultKey().without(one.variantParam()))
+    /** Whether trials can share a fork. The fork's own parameters must then be the same for all. */
+    static boolean canShareAFork(List<Trial> trials) {
+        long setups = trials.stream().map(one -> one.resultKey().without(one.variantParam()))
                 .map(key -> key.without(ResultKey.NODE).without(ResultKey.OPTIONS)).distinct().count();
-        return setups == 1 && cases.stream().allMatch(BenchmarkCase::canTakeTurns);
+        return setups == 1 && trials.stream().allMatch(Trial::canTakeTurns);
     }
 
-    /** Whether it can take turns with other cases, which requires a node that uses no CPU while idle. */
+    /** Whether it can take turns with other trials, which requires a node that uses no CPU while idle. */
     boolean canTakeTurns() {
         return isWholeNode() && params.containsKey(ResultKey.NODE)
                 && !params.getOrDefault(ResultKey.OPTIONS, "").contains("--idle");
@@ -97,7 +97,7 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
         return Declarations.of(benchmark).orElseThrow();
     }
 
-    /** Identifies this case in the file of results. */
+    /** Identifies this trial in the file of results. */
     ResultKey resultKey() {
         return resultKey(Declarations.of(benchmark).map(entry -> entry.getThreads().orElse(1)).orElse(1));
     }
@@ -114,15 +114,15 @@ record BenchmarkCase(String benchmark, Mode mode, Map<String, String> params, Bu
     }
 
     /** Returns a copy with one more JVM option. */
-    BenchmarkCase with(String option) {
-        return new BenchmarkCase(benchmark, mode, params, variant.with(option));
+    Trial with(String option) {
+        return new Trial(benchmark, mode, params, variant.with(option));
     }
 
     String fileName() {
         return resultKey().fileName();
     }
 
-    /** Whether a score belongs to this case. JMH's {@code -t} may have changed the threads of the whole run. */
+    /** Whether a score belongs to this trial. JMH's {@code -t} may have changed the threads of the whole run. */
     boolean isOf(Score score) {
         return hasKey(score.key());
     }

@@ -22,17 +22,17 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
-class BenchmarkCaseTest {
+class TrialTest {
     private static final String ADD_PATH = "gcounter.bench.addpath.AddPathBenchmark.handlers1";
 
-    private static Options fork(Options run, BenchmarkCase... turns) {
+    private static Options fork(Options run, Trial... turns) {
         return ForkOptions.of(run, List.of(turns), List.of(), 1).build();
     }
 
     @ParameterizedTest
     @CsvSource({"-Da=b, -XX:+UseG1GC", "-XX:+UseG1GC, ''", "-XX:+UseParallelGC, -XX:+UseG1GC"})
     void theLastChoiceOfACollectorReplacesTheOthers(String appended, String variant) {
-        Options fork = fork(new OptionsBuilder().jvmArgsAppend(appended).build(), new BenchmarkCase(ADD_PATH,
+        Options fork = fork(new OptionsBuilder().jvmArgsAppend(appended).build(), new Trial(ADD_PATH,
                 Mode.Throughput, Map.of(), new BuiltVariant("g1", null, new NodeJvm(null, variant))));
         assertThat(Stream.concat(fork.getJvmArgs().get().stream(), fork.getJvmArgsAppend().get().stream()))
                 .contains("-Xmx256m").filteredOn(option -> option.endsWith("GC")).containsExactly("-XX:+UseG1GC");
@@ -45,7 +45,7 @@ class BenchmarkCaseTest {
     void aVariantKeepsTheUsersOptionsOfTheSameName(String own, String variant) {
         String[] words = own.split(" ");
         Options run = new OptionsBuilder().jvmArgsPrepend(words).jvmArgs(words).jvmArgsAppend(words).build();
-        Options fork = fork(run, new BenchmarkCase(ADD_PATH, Mode.Throughput, Map.of(),
+        Options fork = fork(run, new Trial(ADD_PATH, Mode.Throughput, Map.of(),
                 new BuiltVariant("x", null, new NodeJvm(null, variant))));
 
         assertThat(fork.getJvmArgsPrepend().get()).containsExactly(words);
@@ -55,7 +55,7 @@ class BenchmarkCaseTest {
 
     @Test
     void itsOptionsReachTheForkAndNameItAlone() throws Exception {
-        BenchmarkCase one = new BenchmarkCase(ADD_PATH, Mode.Throughput, Map.of("path", "lock"), BuiltVariant.NONE);
+        Trial one = new Trial(ADD_PATH, Mode.Throughput, Map.of("path", "lock"), BuiltVariant.NONE);
         Options options = fork(new CommandLineOptions("AddPath", "-p", "path=lock,node", "-f", "7"), one);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new ObjectOutputStream(bytes).writeObject(options);
@@ -78,7 +78,7 @@ class BenchmarkCaseTest {
     }
 
     private static Options fork(String benchmark) {
-        BenchmarkCase one = new BenchmarkCase(benchmark, Mode.Throughput, Map.of(), new BuiltVariant("old",
+        Trial one = new Trial(benchmark, Mode.Throughput, Map.of(), new BuiltVariant("old",
                 Path.of("/old/maelstrom/counter"), new NodeJvm(Path.of("/jdk"), "-Xint -Xmx9m")));
         return fork(new OptionsBuilder().jvmArgsAppend("-Da=b").build(), one);
     }
@@ -87,13 +87,13 @@ class BenchmarkCaseTest {
     void wholeNodesTakeTurnsUnlessOneMayBeBusyWithoutRequests() {
         assertThat(node(Map.of("node", "counter")).canTakeTurns()).isTrue();
         assertThat(node(Map.of("node", "counter", "options", "--idle spin")).canTakeTurns()).isFalse();
-        assertThat(new BenchmarkCase("a.B.c", Mode.Throughput, Map.of("node", "x"), BuiltVariant.NONE).canTakeTurns())
+        assertThat(new Trial("a.B.c", Mode.Throughput, Map.of("node", "x"), BuiltVariant.NONE).canTakeTurns())
                 .isFalse();
     }
 
     @Test
-    void aForkHasIterationsForEachOfItsCases() throws Exception {
-        List<BenchmarkCase> both = List.of(node(Map.of("node", "counter")), node(Map.of("node", "mutex")));
+    void aForkHasIterationsForEachOfItsTrials() throws Exception {
+        List<Trial> both = List.of(node(Map.of("node", "counter")), node(Map.of("node", "mutex")));
         Options options = fork(new CommandLineOptions("-wi", "3"), both.get(0), both.get(1));
         assertThat(options.getWarmupIterations().get()).isEqualTo(6);
         int annotated = NodeBenchmark.class.getAnnotation(Measurement.class).iterations();
@@ -101,8 +101,8 @@ class BenchmarkCaseTest {
         assertThat(options.getJvmArgsAppend().get()).singleElement().asString().contains("counter", "mutex");
     }
 
-    private static BenchmarkCase node(Map<String, String> params) {
-        return new BenchmarkCase("gcounter.bench.wholenode.NodeBenchmark.request", Mode.Throughput, params,
+    private static Trial node(Map<String, String> params) {
+        return new Trial("gcounter.bench.wholenode.NodeBenchmark.request", Mode.Throughput, params,
                 BuiltVariant.NONE);
     }
 
@@ -110,7 +110,7 @@ class BenchmarkCaseTest {
     @ParameterizedTest
     @CsvSource({"64, true", "8, false"})
     void knowsTheHeadlineOfTheAddPathBeforeItIsMeasured(String burst, boolean isHeadline) {
-        BenchmarkCase one = new BenchmarkCase("gcounter.bench.addpath.AddPathBenchmark.handlers4", Mode.Throughput,
+        Trial one = new Trial("gcounter.bench.addpath.AddPathBenchmark.handlers4", Mode.Throughput,
                 Map.of("path", "node", "burst", burst), BuiltVariant.NONE);
         assertThat(BenchmarkGroup.of(List.of(one), null, Criteria.USUAL).get(0).isHeadline())
                 .isEqualTo(isHeadline);
@@ -121,9 +121,9 @@ class BenchmarkCaseTest {
         BuiltVariant x = new BuiltVariant("x", null, new NodeJvm(null, ""));
         Map<String, String> params = Map.of("variant", "dear");
 
-        assertThat(new BenchmarkCase("a.B.c", Mode.Throughput, params, BuiltVariant.NONE))
+        assertThat(new Trial("a.B.c", Mode.Throughput, params, BuiltVariant.NONE))
                 .hasToString("B.c variant=dear");
-        assertThat(new BenchmarkCase("a.B.c", Mode.Throughput, params, x))
+        assertThat(new Trial("a.B.c", Mode.Throughput, params, x))
                 .hasToString("B.c variant=dear bench.variant=x");
     }
 
@@ -136,7 +136,7 @@ class BenchmarkCaseTest {
 
     @Test
     void namesThatDifferOnlyInPunctuationGetFilesOfTheirOwn() {
-        assertThat(Stream.of("HEAD", "HEAD^", "HEAD^^").map(name -> new BenchmarkCase(ADD_PATH, Mode.Throughput,
+        assertThat(Stream.of("HEAD", "HEAD^", "HEAD^^").map(name -> new Trial(ADD_PATH, Mode.Throughput,
                 Map.of(), new BuiltVariant(name, null, new NodeJvm(null, ""))).fileName())).doesNotHaveDuplicates();
     }
 }
