@@ -94,7 +94,7 @@ final class KeyedGroups implements KeyedSlot.Listener {
 
     private void join(PendingKey key, Map<String, Long> deltas) {
         long delta = key.oldest().delta();
-        key.sent = key.attempts.getFirst();
+        key.sendOldest();
         key.storedKeys().forEach(stored -> deltas.put(stored, delta));
         groupSum += delta;
         group.add(key);

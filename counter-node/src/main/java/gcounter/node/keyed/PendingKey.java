@@ -26,6 +26,8 @@ final class PendingKey {
     Entry<Event.KeyedAdd> sent;
     /** Null if no attempt has had one. */
     private String alias;
+    /** The number of attempts with the delta of {@link #sent}. Counting them at each expiry would be quadratic. */
+    private int awaiting;
 
     PendingKey(String key) {
         this.key = key;
@@ -33,9 +35,30 @@ final class PendingKey {
 
     void add(Entry<Event.KeyedAdd> attempt) {
         attempts.addLast(attempt);
+        if (isLikeTheSent(attempt)) {
+            awaiting++;
+        }
         if (alias == null) {
             alias = attempt.request().alias();
         }
+    }
+
+    Entry<Event.KeyedAdd> removeOldest() {
+        Entry<Event.KeyedAdd> attempt = attempts.removeFirst();
+        if (isLikeTheSent(attempt)) {
+            awaiting--;
+        }
+        return attempt;
+    }
+
+    /** Makes the oldest add the one that a commit counts. */
+    void sendOldest() {
+        sent = attempts.getFirst();
+        awaiting = (int) attempts.stream().filter(this::isLikeTheSent).count();
+    }
+
+    private boolean isLikeTheSent(Entry<Event.KeyedAdd> attempt) {
+        return sent != null && attempt.request().delta() == sent.request().delta();
     }
 
     Event.KeyedAdd oldest() {
@@ -58,6 +81,6 @@ final class PendingKey {
 
     /** Whether a client still waits for the add that was sent. */
     boolean isAwaited() {
-        return attempts.stream().anyMatch(attempt -> attempt.request().delta() == sent.request().delta());
+        return awaiting > 0;
     }
 }

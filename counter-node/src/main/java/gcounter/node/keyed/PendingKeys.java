@@ -88,7 +88,7 @@ final class PendingKeys {
         if (key == null || key.attempts.peekFirst() != attempt) {
             return; // a repeat that waited for a read of the slots
         }
-        key.attempts.removeFirst();
+        key.removeOldest();
         if (key.sent == null) {
             removeIfUnused(key);
         } else if (!key.isAwaited()) {
@@ -175,7 +175,7 @@ final class PendingKeys {
 
     /** Rejects the oldest add of a key, because the counter has no room for it. */
     void rejectOldest(PendingKey key) {
-        Entry<Event.KeyedAdd> attempt = key.attempts.removeFirst();
+        Entry<Event.KeyedAdd> attempt = key.removeOldest();
         removeIfUnused(key);
         unanswered.remove(attempt);
         replica.admission().reject(attempt.request(), attempt.request().delta());
