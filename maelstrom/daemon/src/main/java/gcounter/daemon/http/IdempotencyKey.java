@@ -2,30 +2,34 @@ package gcounter.daemon.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.intake.Submitter;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The value of the header {@code Idempotency-Key}. In quotation marks it is a string of RFC 9651, in which a backslash
- * escapes a quotation mark or a backslash. Any other value is taken as it stands. Immutable.
+ * The value of the header {@code Idempotency-Key}. In quotation marks it is an item of RFC 9651: a string in which a
+ * backslash escapes a quotation mark or a backslash, and parameters that are not part of the key. Any other value is
+ * taken as it stands. Immutable.
  *
- * @param alias the key with its escapes, if it has any; else null. Releases before 1.2.0 store the key in this form, so
- *              the add has to count under both
+ * @param alias the key as earlier releases store it, with its escapes or parameters; null if that is the same or
+ *              invalid. The add has to count under both
  */
 record IdempotencyKey(String key, String alias) {
-    private static final Pattern WELL_ESCAPED = Pattern.compile("(?:[^\"\\\\]|\\\\[\"\\\\])*+");
+    private static final String CONTENT = "(?:[^\"\\\\]|\\\\[\"\\\\])*+";
+    private static final String PARAMETER = "; *+[a-z*][a-z0-9_.*-]*+(?:=(?:%?\"" + CONTENT + "\"|[^\";\\s]++))?";
+    private static final Pattern ITEM = Pattern.compile("\"(" + CONTENT + ")\"(?:" + PARAMETER + ")*+");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
+    private static final Pattern VALID = Pattern.compile("[!-~]{1," + Submitter.MAX_KEY + "}");
 
     static IdempotencyKey of(String header) {
         boolean isQuoted = header.length() > 1 && header.startsWith("\"") && header.endsWith("\"");
-        if (!isQuoted) {
-            return new IdempotencyKey(header, null);
+        String spelled = isQuoted ? header.substring(1, header.length() - 1) : header;
+        Matcher item = ITEM.matcher(header);
+        if (!item.matches()) {
+            return new IdempotencyKey(spelled, null);
         }
-        String content = header.substring(1, header.length() - 1);
-        if (content.indexOf('\\') < 0 || !WELL_ESCAPED.matcher(content).matches()) {
-            return new IdempotencyKey(content, null);
-        }
-        String key = ESCAPE.matcher(content).replaceAll("$1");
-        return new IdempotencyKey(key, content.length() <= Submitter.MAX_KEY ? content : null);
+        String key = ESCAPE.matcher(item.group(1)).replaceAll("$1");
+        boolean hasAlias = !spelled.equals(key) && VALID.matcher(spelled).matches();
+        return new IdempotencyKey(key, hasAlias ? spelled : null);
     }
 
     /** Whether the body's field names the same add. */
