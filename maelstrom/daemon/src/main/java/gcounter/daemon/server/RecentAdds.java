@@ -1,12 +1,15 @@
 package gcounter.daemon.server;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** Counts the adds that have succeeded in the last seconds, and the requests that have timed out. Flusher thread. */
 final class RecentAdds {
     static final int SECONDS = 5;
     /** Fewer time-outs say nothing about the next add. */
     private static final int SIGNIFICANT = 3;
+    /** All but the current one, which may only just have begun. */
+    private static final int LASTING_SECONDS = SECONDS - 1;
 
     private final long[] successes = new long[SECONDS];
     private final long[] timeOuts = new long[SECONDS];
@@ -27,11 +30,15 @@ final class RecentAdds {
         timeOuts[second] = 0;
     }
 
-    /** Says that most of them have timed out; null if they have not. */
+    /**
+     * Says that adds time out; null if they don't. One client's burst expires within a second or two, so it counts only
+     * if no add succeeds meanwhile.
+     */
     String problem() {
         long succeeded = Arrays.stream(successes).sum();
         long timedOut = Arrays.stream(timeOuts).sum();
-        if (timedOut < SIGNIFICANT || timedOut <= succeeded) {
+        long badSeconds = IntStream.range(0, SECONDS).filter(each -> timeOuts[each] > successes[each]).count();
+        if (timedOut < SIGNIFICANT || (succeeded > 0 && badSeconds < LASTING_SECONDS)) {
             return null;
         }
         return "in the last " + SECONDS + " s, " + timedOut + " requests have timed out and " + succeeded
