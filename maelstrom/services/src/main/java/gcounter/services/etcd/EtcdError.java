@@ -22,14 +22,20 @@ record EtcdError(String text, boolean happened, Action then, String advice) {
     /** All rows by their texts, in the order of the file. */
     static final Map<String, EtcdError> ALL = read();
 
+    /** The texts of the rows that the client names itself. */
+    static final String OTHER_CLUSTER = "cluster ID mismatch";
+    static final String NO_LEASE = "requested lease not found";
+
     private static final String PREFIX = "etcdserver: ";
 
     /** The client's next step. */
     enum Action { LOG_IN, NEXT_MEMBER, WAIT, GIVE_UP }
 
+    /** The text decides if it has a row, because etcd's proxy changes the code, and may put words before the text. */
     static EtcdError of(Status status) {
         String text = String.valueOf(status.getDescription());
-        EtcdError known = ALL.get(text.startsWith(PREFIX) ? text.substring(PREFIX.length()) : text);
+        int prefix = text.lastIndexOf(PREFIX);
+        EtcdError known = ALL.get(prefix < 0 ? text : text.substring(prefix + PREFIX.length()));
         return known == null ? ALL.get(status.getCode().name()) : known;
     }
 

@@ -1,11 +1,13 @@
 package gcounter.services.etcd;
 
 import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.ReloadingSslContext;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import java.util.function.Supplier;
 /**
  * The options for a connection to etcd. Immutable.
  *
- * @param members     where its members listen for clients, in the order in which they are asked; each counts once
+ * @param members     where its members listen for clients, in the order in which they are preferred
  * @param prefix      the prefix of all keys
  * @param timeout     how long a member may take for an answer, unless etcd has been slow just before
  * @param erase       whether closing the store deletes its keys
@@ -79,6 +81,17 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
     /** A member's address. {@link URI#getHost} rejects underscores, which names of containers often have. */
     static HostAndPort address(URI member) {
         return HostAndPort.fromString(String.valueOf(member.getRawAuthority()));
+    }
+
+    /** Returns a member's name for people. */
+    static String label(URI member) {
+        return member.toString().replaceFirst("/$", "");
+    }
+
+    /** Returns the same with its address, because a host's name may have several. */
+    static String label(URI member, InetAddress address) {
+        boolean isLiteral = InetAddresses.isInetAddress(address(member).getHost());
+        return isLiteral ? label(member) : label(member) + " (" + InetAddresses.toAddrString(address) + ")";
     }
 
     /**

@@ -1,22 +1,43 @@
 package gcounter.services.etcd;
 
 import com.google.common.base.Throwables;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.MessageOrBuilder;
 import gcounter.services.etcd.EtcdError.Action;
+import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.Status;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.UnknownHostException;
 
 /**
  * The result of a call to a member of etcd. Immutable.
  *
+ * @param member its name for people
  * @param answer null unless the call was carried out
  * @param isSent whether it got as far as a connection
  */
-record EtcdResult<A>(URI member, A answer, Status status, boolean isSent) {
+record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
     /** What the client does after a failure. A call that was not sent has not happened, whatever the error. */
     Action then() {
         return isSent ? EtcdError.of(status).then() : Action.NEXT_MEMBER;
+    }
+
+    /** Whether it is a failure that another member might not have. */
+    boolean blamesTheMember() {
+        return answer == null && then() == Action.NEXT_MEMBER;
+    }
+
+    /** Returns the cluster that has answered, or 0. Every response of etcd has a header that names it. */
+    long clusterId() {
+        if (!(answer instanceof MessageOrBuilder response)) {
+            return 0;
+        }
+        FieldDescriptor header = response.getDescriptorForType().findFieldByName("header");
+        return header != null && response.getField(header) instanceof ResponseHeader found ? found.getClusterId() : 0;
+    }
+
+    /** Returns this failure as that of another call, which was not sent because of it. */
+    <B> EtcdResult<B> notSent() {
+        return new EtcdResult<>(member, null, status, false);
     }
 
     /** Whether the call may have been carried out. */
@@ -33,9 +54,6 @@ record EtcdResult<A>(URI member, A answer, Status status, boolean isSent) {
     String text() {
         Throwable cause = status.getCause();
         Throwable root = cause == null ? null : Throwables.getRootCause(cause);
-        if (root instanceof UnknownHostException) {
-            return "there is no host of that name";
-        }
         if (root instanceof ConnectException && String.valueOf(root.getMessage()).contains("refused")) {
             return "nothing listens there";
         }
@@ -52,7 +70,7 @@ record EtcdResult<A>(URI member, A answer, Status status, boolean isSent) {
     }
 
     /** Whether the client's deadline has passed. A member's own timeout has another text. */
-    private boolean isTooLate() {
+    boolean isTooLate() {
         return status.getCode() == Status.Code.DEADLINE_EXCEEDED
                 && (!isSent || String.valueOf(status.getDescription()).contains("CallOptions"));
     }
@@ -60,10 +78,9 @@ record EtcdResult<A>(URI member, A answer, Status status, boolean isSent) {
     /** Describes a failure for the log, with advice if there is any. */
     String sentence() {
         String advice = EtcdError.of(status).advice();
-        String address = member.toString().replaceFirst("/$", "");
         String sentence = isRefused() ? "etcd refuses a request: "
-                : !isSent ? "etcd can't be reached at " + address + ": "
-                : "etcd at " + address + (isTooLate() ? ": " : " reports: ");
+                : !isSent ? "etcd can't be reached at " + member + ": "
+                : "etcd at " + member + (isTooLate() ? ": " : " reports: ");
         return sentence + text() + "." + (isSent && !advice.isEmpty() ? " " + advice : "");
     }
 }

@@ -84,7 +84,7 @@ final class EtcdService {
                     log.accept("etcd answer", "What etcd answered makes no sense: " + e.getMessage() + ".");
                 }
             } else {
-                if (result.status().getCode() == Status.Code.NOT_FOUND) {
+                if (EtcdError.of(result.status()).text().equals(EtcdError.NO_LEASE)) {
                     leases.forget(lease); // the repeated request gets a new lease
                 }
                 failed(result, to);

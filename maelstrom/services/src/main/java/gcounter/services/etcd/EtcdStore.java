@@ -36,9 +36,9 @@ public final class EtcdStore implements Backend {
     }
 
     /**
-     * Asks each member in turn for a linearizable read.
+     * Asks for a linearizable read.
      *
-     * @return null once one has answered, or what the last one said
+     * @return null if a member has answered, or else what the last one said
      */
     public static String problem(EtcdOptions options) {
         try (EtcdClient client = new EtcdClient(options, () -> { }, (kind, sentence) -> { })) {
@@ -61,6 +61,12 @@ public final class EtcdStore implements Backend {
     /** How full etcd is, as it said within the last minute or so. Any thread. */
     public StoreSize size() {
         return size.latest();
+    }
+
+    /** Returns the id of etcd's cluster, as etcdctl prints it; empty until that is known. Any thread. */
+    public String clusterId() {
+        long id = client.clusterId();
+        return id == Member.NO_CLUSTER ? "" : Long.toHexString(id);
     }
 
     @Override

@@ -5,83 +5,109 @@ import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The login of the user, whose token goes with each call. All calls that need a token wait for the same login. While
- * authentication is off in etcd, calls go without one. For the client's thread.
+ * The login of the user at one member, whose token goes with each call. All calls that need a token wait for the same
+ * login. While authentication is off in etcd, calls go without one. For the client's thread.
  */
 final class Login {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    private static final String NO_LOGIN = "no login: ";
     private static final String NOT_ENABLED = "authentication is not enabled";
     /** A login may take far longer than a call, because etcd hashes the password, at a cost that operators choose. */
     private static final int MOST_TIMEOUTS = 30;
     /** The first login is assumed to be slow, because etcd goes on hashing for each one that is cancelled. */
     private static final int ASSUMED_TIMEOUTS = 5;
 
-    private final EtcdClient client;
+    private final MemberConnection connection;
     private final EtcdOptions options;
     private final Patience patience;
     private final List<Consumer<EtcdResult<?>>> waiting = new ArrayList<>();
     private Metadata headers = new Metadata();
     private boolean due;
 
-    Login(EtcdClient client, EtcdOptions options) {
-        this.client = client;
+    Login(MemberConnection connection, EtcdOptions options) {
+        this.connection = connection;
         this.options = options;
         patience = new Patience(options.timeout(), MOST_TIMEOUTS);
         patience.sample(ASSUMED_TIMEOUTS * options.timeout().toMillis());
         due = options.user() != null;
     }
 
-    /** The headers for a call: the token, if there is one. */
-    Metadata headers() {
-        return headers;
-    }
-
     boolean isDue() {
         return due;
+    }
+
+    /** Sends a call with the token. It logs in first if necessary, and once more if etcd refuses the token. */
+    <Q, A> void send(MethodDescriptor<Q, A> method, Q request, Patience limit, Consumer<EtcdResult<A>> to) {
+        send(method, request, limit, true, to);
+    }
+
+    private <Q, A> void send(MethodDescriptor<Q, A> method, Q request, Patience limit, boolean mayRenew,
+            Consumer<EtcdResult<A>> to) {
+        if (due) {
+            start(failure -> {
+                if (failure == null) {
+                    send(method, request, limit, mayRenew, to);
+                } else {
+                    to.accept(withoutLogin(failure));
+                }
+            });
+            return;
+        }
+        Metadata used = headers;
+        connection.send(method, request, used, limit, result -> {
+            if (mayRenew && mayHelp(result, used)) {
+                due |= used == headers; // others may have logged in since
+                send(method, request, limit, false, to);
+            } else {
+                to.accept(result);
+            }
+        });
+    }
+
+    /** Returns whether a call has failed because the login before it has. */
+    static boolean hasFailed(EtcdResult<?> result) {
+        return result.text().startsWith(NO_LOGIN);
+    }
+
+    /** Returns the result of a call that was not sent, because the login has failed. */
+    private static <A> EtcdResult<A> withoutLogin(EtcdResult<?> failure) {
+        if (!failure.isSent()) {
+            return failure.notSent();
+        }
+        Status status = failure.isRefused() ? Status.PERMISSION_DENIED : Status.UNAVAILABLE;
+        return new EtcdResult<>(failure.member(), null, status.withDescription(NO_LOGIN + failure.text()),
+                failure.isRefused());
     }
 
     /**
      * Whether a login may help a call that was sent with these headers. Without a token, that holds for any refusal:
      * etcd takes such a call for one by the user whom the certificate names, and answers "permission denied".
      */
-    boolean mayHelp(EtcdResult<?> result, Metadata used) {
+    private boolean mayHelp(EtcdResult<?> result, Metadata used) {
         return options.user() != null && result.isRefused()
                 && (result.then() == Action.LOG_IN || !used.containsKey(TOKEN));
     }
 
-    /** Etcd did not accept these headers. Others may have logged in since they were sent. */
-    void refused(Metadata used) {
-        due |= used == headers;
-    }
-
     /** @param then takes the failure; null when calls can go on */
-    void start(Consumer<EtcdResult<?>> then) {
+    private void start(Consumer<EtcdResult<?>> then) {
         waiting.add(then);
-        if (waiting.size() == 1) {
-            send(options.members().size());
+        if (waiting.size() > 1) {
+            return;
         }
-    }
-
-    private void send(int attempts) {
         AuthenticateRequest request = AuthenticateRequest.newBuilder().setName(options.user())
                 .setPassword(options.password().get()).build();
-        client.send(AuthGrpc.getAuthenticateMethod(), request, new Metadata(), patience, result -> {
+        connection.send(AuthGrpc.getAuthenticateMethod(), request, new Metadata(), patience, result -> {
             if (result.answer() != null || String.valueOf(result.status().getDescription()).endsWith(NOT_ENABLED)) {
                 end(result.answer());
-                return;
-            }
-            client.note(result);
-            if (result.then() == Action.NEXT_MEMBER && attempts > 1) {
-                send(attempts - 1);
             } else {
-                serve(result.isRefused() ? new EtcdResult<>(result.member(), null,
-                        Status.PERMISSION_DENIED.withDescription("no login: " + result.text()), true) : result);
+                serve(result);
             }
         });
     }

@@ -51,11 +51,11 @@ final class SizeWatch {
             return;
         }
         next = clock.getAsLong() + TURN;
-        client.sendAsUser(MaintenanceGrpc.getStatusMethod(), STATUS, true, loginFailure -> { }, result -> {
+        client.inspect(MaintenanceGrpc.getStatusMethod(), STATUS, result -> {
             if (result.answer() != null) {
                 refused = false;
                 take(result.answer());
-            } else if (result.isRefused() && !refused) {
+            } else if (result.isRefused() && !Login.hasFailed(result) && !refused) {
                 refused = true;
                 latest = StoreSize.UNKNOWN;
                 log.accept("etcd status", "Etcd refuses to report its size (" + result.text() + "), so there will be "

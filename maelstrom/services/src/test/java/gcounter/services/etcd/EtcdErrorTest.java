@@ -52,21 +52,24 @@ class EtcdErrorTest {
             boolean silent = row.happened() || row.then() == Action.WAIT;
             JsonNode answer = asker.ask(store, "n0", "seq-kv", CAS, Await.DEADLINE_MILLIS,
                     () -> silent && !told.isEmpty());
-            asked.removeIf("m0 login of u"::equals);
             if (row.then() == Action.GIVE_UP) {
                 assertThat(answer.path("code").asInt()).isIn(11, 12);
-                assertThat(asked).containsExactly("m0 cas");
+                assertThat(transactions(asked)).containsExactly("m0 cas");
                 return;
             }
             String next = row.then() == Action.NEXT_MEMBER ? "m1 cas" : "m0 cas";
             if (silent) {
                 assertThat(answer).isNull();
-                assertThat(asked).containsExactly("m0 cas");
+                assertThat(transactions(asked)).containsExactly("m0 cas");
                 answer = asker.ask(store, "n0", "seq-kv", CAS);
             }
             assertThat(answer).hasToString("{\"type\":\"cas_ok\"}");
-            assertThat(asked).containsExactly("m0 cas", next);
+            assertThat(transactions(asked)).containsExactly("m0 cas", next);
         }
+    }
+
+    private static List<String> transactions(List<String> asked) {
+        return List.copyOf(asked).stream().filter(call -> !call.contains("login")).toList();
     }
 
     @Test
@@ -88,7 +91,8 @@ class EtcdErrorTest {
         "INVALID_ARGUMENT,revision of auth store is old,LOG_IN", "INVALID_ARGUMENT,user name is empty,LOG_IN",
         "RESOURCE_EXHAUSTED,mvcc: database space exceeded,WAIT", "INVALID_ARGUMENT,anything else,GIVE_UP",
         "UNAUTHENTICATED,invalid auth token,LOG_IN", "UNAVAILABLE,leader changed,NEXT_MEMBER",
-        "FAILED_PRECONDITION,not leader,NEXT_MEMBER", "NOT_FOUND,requested lease not found,WAIT"})
+        "FAILED_PRECONDITION,not leader,NEXT_MEMBER", "NOT_FOUND,requested lease not found,WAIT",
+        "UNKNOWN,invalid auth token,LOG_IN", "UNKNOWN,rpc error: desc = etcdserver: invalid auth token,LOG_IN"})
     void looksAtTheTextBeforeTheCode(Status.Code code, String text, Action then) {
         assertThat(EtcdError.of(code.toStatus().withDescription("etcdserver: " + text)).then()).isEqualTo(then);
     }

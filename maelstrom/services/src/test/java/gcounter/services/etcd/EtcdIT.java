@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.services.kv.MemoryServices;
+import gcounter.testkit.Await;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -123,6 +126,27 @@ class EtcdIT {
 
     private JsonNode list(EtcdStore store) throws InterruptedException {
         return asker.ask(store, "n0", "seq-kv", "{\"type\":\"read_all\"").path("value");
+    }
+
+    @Test
+    void aMemberOfAnotherClusterNeverStandsIn() throws Exception {
+        List<String> log = new ArrayList<>();
+        String write = "{\"type\":\"write\",\"key\":1,\"value\":1";
+        try (EtcdMembers ours = new EtcdMembers(1, Files.createDirectory(directory.resolve("ours")));
+                EtcdMembers other = new EtcdMembers(1, Files.createDirectory(directory.resolve("other")));
+                EtcdStore store = new EtcdStore(new EtcdOptions(List.of(ours.uris().get(0), other.uris().get(0)), "a/",
+                        Duration.ofSeconds(30), false), asker.waker(), (kind, sentence) -> log.add(sentence))) {
+            asker.ask(store, "n0", "seq-kv", write);
+            ours.kill(0);
+
+            for (int i = 0; i < 3; i++) {
+                int lines = log.size();
+                assertThat(asker.ask(store, "n0", "seq-kv", write, Await.DEADLINE_MILLIS, () -> log.size() > lines))
+                        .isNull();
+            }
+            assertThat(other.keys()).isZero();
+            assertThat(log).anyMatch(line -> line.contains("is refused, because it belongs to the cluster"));
+        }
     }
 
     /** Counts by compare-and-swap, with retries. After a lost reply, it reads the value. */

@@ -181,7 +181,7 @@ class EtcdStoreTest {
         assertThat(askInVain(CAS)).isNull();
         assertThat(told).containsExactly("etcd can't be reached at http://127.0.0.1:" + members.get(0).getPort()
                 + ": nothing listens there.");
-        assertThat(EtcdStore.problem(options())).contains(members.get(0).toString());
+        assertThat(EtcdStore.problem(options())).startsWith(EtcdOptions.label(members.get(0)) + " says: ");
     }
 
     @ParameterizedTest

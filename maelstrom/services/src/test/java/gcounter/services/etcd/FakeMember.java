@@ -8,6 +8,8 @@ import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.TxnRequest;
@@ -29,6 +31,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A fake member of etcd that gives scripted responses, and records the requests. */
 final class FakeMember implements Closeable {
@@ -44,6 +47,7 @@ final class FakeMember implements Closeable {
     volatile boolean statusNeedsLogin;
     /** Its error for a Status call; null for none. */
     volatile Status statusError;
+    final AtomicInteger statusCalls = new AtomicInteger();
     /** What it says of itself. */
     volatile StatusResponse status = StatusResponse.getDefaultInstance();
 
@@ -66,6 +70,12 @@ final class FakeMember implements Closeable {
     }
 
     private final class Transactions extends KVGrpc.KVImplBase {
+        /** Answers the client's probes. */
+        @Override
+        public void range(RangeRequest request, StreamObserver<RangeResponse> to) {
+            answer(RangeResponse.getDefaultInstance(), to);
+        }
+
         @Override
         public void txn(TxnRequest request, StreamObserver<TxnResponse> to) {
             asked.add(name + kind(request));
@@ -112,6 +122,7 @@ final class FakeMember implements Closeable {
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
                 ServerCallHandler<Q, A> next) {
+            statusCalls.incrementAndGet();
             Status error = !statusNeedsLogin || headers.keys().contains("token") ? statusError
                     : Status.INVALID_ARGUMENT.withDescription("etcdserver: user name is empty");
             if (error == null) {

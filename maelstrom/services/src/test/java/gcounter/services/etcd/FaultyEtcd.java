@@ -3,7 +3,6 @@ package gcounter.services.etcd;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import java.net.URI;
 import java.util.Random;
 import java.util.function.Consumer;
 
@@ -12,7 +11,7 @@ import java.util.function.Consumer;
  * may still be carried out. Times are milliseconds.
  */
 final class FaultyEtcd implements Etcd {
-    private static final URI MEMBER = URI.create("model:etcd");
+    private static final String MEMBER = "the model";
     private static final int DEADLINE = 1000;
 
     private final EtcdModel model;

@@ -3,13 +3,16 @@ package gcounter.services.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.testkit.Await;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class KeyLeasesTest {
     private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
     private final List<Long> taken = new ArrayList<>();
-    private final Semaphore arrived = new Semaphore(0);
+    /** The results of grants, which wait until a test lets them arrive. */
+    private final Queue<Runnable> results = new ArrayDeque<>();
     private FakeMember member;
     private EtcdClient client;
     private long now;
@@ -26,7 +30,7 @@ class KeyLeasesTest {
     void start() throws IOException {
         member = new FakeMember(0, asked);
         client = new EtcdClient(new EtcdOptions(List.of(member.uri()), "p/", Duration.ofMinutes(5), false),
-                arrived::release, (kind, sentence) -> { });
+                () -> { }, (kind, sentence) -> { });
     }
 
     @AfterEach
@@ -36,12 +40,20 @@ class KeyLeasesTest {
     }
 
     private KeyLeases leases(Duration retention) {
-        return new KeyLeases(client, retention, () -> now);
+        Etcd delayed = new Etcd() {
+            @Override
+            public <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
+                client.call(method, request, result -> results.add(() -> to.accept(result)));
+            }
+        };
+        return new KeyLeases(delayed, retention, () -> now);
     }
 
-    private void arrive() throws InterruptedException {
-        assertThat(arrived.tryAcquire(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS)).as("an answer").isTrue();
-        client.drain();
+    private void arrive() {
+        Await.value("a result", () -> {
+            client.drain();
+            return results.poll();
+        }, Objects::nonNull).run();
     }
 
     @Test

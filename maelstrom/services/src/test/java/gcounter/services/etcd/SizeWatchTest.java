@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.UnknownFieldSet;
 import gcounter.services.tls.Credentials;
 import gcounter.testkit.Await;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,6 @@ class SizeWatchTest {
     private static final int MIB = 1 << 20;
 
     private final List<String> warnings = new ArrayList<>();
-    private final Semaphore arrived = new Semaphore(0);
     private FakeMember member;
     private EtcdClient client;
     private SizeWatch watch;
@@ -33,7 +32,7 @@ class SizeWatchTest {
         member.statusNeedsLogin = true;
         client = new EtcdClient(new EtcdOptions(List.of(member.uri()), "p/", Duration.ofMinutes(1), false,
                 EtcdOptions.DEFAULT_RETENTION, Credentials.NONE, "u", () -> "secret"),
-                arrived::release, (kind, sentence) -> { });
+                () -> { }, (kind, sentence) -> { });
         watch = new SizeWatch(client, () -> now, (kind, sentence) -> warnings.add(sentence));
     }
 
@@ -46,13 +45,15 @@ class SizeWatchTest {
     /** A minute later etcd is this full. */
     private void pass(StatusResponse.Builder status) throws InterruptedException {
         member.status = status.build();
-        int replies = now == 0 ? 2 : 1; // the first is that of the login
         now += Duration.ofMinutes(1).toNanos();
+        int before = member.statusCalls.get();
         watch.look();
-        for (int i = 0; i < replies; i++) {
-            assertThat(arrived.tryAcquire(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS)).as("an answer").isTrue();
+        Await.until("the call", () -> {
             client.drain();
-        }
+            return member.statusCalls.get() > before;
+        }, () -> warnings);
+        // Responses on one connection keep their order.
+        client.ask(KVGrpc.getRangeMethod(), RangeRequest.getDefaultInstance());
     }
 
     @Test

@@ -1,0 +1,147 @@
+package gcounter.services.etcd;
+
+import com.google.common.net.HostAndPort;
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.ListenableFuture;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.ssl.SslContext;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Reaches etcd's members over gRPC, with a channel for each address. Netty's threads only queue the results. */
+final class GrpcNetwork implements EtcdNetwork {
+    /** Silenced, because the result of a call reports the same failures without stack traces. */
+    private static final Logger GRPC = Logger.getLogger("io.grpc");
+    /** Linux repeats a lost SYN after a second. */
+    private static final int CONNECT_MILLIS = 2000;
+
+    static {
+        GRPC.setLevel(Level.OFF);
+    }
+
+    private final Executor client;
+    private final SslContext tls;
+    /** A name server may take seconds, which the client's thread does not have. */
+    private final ExecutorService lookUps =
+            Executors.newCachedThreadPool(new ThreadFactoryBuilder().setNameFormat("names").setDaemon(true).build());
+
+    /**
+     * @param client runs tasks on the client's thread
+     * @param log    receives the kind and the text of each log line
+     * @throws IllegalArgumentException when a file of TLS is invalid; the message is a clause that names it
+     */
+    GrpcNetwork(EtcdOptions options, Executor client, BiConsumer<String, String> log) {
+        this.client = client;
+        this.tls = options.members().stream().anyMatch(EtcdOptions::isTls) ? options.tls(log) : null;
+    }
+
+    @Override
+    public void resolve(URI name, Consumer<List<InetAddress>> to) {
+        lookUps.execute(() -> {
+            List<InetAddress> addresses = addresses(EtcdOptions.address(name).getHost());
+            later(() -> to.accept(addresses));
+        });
+    }
+
+    private static List<InetAddress> addresses(String host) {
+        try {
+            return List.of(InetAddress.getAllByName(host));
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public Link link(URI name, InetAddress address) {
+        HostAndPort authority = EtcdOptions.address(name);
+        // The address must not carry its name: gRPC rejects one with an underscore, which containers often have.
+        InetSocketAddress target = new InetSocketAddress(address.getHostAddress(), authority.getPort());
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(target).overrideAuthority(authority.toString())
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS).disableRetry().directExecutor();
+        ManagedChannel channel = (EtcdOptions.isTls(name) ? builder.sslContext(tls) : builder.usePlaintext()).build();
+        return new GrpcLink(EtcdOptions.label(name, address), channel);
+    }
+
+    @Override
+    public void later(Runnable task) {
+        client.execute(task);
+    }
+
+    @Override
+    public void close() {
+        lookUps.shutdown();
+    }
+
+    private final class GrpcLink implements Link {
+        private final String label;
+        private final ManagedChannel channel;
+
+        GrpcLink(String label, ManagedChannel channel) {
+            this.label = label;
+            this.channel = channel;
+        }
+
+        @Override
+        public State state() {
+            return switch (channel.getState(false)) {
+                case READY -> State.READY;
+                case IDLE, CONNECTING -> State.CONNECTING;
+                case TRANSIENT_FAILURE, SHUTDOWN -> State.FAILED;
+            };
+        }
+
+        @Override
+        public <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Metadata headers, long millis,
+                Consumer<EtcdResult<A>> to) {
+            ClientCall<Q, A> call = MetadataUtils.newAttachHeadersInterceptor(headers).interceptCall(method,
+                    CallOptions.DEFAULT.withDeadlineAfter(millis, TimeUnit.MILLISECONDS), channel);
+            ListenableFuture<A> future = ClientCalls.futureUnaryCall(call, request);
+            future.addListener(() -> {
+                EtcdResult<A> result = result(future, call);
+                later(() -> to.accept(result));
+            }, Runnable::run);
+        }
+
+        private <A> EtcdResult<A> result(ListenableFuture<A> done, ClientCall<?, A> call) {
+            try {
+                return new EtcdResult<>(label, Futures.getDone(done), Status.OK, true);
+            } catch (ExecutionException e) {
+                boolean isSent = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) != null;
+                return new EtcdResult<>(label, null, Status.fromThrowable(e), isSent);
+            }
+        }
+
+        @Override
+        public void reconnect() {
+            channel.enterIdle();
+        }
+
+        @Override
+        public void close() {
+            channel.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package gcounter.services.etcd;
+
+import gcounter.services.etcd.EtcdNetwork.Link.State;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The connection to a member: it gives each call a deadline, and replaces a connection that leads nowhere. A missed
+ * deadline alone replaces nothing, because each late call would then discard the handshake for the next one. For the
+ * client's thread. Times are nanoseconds.
+ */
+final class MemberConnection {
+    // Both are multiples of the shortest deadline.
+    /** Longer than any call may take, so a slow member keeps its connection. */
+    private static final double SILENCE = 2.5;
+    /** Enough for TCP, TLS and HTTP/2 at a round trip of a second. */
+    private static final double HANDSHAKE = 4;
+
+    private final EtcdNetwork.Link link;
+    private final Duration timeout;
+    private final LongSupplier clock;
+    private State state = State.CONNECTING;
+    private long stateSince;
+    /** Whether a call was sent after the last response, and when the first such call was. */
+    private boolean isAwaited;
+    private long awaitedSince;
+
+    /** @param timeout the shortest deadline */
+    MemberConnection(EtcdNetwork.Link link, Duration timeout, LongSupplier clock) {
+        this.link = link;
+        this.timeout = timeout;
+        this.clock = clock;
+        this.stateSince = clock.getAsLong();
+    }
+
+    boolean isReady() {
+        return link.state() == State.READY;
+    }
+
+    /** Returns for how long the member has owed a response. */
+    long silence() {
+        return isAwaited ? clock.getAsLong() - awaitedSince : 0;
+    }
+
+    /** Sends a call once. One that has to wait for a handshake gets more time. */
+    <Q, A> void send(MethodDescriptor<Q, A> method, Q request, Metadata headers, Patience patience,
+            Consumer<EtcdResult<A>> to) {
+        replaceIfStuck();
+        long sentAt = clock.getAsLong();
+        if (!isAwaited) {
+            isAwaited = true;
+            awaitedSince = sentAt;
+        }
+        long millis = patience.millis() + (state == State.READY ? 0 : timeout.toMillis());
+        link.call(method, request, headers, millis, result -> {
+            isAwaited &= result.isTooLate();
+            if (result.showsSpeed()) {
+                patience.sample(TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - sentAt));
+            }
+            to.accept(result);
+        });
+    }
+
+    private void replaceIfStuck() {
+        long now = clock.getAsLong();
+        State current = link.state();
+        if (current != state) {
+            state = current;
+            stateSince = now;
+        }
+        boolean isStuck = switch (state) {
+            case READY -> Math.min(silence(), now - stateSince) > SILENCE * timeout.toNanos();
+            case CONNECTING -> now - stateSince > HANDSHAKE * timeout.toNanos();
+            case FAILED -> true; // gRPC itself would wait for up to two minutes
+        };
+        if (isStuck) {
+            link.reconnect();
+            state = State.CONNECTING;
+            stateSince = now;
+        }
+    }
+
+    void close() {
+        link.close();
+    }
+}
