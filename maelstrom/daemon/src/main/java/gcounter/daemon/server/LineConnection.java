@@ -3,7 +3,6 @@ package gcounter.daemon.server;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gcounter.node.intake.Event;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ClientTable;
 import gcounter.node.wire.ErrorCode;
@@ -18,17 +17,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.TooLongFrameException;
-import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateParsingException;
-import java.security.cert.X509Certificate;
-import java.util.Collection;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLPeerUnverifiedException;
+import java.util.function.Supplier;
 
 /**
  * A connection that carries Maelstrom's messages, one per line, from any number of clients or from a peer. Plain
@@ -42,13 +36,14 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     private static final Set<String> ADD_FIELDS = Set.of("type", "msg_id", "delta", "key");
     private static final Set<String> READ_FIELDS = Set.of("type", "msg_id", "fresh");
     private static final int SHOWN = 120;
-    private static final int DNS_NAME = 2;
     /** How many client names a connection may cache without a permit. */
     private static final int FEW_NAMES = 8;
     /** The core drops a reply that would take longer than this. */
     private static final int LAST_REPLY_SECONDS = 5;
 
+    private final Supplier<String> storeId;
     private final LineReplies replies = new LineReplies(this);
+    private PeerMessages peerMessages;
     private ClientTable clients = new ClientTable(replies, ClientLimits.CACHED_NAMES);
     private RequestScanner scanner = new RequestScanner(clients);
     private Client lastClient;
@@ -61,13 +56,16 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     private long answered;
     private boolean inputClosed;
 
-    public LineConnection(LoopHandler handler, Log log) {
+    /** @param storeId as {@link StoreLink#id} */
+    public LineConnection(LoopHandler handler, Supplier<String> storeId, Log log) {
         super(handler, log);
+        this.storeId = storeId;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         super.handlerAdded(context);
+        peerMessages = new PeerMessages(channel, handler, storeId, log);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     }
 
@@ -173,8 +171,7 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
         }
         JsonNode body = message.path("body");
         String source = message.path("src").asText();
-        boolean isPeer = isPeer(source);
-        if (isPeer) {
+        if (peerMessages.isPeer(source)) {
             admitPeer();
         } else if (!admitOrEnd()) {
             return;
@@ -184,56 +181,14 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
             return;
         }
         switch (body.path("type").textValue()) {
-            case "gossip" -> {
-                if (isPeer) {
-                    handler.submitter().deliver(new Event.PeerTotals(source, body.path("totals")));
-                } else {
-                    log.limited("impostor", "Somebody who is none of the peers gossips.", "remote",
-                            channel.remoteAddress(), "says", source);
-                    end("gossip is for the cluster's nodes, and this connection is not that of '" + source + "'");
-                }
-            }
-            case "ping" -> onPing(source, body.path("cluster"));
+            case "gossip" -> peerMessages.onGossip(source, message).ifPresent(this::end);
+            case "ping" -> peerMessages.onPing(source, message).ifPresentOrElse(this::end, this::pong);
             default -> request(source, body);
         }
     }
 
-    /**
-     * Refuses a node of another cluster, whose totals would otherwise count here. A peer pings before it gossips.
-     *
-     * @param cluster missing in the pings of clients, and of releases before 1.2.0
-     */
-    private void onPing(String source, JsonNode cluster) {
-        String own = handler.options().cluster();
-        if (cluster.isMissingNode() || cluster.asText().equals(own)) {
-            channel.writeAndFlush(memory().buffer(PeerLink.PONG.length).writeBytes(PeerLink.PONG));
-            return;
-        }
-        log.limited("cluster", "A node of another cluster was refused. Check --cluster and --peer on both.", "remote",
-                channel.remoteAddress(), "peer", source, "its_cluster", ClientJson.excerpt(cluster.asText()),
-                "cluster", own);
-        end(handler.options().node() + " belongs to the cluster '" + own + "'");
-    }
-
-    /**
-     * Whether the connection belongs to the peer of this name. With TLS, its certificate must carry the name. Without
-     * TLS the name is believed, because only this machine can connect.
-     */
-    private boolean isPeer(String name) {
-        if (!handler.options().peers().containsKey(name)) {
-            return false;
-        }
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        try {
-            if (tls == null) {
-                return true;
-            }
-            X509Certificate shown = (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
-            Collection<List<?>> names = shown.getSubjectAlternativeNames();
-            return names != null && names.contains(List.of(DNS_NAME, name));
-        } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
-            return false;
-        }
+    private void pong() {
+        channel.writeAndFlush(memory().buffer(PeerLink.PONG.length).writeBytes(PeerLink.PONG));
     }
 
     private void request(String source, JsonNode body) {

@@ -14,11 +14,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The outgoing connection to a peer. It drops messages while the peer is down or slow, because later gossip replaces
- * them. Its pings name the cluster, and the peer is up once it has answered the first. Runs on its event loop, except
- * for {@link #send}.
+ * them. Its pings name the cluster, and all its messages the store. The peer is up once it has answered the first
+ * ping. Runs on its event loop, except for {@link #send}.
  */
 public final class PeerLink extends NodeLink {
     /** For how many seconds a peer may be silent. A peer pings more often than that. */
@@ -32,17 +33,23 @@ public final class PeerLink extends NodeLink {
 
     private final String self;
     private final String ping;
+    private final Supplier<String> storeId;
     private final Log log;
     /** The latest connection, whether or not the peer has answered on it. */
     private Channel opened;
     /** Null while the peer is down. */
     private volatile Channel channel;
 
-    /** @param tls null for none */
-    public PeerLink(DaemonOptions options, String peer, EventLoop loop, SslContext tls, Log log) {
+    /**
+     * @param tls     null for none
+     * @param storeId as {@link StoreLink#id}
+     */
+    public PeerLink(DaemonOptions options, String peer, EventLoop loop, SslContext tls, Supplier<String> storeId,
+            Log log) {
         super(peer, options.peers().get(peer), loop, tls);
         this.self = options.node();
         this.ping = "{\"type\":\"ping\",\"cluster\":" + Outbox.quote(options.cluster()) + '}';
+        this.storeId = storeId;
         this.log = log;
     }
 
@@ -59,8 +66,8 @@ public final class PeerLink extends NodeLink {
     }
 
     private void write(Channel to, String body) {
-        String line = "{\"src\":" + Outbox.quote(self) + ",\"dest\":" + Outbox.quote(node) + ",\"body\":" + body
-                + "}\n";
+        String line = "{\"src\":" + Outbox.quote(self) + ",\"dest\":" + Outbox.quote(node) + ",\"store\":"
+                + Outbox.quote(storeId.get()) + ",\"body\":" + body + "}\n";
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         to.writeAndFlush(to.alloc().buffer(bytes.length).writeBytes(bytes));
     }

@@ -56,6 +56,11 @@ public final class StoreLink {
         return !(backend instanceof MemoryStore memory) || memory.hasRoomForKeys();
     }
 
+    /** Identifies the store, so that nodes on different ones don't mix; empty while it is unknown. Any thread. */
+    public String id() {
+        return backend instanceof EtcdStore etcd ? etcd.clusterId() : "";
+    }
+
     /** How full the store is. Any thread. */
     StoreSize size() {
         return backend instanceof EtcdStore etcd ? etcd.size() : StoreSize.UNKNOWN;

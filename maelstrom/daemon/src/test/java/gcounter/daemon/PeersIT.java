@@ -1,0 +1,76 @@
+package gcounter.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.services.etcd.EtcdMembers;
+import gcounter.services.etcd.EtcdOptions;
+import gcounter.services.etcd.EtcdStore;
+import gcounter.services.kv.Backend;
+import gcounter.testkit.Await;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whose gossip a daemon on a real etcd accepts. */
+class PeersIT {
+    private static final String PING = "{\"type\":\"ping\",\"cluster\":\"gcounter\"}";
+
+    @TempDir
+    private Path directory;
+
+    /** @param store null as in releases before 1.3.0 */
+    private static String line(String source, String store, String body) {
+        String field = store == null ? "" : ",\"store\":\"" + store + '"';
+        return "{\"src\":\"" + source + '"' + field + ",\"body\":" + body + "}\n";
+    }
+
+    private static String gossip(long total) {
+        return "{\"type\":\"gossip\",\"totals\":{\"n1\":" + total + "}}";
+    }
+
+    private static Function<Runnable, Backend> on(EtcdMembers members) {
+        EtcdOptions options = new EtcdOptions(members.uris(), "gcounter/", Duration.ofSeconds(30), false);
+        return waker -> new EtcdStore(options, waker, (kind, sentence) -> { });
+    }
+
+    @Test
+    void aClusterIsItsNameAndItsStore() throws Exception {
+        try (EtcdMembers one = new EtcdMembers(1, Files.createDirectory(directory.resolve("one")));
+                EtcdMembers other = new EtcdMembers(1, Files.createDirectory(directory.resolve("other")));
+                Daemons daemons = new Daemons(2)) {
+            daemons.store(on(one)).start("n0");
+            daemons.store(on(other)).start("n1");
+            try (Talker zero = new Talker(daemons.address("n0"), "n0");
+                    Talker first = new Talker(daemons.address("n1"), "n1");
+                    Talker earlier = new Talker(daemons.address("n0"), "n0")) {
+                zero.add("me", 36);
+                first.add("me", 5000);
+                Await.value("the refusal", daemons.told::toString, log -> log.contains("node=n0 event=\"A node that"
+                        + " uses another etcd was refused"));
+                assertThat(zero.read("me")).isEqualTo(36);
+
+                earlier.send(line("n1", null, gossip(4)));
+                Await.value("the gossip of an earlier release", () -> zero.read("me"), value -> value == 40);
+            }
+        }
+    }
+
+    @Test
+    void aNodeThatIsNotListedYetKeepsItsConnection() throws Exception {
+        try (Daemons daemons = new Daemons(2)) {
+            daemons.start("n0");
+            try (Talker newcomer = new Talker(daemons.address("n0"), "n0")) {
+                for (int i = 0; i < 3; i++) {
+                    newcomer.send(line("n9", "", PING) + line("n9", "", gossip(7)));
+                    assertThat(newcomer.line()).contains("pong");
+                }
+                assertThat(newcomer.read("me")).isZero();
+            }
+            assertThat(daemons.told).filteredOn(line -> line.contains("n9")).singleElement().asString()
+                    .contains("not on the --peer list");
+        }
+    }
+}
