@@ -17,8 +17,8 @@ final class GateFlags {
     private static final double USUAL_PERCENT = 5;
 
     @Option(names = "--threshold", paramLabel = "PERCENT", converter = Percent.class,
-            description = "How much slower is too slow: a time may grow, and a rate may fall, by so many percent."
-                + " Default: 5 in compare and with --fail-on, otherwise none")
+            description = "How much slower is too slow: a time may grow, and a rate may fall, by so many percent;"
+                + " 100 allows half the rate. Default: 5 in compare and with --fail-on, otherwise none")
     private Double threshold;
 
     @Option(names = "--fail-on", paramLabel = "FIGURE", split = ",",

@@ -4,11 +4,13 @@ import gcounter.bench.jmh.report.BenchReport;
 import gcounter.bench.jmh.results.Axes;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.results.Score;
 import gcounter.bench.jmh.runner.FileErrors;
 import gcounter.lab.comparison.Case;
 import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,8 +47,7 @@ final class ReportCommand implements Callable<Integer> {
         flags.inherit(stored);
         Criteria criteria = flags.criteria();
         if (isGate) {
-            OptionRules.require(Axes.cases(stored.scores(), criteria).stream().anyMatch(Case::hasVariants),
-                    "--threshold and --fail-on need variants to compare; name a parameter with --by");
+            requireVariants(stored.scores(), criteria);
         }
         BenchContext.requireDistinct(results, target.resolve(BenchReport.JSON));
         BenchReport report;
@@ -58,5 +59,14 @@ final class ReportCommand implements Callable<Integer> {
         }
         context.printAnswer(target, report, flags.listsAll());
         return isGate ? report.findings().outcome().status() : 0;
+    }
+
+    private static void requireVariants(List<Score> scores, Criteria criteria) {
+        if (Axes.cases(scores, criteria).stream().noneMatch(Case::hasVariants)) {
+            List<String> choices = Axes.choices(scores);
+            throw new OptionRules.InvalidOptionException("--threshold and --fail-on need variants to compare; "
+                    + (choices.isEmpty() ? "for two files, use bench compare."
+                            : "add --by " + String.join(" or --by ", choices) + "."));
+        }
     }
 }

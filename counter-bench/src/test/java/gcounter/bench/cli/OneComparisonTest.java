@@ -107,6 +107,42 @@ class OneComparisonTest {
         assertThat(output()).contains("y has 0.33 times the time per operation of x").doesNotContain("Missing");
     }
 
+    @Test
+    void benchmarksMayShareSomeOfTheirValues() throws IOException {
+        assertThat(report("--by impl --threshold 5", impl("a", 1, 10), impl("b", 1, 10),
+                time("a.Other.c", 20).param("impl", "c"), time("a.Other.c", 10).param("impl", "b"))).isOne();
+        assertThat(output()).contains("c has 2.00 times the time per operation of b").doesNotContain("Missing");
+    }
+
+    @Test
+    void aNamedReferenceIsMissedEverywhere() throws IOException {
+        assertThat(report("--by method=locked --threshold 5", time("a.A.locked", 10), time("a.A.atomic", 5),
+                time("a.B.other", 5))).isEqualTo(2);
+        assertThat(output()).contains("Missing for locked, the reference: B.");
+    }
+
+    @Test
+    void aFigureThatEitherSideLacksLeavesTheVerdictOpen() throws IOException {
+        JmhJson measured = time("a.B.c", 1).secondary(ALLOCATION, "B/op", forks(8));
+        String without = file("old.json", List.of(measured, time("a.B.d", 1)));
+        String with = file("new.json", List.of(measured, time("a.B.d", 1).secondary(ALLOCATION, "B/op", forks(99))));
+
+        assertThat(bench(List.of("compare", without, with), "--fail-on alloc")).isEqualTo(2);
+        assertThat(output()).contains("B.d allocation can't be compared: old has no value for it.");
+        assertThat(bench(List.of("compare", with, without), "--fail-on alloc")).isEqualTo(2);
+    }
+
+    @Test
+    void joinedRunsKeepTheirVariantsTogether() throws IOException {
+        JmhJson[] entries = Stream.of("1 s", "2 s").flatMap(length -> Stream.of(
+                time("a.B.c", 1).param("variant", "now").field("measurementTime", length).field("jvmArgs", "none"),
+                time("a.B.c", 2).param("variant", "x").field("measurementTime", length).field("jvmArgs", "-Xint")))
+                .toArray(JmhJson[]::new);
+
+        assertThat(report("--threshold 5", entries)).isOne();
+        assertThat(output()).contains("2 slower, 0 faster").doesNotContain("Missing");
+    }
+
     @ParameterizedTest
     @CsvSource({"0.49, 0.51, 0", "0.0001, 0.0004, 0", "2, 2.4, 0", "0.0001, 0.8, 1", "0.3, 24, 1", "24, 32, 1"})
     void onlyWholeBytesOfAllocationCount(double old, double now, int status) throws IOException {

@@ -47,7 +47,7 @@ final class JsonRenderer {
     /** The parameters are those of the case. Method and threads are the variant's, because the axis may be either. */
     private static Row row(Finding finding) {
         Pair pair = finding.pair();
-        Measurement own = pair.variant().isMissing() ? pair.guide() : pair.variant().measurement();
+        Measurement own = pair.variant().isMissing() ? pair.anySide() : pair.variant().measurement();
         ResultKey key = ResultKey.of(own.coordinates());
         Map<String, String> params = ResultKey.of(pair.inCase().coordinates()).params();
         Comparison comparison = finding.comparison();

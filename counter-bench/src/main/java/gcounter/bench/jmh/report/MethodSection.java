@@ -20,6 +20,7 @@ record MethodSection(ComparedResults compared) {
     private static final String UNKNOWN = "Nothing is known of the machine: no record of it lies beside the results.";
     private static final String PAIRED =
             "A ratio is a trimmed geometric mean over the rounds, in each of which both sides had a fork.";
+    private static final String UNPAIRED = "A ratio comes from Welch's test on the logarithms of the forks.";
     private static final String VERDICTS = INTERVALS + " Unless a factor stands before it, it is that of one side"
             + " divided by the side that it is compared with. Verdicts on variants have Holm's correction for their"
             + " number, so an interval can miss 1 and still not decide.";
@@ -29,7 +30,7 @@ record MethodSection(ComparedResults compared) {
         List<Finding> findings = compared.findings().all();
         if (!findings.isEmpty()) {
             boolean hasRounds = findings.stream().anyMatch(finding -> finding.comparison().samples().isPaired());
-            lines.add(hasRounds ? PAIRED + " " + VERDICTS : VERDICTS);
+            lines.add((hasRounds ? PAIRED : UNPAIRED) + " " + VERDICTS);
         }
         compared.runs().forEach((name, run) -> {
             if (compared.hasTwoRuns()) {

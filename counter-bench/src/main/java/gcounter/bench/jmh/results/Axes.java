@@ -11,7 +11,6 @@ import gcounter.lab.measurement.Coordinates;
 import gcounter.services.flags.OptionRules;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -86,10 +85,11 @@ public final class Axes {
         Collection<List<Score>> benchmarks = partition(candidates,
                 score -> score.coordinates().only(ResultKey.NAME).without(axis.coordinates()));
         List<String> inFileOrder = values(axis, candidates);
-        Set<List<String>> valuesOfEach = benchmarks.stream().map(one -> values(axis, one)).collect(Collectors.toSet());
+        List<List<String>> valuesOfEach = benchmarks.stream().map(one -> values(axis, one)).distinct().toList();
         Set<Score> taken = new HashSet<>();
         for (List<Score> benchmark : benchmarks) {
-            Set<String> expected = expected(axis, values(axis, benchmark), valuesOfEach);
+            Set<String> expected = new HashSet<>(expected(values(axis, benchmark), valuesOfEach));
+            reference.ifPresent(expected::add);
             List<String> variants = inFileOrder.stream().filter(expected::contains).toList();
             if (variants.size() > 1) {
                 cases.addAll(axis.comparing(variants, one -> reference.orElse(usualReference(axis, one, variants)))
@@ -101,16 +101,15 @@ public final class Axes {
     }
 
     /**
-     * Returns the variants that a benchmark should have: those of all benchmarks with which it shares one. So a variant
-     * that has crashed leaves a gap, but a parameter may mean different things in unrelated benchmarks. Methods belong
-     * to their class.
+     * Returns the variants that each case of a benchmark should have: those that it has anywhere. If that is only one,
+     * the others may have crashed, so it should have those of a benchmark in which this one is compared.
      */
-    private static Set<String> expected(Axis axis, List<String> own, Set<List<String>> valuesOfEach) {
-        if (axis.coordinates().contains(ResultKey.METHOD)) {
-            return Set.copyOf(own);
+    private static List<String> expected(List<String> own, List<List<String>> valuesOfEach) {
+        if (own.size() > 1) {
+            return own;
         }
-        return valuesOfEach.stream().filter(theirs -> !Collections.disjoint(own, theirs)).flatMap(List::stream)
-                .collect(Collectors.toSet());
+        return valuesOfEach.stream().filter(theirs -> theirs.size() > 1 && theirs.containsAll(own)).findFirst()
+                .orElse(own);
     }
 
     /** The reference is the first value in the file. Among variants of the node, it may also be {@code now}. */
@@ -121,8 +120,8 @@ public final class Axes {
     }
 
     /**
-     * Beside baseline nodes, our node with other options is one more baseline. Older releases ran the baselines once
-     * for each of the options, and never in the same rounds as our node.
+     * Returns whether baseline nodes ran in the same case as a score. Then the nodes are the axis, and not our node's
+     * options. That does not hold for older releases, which ran the baselines once for each of the options.
      */
     private Predicate<Score> isBesideBaselineNodes() {
         List<Score> baselines = open.stream().filter(score -> score.key().isBaselineNode()).toList();
@@ -134,7 +133,7 @@ public final class Axes {
         return score -> shared.contains(score.coordinates().without(NODE_WITH_OPTIONS));
     }
 
-    /** Makes cases without variants, in which the product comes first. A foreign score is alone in its case. */
+    /** Makes cases of the product and its baselines, the product first. A score without baselines is alone. */
     private void takeBaselines() {
         for (List<Score> scores : partition(open, score -> score.key().description().baselines())) {
             Axis axis = scores.get(0).key().description().baselines().axis();
@@ -164,7 +163,8 @@ public final class Axes {
         }
         String name = criteria.coordinate();
         List<String> choices = choices(scores);
-        String advice = choices.isEmpty() ? "nothing else would do" : "choose from " + String.join(", ", choices);
+        String advice = choices.isEmpty() ? "measure a benchmark with two values of a parameter"
+                : "choose from " + String.join(", ", choices);
         OptionRules.require(choices.contains(name),
                 "--by " + name + " finds nothing to compare: no two results differ in it alone; " + advice);
         List<String> values = values(axis(name, scores), scores);

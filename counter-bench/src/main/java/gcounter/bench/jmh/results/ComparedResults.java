@@ -74,7 +74,7 @@ public final class ComparedResults {
     private List<String> unjudged(Findings judged) {
         Set<String> figures = new TreeSet<>();
         judged.all().stream().filter(Finding::isDecisive).map(Finding::pair).filter(Pair::isComplete)
-                .forEach(pair -> figures.addAll(pair.guide().figures().keySet()));
+                .forEach(pair -> figures.addAll(pair.figures()));
         judged.all().forEach(finding -> figures.remove(finding.figure()));
         return !judged.gate().hasThreshold() || figures.isEmpty() ? List.of()
                 : List.of("Figures without a verdict: " + ShortList.of(figures) + ". --fail-on selects any.");

@@ -136,7 +136,8 @@ final class BenchmarkGroup implements Group<Trial> {
         Pair pair = new Case<>(axis, plan.coordinates(), List.of(reference, score))
                 .pair(axis.valueOf(score), axis.valueOf(reference));
         long figures = gate.compare(pair, Holm.SIGNIFICANCE).stream().filter(Finding::counts).count();
-        double strictestLevel = Holm.SIGNIFICANCE / (pairs * figures); // as if all other pairs had no verdict
+        // Holm's level depends on the other pairs, but is never below this.
+        double strictestLevel = Holm.SIGNIFICANCE / (pairs * figures);
         return gate.compare(pair, strictestLevel).stream().filter(Finding::counts).anyMatch(Finding::needsForks);
     }
 

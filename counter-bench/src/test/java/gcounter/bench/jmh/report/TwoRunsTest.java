@@ -140,7 +140,7 @@ class TwoRunsTest {
         assertThat(compared.findings().outcome()).isEqualTo(OverallVerdict.UNDECIDED);
         assertThat(text(compared))
                 .contains("Missing for new: ColdBenchmark.requests node=counter requests=9000.")
-                .contains("Missing for old, the reference: ColdBenchmark.requests node=mutex requests=9000.")
+                .contains("Only in the new run: ColdBenchmark.requests node=mutex requests=9000.")
                 .contains("No record of the machine").endsWith("The sides have no benchmark in common: can't tell.");
     }
 

@@ -6,6 +6,7 @@ import gcounter.lab.measurement.Measurement;
 import gcounter.lab.program.Conditions;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +15,16 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The coordinate along which measurements are compared. Its values are the variants, and each of them but one has a
  * reference. The references are the same in all cases, so the order of the measurements does not matter. Immutable.
  *
- * @param coordinates     usually one; a variant's name has the values of all
- * @param references      the reference of each variant; empty if the axis only sorts measurements into cases
- * @param allowsAdditions whether a variant may have cases that its reference lacks, as a later run has new benchmarks
+ * @param coordinates usually one; a variant's name has the values of all
+ * @param references  the reference of each variant; empty if the axis only sorts measurements into cases
+ * @param isOfRuns    whether the variants are whole runs. A later run may add cases, which is no gap
  */
-public record Axis(List<Coordinate> coordinates, Map<String, String> references, boolean allowsAdditions) {
+public record Axis(List<Coordinate> coordinates, Map<String, String> references, boolean isOfRuns) {
     /** Returns an axis without references. */
     public static Axis along(List<Coordinate> coordinates) {
         return new Axis(coordinates, Map.of(), false);
@@ -35,7 +35,7 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
         Map<String, String> all = new LinkedHashMap<>();
         variants.forEach(variant -> all.put(variant, referenceOf.apply(variant)));
         all.entrySet().removeIf(variant -> variant.getKey().equals(variant.getValue()));
-        return new Axis(coordinates, all, allowsAdditions);
+        return new Axis(coordinates, all, isOfRuns);
     }
 
     /** Returns the variant that a measurement belongs to. */
@@ -59,31 +59,35 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
 
     /** Puts each reference before its variants. */
     private <M extends Measurement> List<M> inOrder(List<M> members) {
-        List<String> order = references.entrySet().stream()
-                .flatMap(variant -> Stream.of(variant.getValue(), variant.getKey())).toList();
-        return members.stream().sorted(Comparator.comparingInt(one -> order.indexOf(valueOf(one)))).toList();
+        Map<String, Integer> order = new HashMap<>();
+        references.forEach((variant, reference) -> {
+            order.putIfAbsent(reference, order.size());
+            order.putIfAbsent(variant, order.size());
+        });
+        return members.stream().sorted(Comparator.comparingInt(one -> order.getOrDefault(valueOf(one), 0))).toList();
     }
 
     /**
-     * A variant occurs twice in a file that was joined from runs under different conditions. Then the conditions that
-     * differ are coordinates too.
+     * A variant occurs twice in a file that was joined from runs under different conditions. Then the conditions in
+     * which it differs from itself are coordinates too.
      */
     private <M extends Measurement> List<Case<M>> separateRuns(Coordinates shared, List<M> members) {
-        if (members.stream().map(this::valueOf).distinct().count() == members.size()) {
-            return List.of(new Case<>(this, shared, members));
-        }
-        Conditions first = members.get(0).conditions();
         Set<String> differing = new TreeSet<>();
-        members.forEach(one -> differing.addAll(first.differences(one.conditions())));
+        for (List<M> ofVariant : group(members, this::valueOf).values()) {
+            ofVariant.forEach(one -> differing.addAll(ofVariant.get(0).conditions().differences(one.conditions())));
+        }
         List<Case<M>> cases = new ArrayList<>();
-        group(members, Measurement::conditions).forEach((conditions, run) -> {
-            Coordinates all = shared;
-            for (String condition : differing) {
-                all = all.with(new Coordinate(condition, Coordinate.Kind.SETTING), conditions.get(condition));
-            }
-            cases.add(new Case<>(this, all, run));
-        });
+        group(members, one -> withConditions(shared, one.conditions(), differing))
+                .forEach((all, run) -> cases.add(new Case<>(this, all, run)));
         return cases;
+    }
+
+    private static Coordinates withConditions(Coordinates shared, Conditions conditions, Set<String> names) {
+        Coordinates all = shared;
+        for (String name : names) {
+            all = all.with(new Coordinate(name, Coordinate.Kind.SETTING), conditions.get(name));
+        }
+        return all;
     }
 
     private static <K, M> Map<K, List<M>> group(List<M> measurements, Function<M, K> key) {

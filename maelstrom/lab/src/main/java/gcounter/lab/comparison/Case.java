@@ -2,7 +2,9 @@ package gcounter.lab.comparison;
 
 import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.measurement.Measurement;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,7 @@ public final class Case<M extends Measurement> {
     private final Axis axis;
     private final Coordinates coordinates;
     private final List<M> measurements;
+    private final Map<String, M> byVariant = new HashMap<>();
 
     /**
      * @param coordinates those that the measurements share
@@ -24,6 +27,7 @@ public final class Case<M extends Measurement> {
         this.axis = axis;
         this.coordinates = coordinates;
         this.measurements = List.copyOf(measurements);
+        measurements.forEach(one -> byVariant.putIfAbsent(axis.valueOf(one), one));
     }
 
     public Axis axis() {
@@ -49,7 +53,7 @@ public final class Case<M extends Measurement> {
 
     /** Returns the measurement of a variant, unless it is missing. */
     public Optional<M> find(String variant) {
-        return measurements.stream().filter(one -> axis.valueOf(one).equals(variant)).findFirst();
+        return Optional.ofNullable(byVariant.get(variant));
     }
 
     /** Returns a pair for each variant of the axis, even if a side is missing. */
@@ -58,10 +62,10 @@ public final class Case<M extends Measurement> {
                 .toList();
     }
 
-    /** Pairs any two variants. The reference says which figures matter, because it is what people have relied on. */
+    /** Pairs any two variants. The figures to judge are those of the reference, so a variant can't leave one out. */
     public Pair pair(String variant, String reference) {
-        M guide = find(reference).or(() -> find(variant)).orElse(first());
-        return new Pair(this, member(variant), member(reference), guide.judged(), guide.watched());
+        M described = find(reference).or(() -> find(variant)).orElse(first());
+        return new Pair(this, member(variant), member(reference), described.judged(), described.watched());
     }
 
     private Pair.Member member(String variant) {

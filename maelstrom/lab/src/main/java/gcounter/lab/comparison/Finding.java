@@ -1,8 +1,10 @@
 package gcounter.lab.comparison;
 
+import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.RatioVerdict;
 import java.util.Comparator;
+import java.util.function.Function;
 
 /** The comparison of one figure of a pair, with the gate's verdict. Immutable. */
 public final class Finding {
@@ -31,6 +33,11 @@ public final class Finding {
 
     public String figure() {
         return figure;
+    }
+
+    /** Names the case and the figure. */
+    String label(Function<Coordinates, String> labels) {
+        return (labels.apply(pair.inCase().coordinates()) + " " + pair.anySide().label(figure)).strip();
     }
 
     public String unit() {

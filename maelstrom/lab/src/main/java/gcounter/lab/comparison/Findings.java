@@ -43,7 +43,7 @@ public record Findings(QualityGate gate, List<Finding> all, Function<Coordinates
 
     /** Names the case and the figure. */
     public String label(Finding finding) {
-        return (label(finding.pair()) + " " + finding.pair().guide().label(finding.figure())).strip();
+        return finding.label(labels);
     }
 
     /** One slowdown decides. Otherwise each finding has to rule one out, and there has to be at least one. */

@@ -3,8 +3,12 @@ package gcounter.lab.comparison;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Measurement;
 import gcounter.lab.program.Conditions;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A variant and its reference in one case. Immutable.
@@ -33,34 +37,47 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
         return new Pair(inCase, variant, reference, otherJudged, otherWatched);
     }
 
-    /** Returns the measurement that says what the figures mean: that of the reference, if it is there. */
-    public Measurement guide() {
+    /** Returns a measurement to ask what the figures mean: the reference, unless it is missing. */
+    public Measurement anySide() {
         Member side = reference.isMissing() ? variant : reference;
         return side.isMissing() ? inCase.first() : side.measurement;
+    }
+
+    /** Returns the figures that either side has. */
+    public Set<String> figures() {
+        return Stream.of(reference, variant).filter(side -> !side.isMissing())
+                .flatMap(side -> side.measurement.figures().keySet().stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Returns the words by which a flag can select a figure. */
+    public List<String> selectors(String figure) {
+        boolean isOnlyTheVariants = !reference.figure(figure).isMeasured() && variant.figure(figure).isMeasured();
+        return (isOnlyTheVariants ? variant.measurement : anySide()).selectors(figure);
     }
 
     public boolean isComplete() {
         return !variant.isMissing() && !reference.isMissing();
     }
 
-    /** Returns whether the reference is missing, and may be. */
+    /** Returns whether a later run has added this case, so that there is nothing to compare it with. */
     boolean isAddition() {
-        return reference.isMissing() && inCase.axis().allowsAdditions();
+        return reference.isMissing() && inCase.axis().isOfRuns();
     }
 
-    /** Returns a condition whose known difference leaves a ratio without meaning. */
-    Optional<String> obstacle() {
+    /** Returns an essential condition in which the sides are known to differ. */
+    Optional<String> essentialDifference() {
         if (!isComplete()) {
             return Optional.empty();
         }
         Conditions own = variant.measurement.conditions();
         Conditions theirs = reference.measurement.conditions();
-        return own.differences(theirs).stream().filter(guide().essentialConditions()::contains)
+        return own.differences(theirs).stream().filter(anySide().essentialConditions()::contains)
                 .filter(name -> own.all().containsKey(name) && theirs.all().containsKey(name)).findFirst();
     }
 
     boolean isComparable() {
-        return isComplete() && obstacle().isEmpty();
+        return isComplete() && essentialDifference().isEmpty();
     }
 
     /** Returns whether a figure is the one that ends the rounds, and that the last sentence is about. */
@@ -70,14 +87,14 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
 
     /** Returns the unit in which a figure is compared. */
     public String unit(String figure) {
-        return guide().figure(figure).unit();
+        return anySide().figure(figure).unit();
     }
 
     /** Compares a figure. The variant has no values if they are missing, or can't be compared. */
     public Comparison compare(String figure) {
-        Figure own = obstacle().isPresent() ? Figure.NONE
+        Figure own = essentialDifference().isPresent() ? Figure.NONE
                 : variant.figure(figure).in(unit(figure)).orElse(Figure.NONE);
-        return new Comparison(guide().quantity(figure), guide().phase(figure),
+        return new Comparison(anySide().quantity(figure), anySide().phase(figure),
                 new Comparison.Side(variant.name, own.forks()),
                 new Comparison.Side(reference.name, reference.figure(figure).forks()));
     }

@@ -63,14 +63,14 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
         }
         Set<String> figures = new LinkedHashSet<>(pair.judged());
         pair.watched().stream().filter(figure -> pair.variant().figure(figure).isMeasured()).forEach(figures::add);
-        pair.guide().figures().keySet().stream()
+        pair.figures().stream()
                 .filter(figure -> selectors().anyMatch(word -> selects(word, pair, figure))).forEach(figures::add);
         return List.copyOf(figures);
     }
 
     private Comparison directed(Pair pair, String figure) {
         Comparison comparison = pair.compare(figure);
-        return pair.guide().selectors(figure).stream().filter(moreIsBetter::containsKey).findFirst()
+        return pair.selectors(figure).stream().filter(moreIsBetter::containsKey).findFirst()
                 .map(word -> comparison.inDirection(moreIsBetter.get(word))).orElse(comparison);
     }
 
@@ -90,7 +90,7 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
     }
 
     private static boolean selects(String word, Pair pair, String figure) {
-        return !pair.judged().isEmpty() && pair.guide().selectors(figure).contains(word);
+        return !pair.judged().isEmpty() && pair.selectors(figure).contains(word);
     }
 
     /** Returns the flags that select no figure. */
@@ -107,6 +107,6 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
 
     private static boolean selectsAny(String word, List<Pair> pairs) {
         return pairs.stream().filter(pair -> !pair.isAddition()).anyMatch(pair ->
-                pair.guide().figures().keySet().stream().anyMatch(figure -> selects(word, pair, figure)));
+                pair.figures().stream().anyMatch(figure -> selects(word, pair, figure)));
     }
 }

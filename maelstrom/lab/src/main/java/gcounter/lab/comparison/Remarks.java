@@ -31,17 +31,26 @@ final class Remarks {
         pairs.forEach(remarks::add);
         remarks.cases.forEach((remark, names) -> remarks.sentences.add(remark + ": " + ShortList.of(names) + "."));
         findings.stream().filter(finding -> finding.pair().isComparable()).forEach(remarks::add);
-        if (findings.stream().map(Finding::comparison).anyMatch(one -> one.isMeasured() && !one.samples().isPaired())) {
+        if (findings.stream().anyMatch(Remarks::lacksRounds)) {
             remarks.sentences.add(UNPAIRED);
         }
         unmatched.forEach(flag -> remarks.sentences.add(flag + " selects no figure of these results: can't tell."));
         return List.copyOf(remarks.sentences);
     }
 
+    /** Nobody expects two runs to share rounds. */
+    private static boolean lacksRounds(Finding finding) {
+        Comparison comparison = finding.comparison();
+        boolean isOfRuns = finding.pair().inCase().axis().isOfRuns();
+        return !isOfRuns && comparison.isMeasured() && !comparison.samples().isPaired();
+    }
+
     private void add(Pair pair) {
         Pair.Member variant = pair.variant();
         Pair.Member reference = pair.reference();
-        if (reference.isMissing()) {
+        if (pair.isAddition()) {
+            list(pair, "Only in the " + variant.name() + " run");
+        } else if (reference.isMissing()) {
             list(pair, "Missing for " + reference.name() + ", the reference");
         }
         if (variant.isMissing()) {
@@ -51,7 +60,8 @@ final class Remarks {
             sentences.addAll(reference.measurement().conditions()
                     .contrast(reference.name(), variant.measurement().conditions(), variant.name()));
         }
-        pair.obstacle().ifPresent(condition -> list(pair, "Not compared, because the sides differ in " + condition));
+        pair.essentialDifference()
+                .ifPresent(condition -> list(pair, "Not compared, because the sides differ in " + condition));
     }
 
     private void list(Pair pair, String remark) {
@@ -60,7 +70,7 @@ final class Remarks {
 
     private void add(Finding finding) {
         Pair pair = finding.pair();
-        String label = (labels.apply(pair.inCase().coordinates()) + " " + pair.guide().label(finding.figure())).strip();
+        String label = finding.label(labels);
         Comparison comparison = finding.comparison();
         if (!comparison.hasBothSides() && finding.counts()) {
             sentences.add(label + " can't be compared: " + reason(pair, finding.figure()) + ".");

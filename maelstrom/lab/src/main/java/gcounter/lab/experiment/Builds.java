@@ -41,7 +41,7 @@ public final class Builds {
             throws IOException, InterruptedException, Revision.BuildException {
         String commit = Revision.commitOf(program(launcher, variant).orElse(launcher));
         List<String> changedFiles = revision(variant).equals(revision(reference)) ? List.of()
-                : Revision.containing(launcher, console).changedFiles(revision(reference), revision(variant));
+                : Revision.containing(launcher, console).changedFiles(launcher, revision(reference), revision(variant));
         return new Provenance("", commit, variant.jdk(), variant.options(), changedFiles);
     }
 

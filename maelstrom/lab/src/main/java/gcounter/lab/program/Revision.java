@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -150,14 +151,18 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     }
 
     /**
-     * Returns the files in which two revisions differ.
+     * Returns the files in which two revisions differ. The sources of a launcher's program come first.
      *
      * @param from as for {@link #build}, like {@code to}
      */
-    public List<String> changedFiles(String from, String to) throws BuildException, InterruptedException, IOException {
+    public List<String> changedFiles(Path launcher, String from, String to)
+            throws BuildException, InterruptedException, IOException {
+        List<String> sources = Stream.of(ProgramFiles.of(launcher).modules().split(","))
+                .map(module -> module + "/src/main/").toList();
         try {
             String names = git(Map.of(), "diff-tree", "-r", "-z", "--name-only", tree(from), tree(to));
-            return Stream.of(names.split("\0")).filter(name -> !name.isEmpty()).toList();
+            return Stream.of(names.split("\0")).filter(name -> !name.isEmpty())
+                    .sorted(Comparator.comparing(name -> sources.stream().noneMatch(name::startsWith))).toList();
         } catch (Command.Failed e) {
             throw new BuildException("git can't compare '" + from + "' with '" + to + "': " + e.getMessage());
         }

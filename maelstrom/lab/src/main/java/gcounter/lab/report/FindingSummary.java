@@ -64,7 +64,7 @@ public record FindingSummary(Findings findings) {
     Optional<String> uncountedLosses() {
         List<String> selectors = notable().stream().filter(finding -> finding.verdict().isLoss())
                 .filter(finding -> !finding.pair().judged().isEmpty() && !Sentences.isStated(finding))
-                .map(finding -> finding.pair().guide().selectors(finding.figure()).get(0)).distinct().toList();
+                .map(finding -> finding.pair().selectors(finding.figure()).get(0)).distinct().toList();
         if (selectors.isEmpty() || findings.outcome() == OverallVerdict.SLOWER) {
             return Optional.empty();
         }

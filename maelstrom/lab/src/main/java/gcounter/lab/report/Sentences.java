@@ -6,6 +6,7 @@ import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.Sentence;
 import gcounter.lab.measurement.Quantity;
 import gcounter.lab.stats.RatioVerdict;
+import gcounter.lab.stats.StoppingRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -75,7 +77,17 @@ public final class Sentences {
             group(ofVariant, Clause::of).forEach((clause, alike) -> clauses.add(words(clause, alike)
                     + where(section, alike.stream().map(one -> section.step(one.pair().inCase())).toList())));
         }
-        return String.join("; ", clauses) + ".";
+        return String.join("; ", clauses) + "." + advice(findings);
+    }
+
+    private static String advice(List<Finding> findings) {
+        OptionalInt rounds = findings.stream().filter(finding -> Clause.of(finding).verdict == RatioVerdict.UNDECIDED)
+                .mapToInt(finding -> finding.gain().rounds()).min();
+        if (rounds.isEmpty()) {
+            return "";
+        }
+        return rounds.getAsInt() < StoppingRule.RELIABLE_ROUNDS
+                ? " Run at least " + StoppingRule.RELIABLE_ROUNDS + " rounds." : " More rounds may decide it.";
     }
 
     private static String words(Clause clause, List<Finding> alike) {

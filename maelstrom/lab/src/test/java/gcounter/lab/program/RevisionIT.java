@@ -84,10 +84,11 @@ class RevisionIT {
     void namesTheFilesInWhichRevisionsDiffer() throws Exception {
         Files.writeString(repository.resolve("a new file"), "");
         Files.createDirectories(revisions.builds());
+        Path launcher = repository.resolve("text");
 
-        assertThat(revisions.changedFiles("HEAD~1", "HEAD")).containsExactly("text");
-        assertThat(revisions.changedFiles("HEAD", Revision.WORKING_TREE)).containsExactly("a new file");
-        assertThat(revisions.changedFiles("HEAD", "HEAD")).isEmpty();
+        assertThat(revisions.changedFiles(launcher, "HEAD~1", "HEAD")).containsExactly("text");
+        assertThat(revisions.changedFiles(launcher, "HEAD", Revision.WORKING_TREE)).containsExactly("a new file");
+        assertThat(revisions.changedFiles(launcher, "HEAD", "HEAD")).isEmpty();
     }
 
     @Test

@@ -117,6 +117,7 @@ class SeriesComparisonTest {
         assertThat(report.comparisons()).as("each judged alone")
                 .anyMatch(comparison -> comparison.cpu().verdict() != RatioVerdict.UNDECIDED);
         assertThat(report.answers().sentences())
-                .containsExactly("rate=100 to 10000: can't tell for the CPU per operation of now.");
+                .containsExactly("rate=100 to 10000: can't tell for the CPU per operation of now. More rounds may"
+                        + " decide it.");
     }
 }
