@@ -8,7 +8,7 @@ final class RecentAdds {
     static final int SECONDS = 5;
     /** Fewer time-outs say nothing about the next add. */
     private static final int SIGNIFICANT = 3;
-    /** All but the current one, which may only just have begun. */
+    /** One second may be missing, because the current one may only just have begun. */
     private static final int LASTING_SECONDS = SECONDS - 1;
 
     private final long[] successes = new long[SECONDS];

@@ -66,9 +66,13 @@ final class EtcdClient implements Etcd, Closeable {
         }), reason -> to.accept(reason.notSent()));
     }
 
-    /** Makes a call whose failure is not logged, and changes nothing. Without a member, it has no result. */
+    /** Makes a call whose failure is neither logged nor held against the member. It may have no result. */
     <Q, A> void inspect(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
-        members.pick(member -> member.inspect(method, request, to), reason -> { });
+        members.pick(member -> member.inspect(method, request, result -> {
+            if (!members.isForeign(result)) {
+                to.accept(result);
+            }
+        }), reason -> { });
     }
 
     /** Returns the id of the cluster that it uses; 0 until that is known. Any thread. */

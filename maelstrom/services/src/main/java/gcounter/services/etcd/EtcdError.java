@@ -22,8 +22,7 @@ record EtcdError(String text, boolean happened, Action then, String advice) {
     /** All rows by their texts, in the order of the file. */
     static final Map<String, EtcdError> ALL = read();
 
-    /** The texts of the rows that the client names itself. */
-    static final String OTHER_CLUSTER = "cluster ID mismatch";
+    /** The text of the row after which a lease has to be replaced. */
     static final String NO_LEASE = "requested lease not found";
 
     private static final String PREFIX = "etcdserver: ";

@@ -26,13 +26,20 @@ record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
         return answer == null && then() == Action.NEXT_MEMBER;
     }
 
-    /** Returns the cluster that has answered, or 0. Every response of etcd has a header that names it. */
+    /** Returns the cluster that has answered, or 0. */
     long clusterId() {
-        if (!(answer instanceof MessageOrBuilder response)) {
-            return 0;
+        return header().getClusterId();
+    }
+
+    /** Returns the header that every answer of etcd has; an empty one after a failure. */
+    ResponseHeader header() {
+        if (answer instanceof MessageOrBuilder response) {
+            FieldDescriptor field = response.getDescriptorForType().findFieldByName("header");
+            if (field != null && response.getField(field) instanceof ResponseHeader header) {
+                return header;
+            }
         }
-        FieldDescriptor header = response.getDescriptorForType().findFieldByName("header");
-        return header != null && response.getField(header) instanceof ResponseHeader found ? found.getClusterId() : 0;
+        return ResponseHeader.getDefaultInstance();
     }
 
     /** Returns this failure as that of another call, which was not sent because of it. */

@@ -66,7 +66,7 @@ public final class EtcdStore implements Backend {
     /** Returns the id of etcd's cluster, as etcdctl prints it; empty until that is known. Any thread. */
     public String clusterId() {
         long id = client.clusterId();
-        return id == Member.NO_CLUSTER ? "" : Long.toHexString(id);
+        return id == Member.UNKNOWN_ID ? "" : Long.toHexString(id);
     }
 
     @Override

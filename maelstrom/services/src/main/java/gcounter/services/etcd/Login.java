@@ -71,7 +71,7 @@ final class Login {
         });
     }
 
-    /** Returns whether a call has failed because the login before it has. */
+    /** Returns whether a call has failed because etcd has refused, or not answered, the login before it. */
     static boolean hasFailed(EtcdResult<?> result) {
         return result.text().startsWith(NO_LOGIN);
     }

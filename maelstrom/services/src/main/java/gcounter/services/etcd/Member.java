@@ -6,7 +6,6 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -16,12 +15,12 @@ import java.util.function.LongSupplier;
  * nanoseconds.
  */
 final class Member {
-    /** Stands for a cluster id that is not known. */
-    static final long NO_CLUSTER = 0;
+    /** The id of a cluster or a member before its first answer. */
+    static final long UNKNOWN_ID = 0;
 
     /** A slow etcd gets up to twice the time for a call. A node whose calls take longer still is not ready anyway. */
     private static final int MOST_TIMEOUTS = 2;
-    /** A probe's round trip says nothing after so many of the shortest deadlines. */
+    /** A probe's round trip says nothing after so many times {@link EtcdOptions#timeout}. */
     private static final int FRESH_TIMEOUTS = 3;
 
     /** What the last response has shown, the best first. */
@@ -33,6 +32,9 @@ final class Member {
         FAILS
     }
 
+    /** The ids in its last answer. Two addresses of one process have the same. */
+    record Identity(long cluster, long member) {}
+
     private final String label;
     private final MemberConnection connection;
     private final Login login;
@@ -43,7 +45,7 @@ final class Member {
     private final Patience probePatience;
 
     private Health health = Health.UNKNOWN;
-    private long clusterId = NO_CLUSTER;
+    private Identity identity = new Identity(UNKNOWN_ID, UNKNOWN_ID);
     /** How long the last call took, and whether it got an answer. */
     private long callNanos;
     private boolean wasAnswered = true;
@@ -121,8 +123,8 @@ final class Member {
             return;
         }
         health = Health.SERVES;
-        if (result.clusterId() != NO_CLUSTER) {
-            clusterId = result.clusterId();
+        if (result.clusterId() != UNKNOWN_ID) {
+            identity = new Identity(result.clusterId(), result.header().getMemberId());
         }
     }
 
@@ -132,11 +134,11 @@ final class Member {
 
     /** Returns the cluster for which it has last answered. */
     long clusterId() {
-        return clusterId;
+        return identity.cluster;
     }
 
-    boolean hasAnswered() {
-        return clusterId != NO_CLUSTER;
+    Identity identity() {
+        return identity;
     }
 
     boolean isProbing() {
@@ -148,16 +150,15 @@ final class Member {
         return health != Health.SERVES || !wasAnswered || Math.max(callNanos, connection.silence()) > slowNanos;
     }
 
-    /** Returns the round trip of a recent probe, or the age of one in flight if that is more. Empty without one. */
-    OptionalLong delay() {
-        long now = clock.getAsLong();
-        long pending = isProbing ? now - probedAt : 0;
-        return now - roundTripExpiresAt < 0 ? OptionalLong.of(Math.max(roundTrip, pending)) : OptionalLong.empty();
+    boolean hasFreshRoundTrip(long now) {
+        return now - roundTripExpiresAt < 0;
     }
 
-    /** Returns the least that a call takes now, as far as probes have shown. */
-    long leastDelay() {
-        return delay().orElse(isProbing && isProbeTimed ? clock.getAsLong() - probedAt : 0);
+    /** Returns the round trip of a recent probe, or the age of one in flight if that is more; 0 without either. */
+    long delay(long now) {
+        boolean isFresh = hasFreshRoundTrip(now);
+        long pending = isProbing && (isProbeTimed || isFresh) ? now - probedAt : 0;
+        return Math.max(isFresh ? roundTrip : 0, pending);
     }
 
     void close() {

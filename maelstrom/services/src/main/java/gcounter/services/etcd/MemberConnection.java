@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * client's thread. Times are nanoseconds.
  */
 final class MemberConnection {
-    // Both are multiples of the shortest deadline.
+    // Both are multiples of the timeout, which is 1 s in the daemon.
     /** Longer than any call may take, so a slow member keeps its connection. */
     private static final double SILENCE = 2.5;
     /** Enough for TCP, TLS and HTTP/2 at a round trip of a second. */
@@ -29,7 +29,7 @@ final class MemberConnection {
     private boolean isAwaited;
     private long awaitedSince;
 
-    /** @param timeout the shortest deadline */
+    /** @param timeout as {@link EtcdOptions#timeout} */
     MemberConnection(EtcdNetwork.Link link, Duration timeout, LongSupplier clock) {
         this.link = link;
         this.timeout = timeout;

@@ -6,14 +6,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -28,26 +26,26 @@ import java.util.function.LongSupplier;
  * until a probe takes much longer there than at another. All members are probed, and their names looked up, at the
  * start and while the current one is slow or fails. So a healthy etcd gets no further calls.
  *
- * <p><b>Ours.</b> Each answer names its cluster. At the start, calls wait until most members agree on one, or until all
- * have answered or failed; then the cluster with the most members is ours, or the first in the list. A member of
- * another cluster gets no calls, and its answers count as failures. Another cluster becomes ours when no member serves
- * the old one, and most of those that have ever answered serve the new one. That is what a restore looks like.
+ * <p><b>Ours.</b> Each answer names its cluster, and {@link ClusterChoice} decides among them. Until it has, calls
+ * wait for the probes. A member of another cluster gets no calls, and its answers count as failures.
  *
  * <p>gRPC's policies can't replace this class, because they see only connections. If a member is connected but silent
  * or without a leader, {@code pick_first} stays with it. {@code round_robin}, which etcd's own client uses, keeps
  * giving it a share of the calls. Neither looks at the cluster.
  */
 final class Members {
-    // Both are fractions of the shortest deadline.
+    /** A call is slow after this share of {@link EtcdOptions#timeout}: in the daemon, after 0.1 s. */
     private static final double SLOW = 0.1;
+    /** The least time from one round of probes to the next, as such a share too. */
     private static final double PROBE_PAUSE = 0.5;
-    /** A member loses its turn to one that is this many times as fast, and faster by what is {@link #SLOW}. */
+    /** A member loses its turn if a probe takes so many times as long as at the fastest, and 0.1 s more. */
     private static final int FASTER = 2;
 
     private final EtcdOptions options;
     private final EtcdNetwork network;
     private final LongSupplier clock;
     private final BiConsumer<String, String> log;
+    private final ClusterChoice cluster;
     private final long slowNanos;
     private final Map<URI, List<InetAddress>> addresses = new HashMap<>();
     private final Set<URI> resolving = new HashSet<>();
@@ -60,7 +58,6 @@ final class Members {
     private EtcdResult<?> lastFailure = new EtcdResult<>("etcd", null, Status.UNAVAILABLE, false);
     private long nextProbesAt;
     private boolean isClosed;
-    private volatile long clusterId = Member.NO_CLUSTER;
 
     private record Request(Consumer<Member> use, Consumer<EtcdResult<?>> otherwise) {}
 
@@ -73,13 +70,14 @@ final class Members {
         this.network = network;
         this.clock = clock;
         this.log = log;
+        cluster = new ClusterChoice(log);
         slowNanos = (long) (SLOW * options.timeout().toNanos());
         nextProbesAt = clock.getAsLong();
     }
 
-    /** Returns the id of our cluster, or {@link Member#NO_CLUSTER}. Any thread. */
+    /** Returns the id of our cluster, or {@link Member#UNKNOWN_ID}. Any thread. */
     long clusterId() {
-        return clusterId;
+        return cluster.id();
     }
 
     /**
@@ -96,9 +94,10 @@ final class Members {
 
     /** Learns from the result of a call. Returns it, or a failure in its place if it is from another cluster. */
     <A> EtcdResult<A> onResult(Member member, EtcdResult<A> result) {
-        elect();
-        boolean isForeign = result.answer() != null && isForeign(result.clusterId());
-        EtcdResult<A> checked = isForeign ? refuse(member) : result;
+        if (result.clusterId() != cluster.id()) {
+            elect();
+        }
+        EtcdResult<A> checked = cluster.isForeign(result.clusterId()) ? refuse(member) : result;
         if (result.answer() == null) {
             report(result);
         }
@@ -107,6 +106,10 @@ final class Members {
             choose();
         }
         return checked;
+    }
+
+    boolean isForeign(EtcdResult<?> result) {
+        return cluster.isMade() && cluster.isForeign(result.clusterId());
     }
 
     /** Returns whether a call that has failed at a member would now go to a better one. */
@@ -121,16 +124,14 @@ final class Members {
 
     private <A> EtcdResult<A> refuse(Member foreign) {
         log.accept("etcd cluster " + foreign, "etcd at " + foreign + " is refused, because it belongs to the cluster "
-                + Long.toHexString(foreign.clusterId()) + ", and this node uses " + Long.toHexString(clusterId)
-                + ". Check --store. A member that has lost its disk has to join its cluster again.");
+                + Long.toHexString(foreign.clusterId()) + ", and this node uses " + Long.toHexString(cluster.id())
+                + ". After a restore, start most of the members, and leave this node running. Otherwise check --store: "
+                + "a member that has lost its disk has to join its cluster again.");
+        // The call is in doubt, because after a restore that cluster may yet become ours.
         EtcdResult<A> failure = new EtcdResult<>(foreign.toString(), null,
-                Status.FAILED_PRECONDITION.withDescription(EtcdError.OTHER_CLUSTER), true);
+                Status.UNAVAILABLE.withDescription("it belongs to another cluster"), true);
         lastFailure = failure;
         return failure;
-    }
-
-    private boolean isForeign(long id) {
-        return id != Member.NO_CLUSTER && id != clusterId;
     }
 
     private boolean isProbing() {
@@ -139,13 +140,13 @@ final class Members {
 
     /** Until a cluster is ours, all members are probed together, and calls wait for the results. */
     private boolean isElecting() {
-        return clusterId == Member.NO_CLUSTER && isProbing();
+        return !cluster.isMade() && isProbing();
     }
 
     private void probeIfNeeded() {
         long now = clock.getAsLong();
-        boolean isNeeded = current == null || current.isInTrouble(slowNanos);
-        boolean isDue = now - nextProbesAt >= 0 || (current == null && clusterId == Member.NO_CLUSTER);
+        boolean isNeeded = current == null || current.isInTrouble(slowNanos) || cluster.isProvisional();
+        boolean isDue = now - nextProbesAt >= 0 || (current == null && !cluster.isMade());
         if (!isNeeded || !isDue || isClosed || isElecting()) {
             return;
         }
@@ -196,15 +197,15 @@ final class Members {
     private void probe(Member member) {
         Health before = member.health();
         member.probe(result -> {
-            if (member.health() == Health.FAILS && before != Health.FAILS && all.containsValue(member)) {
+            if (result.answer() == null && member.health() != before && all.containsValue(member)) {
                 report(result);
-            } else if (member.health() == Health.FAILS) {
+            } else if (result.answer() == null) {
                 lastFailure = result; // the log has it already
             } else if (before == Health.UNKNOWN) {
-                current = null; // it may come before the one that was faster to connect
+                current = null; // choose anew, because this member may come first in the list
             }
             onNews();
-            if (result.answer() != null && clusterId != Member.NO_CLUSTER && isForeign(result.clusterId())) {
+            if (isForeign(result)) {
                 refuse(member);
             }
         });
@@ -216,39 +217,25 @@ final class Members {
         serveWaiting();
     }
 
-    /** Decides which cluster is ours, at the start and after a restore. */
     private void elect() {
-        List<Long> votes = all.values().stream().filter(member -> member.health() == Health.SERVES)
-                .map(Member::clusterId).filter(id -> id != Member.NO_CLUSTER).toList();
-        if (votes.isEmpty() || votes.contains(clusterId)) {
-            return;
-        }
-        long winner = Collections.max(votes, Comparator.comparingInt(id -> Collections.frequency(votes, id)));
-        int count = Collections.frequency(votes, winner);
-        if (clusterId == Member.NO_CLUSTER) {
-            long unresolved = resolving.stream().filter(name -> !addresses.containsKey(name)).count();
-            if (2L * count > all.size() + unresolved || !isProbing()) {
-                clusterId = winner;
-                all.values().stream().filter(member -> isForeign(member.clusterId())).forEach(this::refuse);
-            }
-        } else if (2L * count > all.values().stream().filter(Member::hasAnswered).count()) {
-            log.accept("etcd cluster", "Etcd is now the cluster " + Long.toHexString(winner) + " and no longer "
-                    + Long.toHexString(clusterId) + ", as after a restore. This node goes on with it.");
-            clusterId = winner;
+        boolean wasMade = cluster.isMade();
+        int unresolved = (int) options.members().stream().filter(name -> !addresses.containsKey(name)).count();
+        cluster.update(all.values(), unresolved, !isProbing());
+        if (cluster.isMade() && !wasMade) {
+            all.values().stream().filter(member -> cluster.isForeign(member.clusterId())).forEach(this::refuse);
         }
     }
 
     /** If all fail, calls still go to one of our cluster, because it may be back before a probe shows that. */
     private void choose() {
-        List<Member> ours = all.values().stream().filter(member -> !isForeign(member.clusterId()))
-                .filter(member -> clusterId != Member.NO_CLUSTER || member.health().compareTo(Health.REFUSES) <= 0)
-                .toList();
+        List<Member> ours = all.values().stream().filter(member -> !cluster.isForeign(member.clusterId()))
+                .filter(member -> cluster.isMade() || member.health().compareTo(Health.REFUSES) <= 0).toList();
         Health best = ours.stream().map(Member::health).min(Comparator.naturalOrder()).orElse(Health.FAILS);
         List<Member> healthiest = ours.stream().filter(member -> member.health() == best).toList();
-        OptionalLong fastest = healthiest.stream().map(Member::delay).flatMapToLong(OptionalLong::stream).min();
-        List<Member> fit = healthiest.stream()
-                .filter(member -> fastest.isEmpty() || member.leastDelay() <= FASTER * fastest.getAsLong() + slowNanos)
-                .toList();
+        long now = clock.getAsLong();
+        long limit = healthiest.stream().filter(member -> member.hasFreshRoundTrip(now))
+                .mapToLong(member -> FASTER * member.delay(now) + slowNanos).min().orElse(Long.MAX_VALUE);
+        List<Member> fit = healthiest.stream().filter(member -> member.delay(now) <= limit).toList();
         if (current == null || !fit.contains(current)) {
             if (healthiest.contains(current)) {
                 log.accept("etcd slow", "etcd at " + current + " is slow, so this node uses " + fit.get(0) + ".");

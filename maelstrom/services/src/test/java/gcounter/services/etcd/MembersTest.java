@@ -212,6 +212,79 @@ class MembersTest {
     }
 
     @Test
+    void aMajorityOverridesAForeignMemberThatWasUpFirst() {
+        connect(3);
+        servers.get(2).clusterId = OTHER_CLUSTER;
+        servers.subList(0, 2).forEach(server -> server.isDead = true);
+        load(10_000);
+        assertThat(log).anyMatch(line -> line.startsWith("Only 1 of 3 members"));
+
+        servers.subList(0, 2).forEach(server -> restart(server, SimulatedMembers.CLUSTER));
+        load(2000);
+
+        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
+    }
+
+    @Test
+    void aForeignMemberDoesNotWinBecauseOursRefuseThePassword() {
+        connect(Layout.THREE_ADDRESSES, Security.LOGIN, 3, 1, new Random(1));
+        servers.get(0).clusterId = OTHER_CLUSTER;
+        servers.subList(1, 3).forEach(server -> server.rejectsThePassword = true);
+
+        assertThat(load(5000)).isEmpty();
+        assertThat(log).anyMatch(line -> line.contains("no login: wrong password"));
+        servers.forEach(server -> server.rejectsThePassword = false);
+        load(2000);
+
+        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
+    }
+
+    @Test
+    void aNameThatShrinksToTheForeignMemberIsNoRestore() {
+        connect(Layout.ONE_NAME, Security.PLAIN, 3, 1, new Random(1));
+        servers.get(2).clusterId = OTHER_CLUSTER;
+        load(2000);
+
+        servers.subList(0, 2).forEach(server -> {
+            server.isPaused = true;
+            server.isUnlisted = true;
+        });
+        assertThat(load(10_000)).isEmpty();
+        servers.forEach(server -> {
+            server.isPaused = false;
+            server.isUnlisted = false;
+        });
+        load(RECOVERY);
+
+        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
+    }
+
+    @Test
+    void aMemberWithTwoAddressesHasOneVote() {
+        connect(4);
+        servers.subList(0, 2).forEach(server -> {
+            server.clusterId = OTHER_CLUSTER;
+            server.memberId = 9;
+        });
+
+        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
+    }
+
+    @Test
+    void aCallThatARestoredClusterHasAnsweredIsNotRepeated() {
+        connect(3);
+        load(2000);
+        servers.forEach(server -> {
+            restart(server, OTHER_CLUSTER);
+            server.transactions = 0;
+        });
+
+        load(INTERVAL);
+
+        assertThat(servers).extracting(server -> server.transactions).containsExactly(1, 0, 0);
+    }
+
+    @Test
     void aSingleSlowMemberKeepsItsConnection() {
         connect(Layout.ONE_ADDRESS, Security.TLS, 1, 1, new Random(1));
         load(2000);

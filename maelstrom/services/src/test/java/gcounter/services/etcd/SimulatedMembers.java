@@ -38,6 +38,7 @@ final class SimulatedMembers implements EtcdNetwork {
     static final class Server {
         final InetAddress address;
         long clusterId = CLUSTER;
+        long memberId;
         int roundTrip;
         /** TCP and HTTP/2 take two; TLS takes two more. */
         int handshakeTrips = 2;
@@ -45,6 +46,9 @@ final class SimulatedMembers implements EtcdNetwork {
         /** A proxy gives each error the code UNKNOWN. */
         boolean isProxied;
         boolean isDead;
+        /** Its name no longer has its address. */
+        boolean isUnlisted;
+        boolean rejectsThePassword;
         /** It accepts connections, but answers only after its pause. */
         boolean isPaused;
         /** Packets to it vanish, and the connections that lose one stay silent for ever. */
@@ -56,6 +60,7 @@ final class SimulatedMembers implements EtcdNetwork {
 
         Server(int number, int roundTrip) {
             this.address = InetAddresses.forString("192.0.2." + number);
+            this.memberId = number + 1;
             this.roundTrip = roundTrip;
         }
 
@@ -74,7 +79,8 @@ final class SimulatedMembers implements EtcdNetwork {
 
     @Override
     public void resolve(URI name, Consumer<List<InetAddress>> to) {
-        List<InetAddress> found = hosts.get(name.getHost()).stream().map(server -> server.address).toList();
+        List<InetAddress> found = hosts.get(name.getHost()).stream().filter(server -> !server.isUnlisted)
+                .map(server -> server.address).toList();
         time.after(random.nextInt(1, 20), () -> later(() -> to.accept(found)));
     }
 
@@ -183,10 +189,13 @@ final class SimulatedMembers implements EtcdNetwork {
 
         @SuppressWarnings("unchecked") // each response belongs to its request
         private <A> void serve(Socket used, Call<A> call, Object request, Metadata headers) {
-            ResponseHeader header = ResponseHeader.newBuilder().setClusterId(server.clusterId).build();
+            ResponseHeader header = ResponseHeader.newBuilder().setClusterId(server.clusterId)
+                    .setMemberId(server.memberId).build();
             long back = trip() / 2;
             if (isReset(used)) {
                 time.after(back, () -> call.end(null, Status.UNAVAILABLE.withDescription("connection reset")));
+            } else if (request instanceof AuthenticateRequest && server.rejectsThePassword) {
+                time.after(back, () -> call.end(null, Status.INVALID_ARGUMENT.withDescription("wrong password")));
             } else if (request instanceof AuthenticateRequest) {
                 A login = (A) AuthenticateResponse.newBuilder().setHeader(header).setToken(server.token()).build();
                 time.after(HASH_MILLIS + back, () -> call.end(login, Status.OK));
