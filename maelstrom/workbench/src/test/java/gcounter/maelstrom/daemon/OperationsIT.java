@@ -146,7 +146,8 @@ class OperationsIT {
             }
             int which = round.size() % NODES;
             String step = round.remove(0);
-            if (step.equals(ROLL_BACK)) { // the last node has just been started with one slot
+            // Only before the first node goes back: an earlier release may use several slots again.
+            if (step.equals(ROLL_BACK) && round.size() == NODES - 1) {
                 Await.value("one slot for each node", this::slots, slots -> !slots.contains("atLeast"));
             }
             note(step + " " + places[which].name() + " while the store holds " + slots());
