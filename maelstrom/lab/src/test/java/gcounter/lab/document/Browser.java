@@ -95,8 +95,10 @@ public final class Browser implements AutoCloseable {
                 .filter(Files::isExecutable).map(Path::toFile).findFirst().orElse(null);
     }
 
+    /** Returns when the page has loaded. On a busy machine, the driver alone may return before that. */
     public void open(String url) {
         driver.get(url);
+        await(() -> "complete".equals(script("return document.readyState")), "the page to load");
     }
 
     /** Does the work in one new tab after the other. They all stay open until the last has done it. */
