@@ -47,6 +47,7 @@ class EtcdWorkbenchIT {
     @Test
     void withoutEtcdThereIsNoTest() {
         assertThat(run("etcd=127.0.0.1:1")).isEqualTo(255);
-        assertThat(err.toString()).contains("No member of etcd answers: http://127.0.0.1:1/ says:");
+        assertThat(err.toString())
+                .contains("No member of etcd answers: http://127.0.0.1:1 says: nothing listens there.");
     }
 }
