@@ -51,14 +51,14 @@ final class ClusterChoice {
     /**
      * Counts the votes.
      *
-     * @param members    in the order of the options
-     * @param unresolved the number of names that have no address yet
-     * @param areAllIn   whether no probe and no look-up is in flight
+     * @param members  in the order of the options
+     * @param unheard  the number of members that have never answered
+     * @param areAllIn whether no probe and no look-up is in flight
      */
-    void update(Collection<Member> members, int unresolved, boolean areAllIn) {
-        List<Member> known = members.stream().filter(member -> member.clusterId() != Member.UNKNOWN_ID).toList();
-        long voters = known.stream().map(Member::identity).distinct().count();
-        long everybody = voters + (members.size() - known.size()) + unresolved;
+    void update(Collection<Member> members, long unheard, boolean areAllIn) {
+        List<Member> known = members.stream().filter(Member::hasAnswered).toList();
+        long voters = countAnswered(known);
+        long everybody = voters + unheard;
         mostVoters = Math.max(mostVoters, voters);
         List<Long> votes = known.stream().filter(member -> member.health() == Member.Health.SERVES)
                 .map(Member::identity).distinct().map(Member.Identity::cluster).toList();
@@ -79,6 +79,11 @@ final class ClusterChoice {
             change(winner, "as after a restore");
         }
         isProvisional &= 2L * Collections.frequency(votes, id) < everybody;
+    }
+
+    /** Returns how many members have answered at these addresses. */
+    static long countAnswered(Collection<Member> members) {
+        return members.stream().filter(Member::hasAnswered).map(Member::firstIdentity).distinct().count();
     }
 
     private void choose(long winner, long count, long everybody) {

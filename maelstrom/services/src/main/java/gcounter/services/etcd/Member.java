@@ -6,6 +6,7 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -32,7 +33,7 @@ final class Member {
         FAILS
     }
 
-    /** The ids in its last answer. Two addresses of one process have the same. */
+    /** The ids in an answer. Two addresses of one process have the same. */
     record Identity(long cluster, long member) {}
 
     private final String label;
@@ -46,6 +47,7 @@ final class Member {
 
     private Health health = Health.UNKNOWN;
     private Identity identity = new Identity(UNKNOWN_ID, UNKNOWN_ID);
+    private Identity firstIdentity;
     /** How long the last call took, and whether it got an answer. */
     private long callNanos;
     private boolean wasAnswered = true;
@@ -125,6 +127,7 @@ final class Member {
         health = Health.SERVES;
         if (result.clusterId() != UNKNOWN_ID) {
             identity = new Identity(result.clusterId(), result.header().getMemberId());
+            firstIdentity = Objects.requireNonNullElse(firstIdentity, identity);
         }
     }
 
@@ -139,6 +142,18 @@ final class Member {
 
     Identity identity() {
         return identity;
+    }
+
+    boolean hasAnswered() {
+        return firstIdentity != null;
+    }
+
+    /**
+     * Returns the ids in its first answer, by which members are counted. After a restore the latest ids won't do: the
+     * addresses of one process report their new ones at different times.
+     */
+    Identity firstIdentity() {
+        return firstIdentity;
     }
 
     boolean isProbing() {

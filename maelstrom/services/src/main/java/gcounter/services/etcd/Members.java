@@ -2,6 +2,7 @@ package gcounter.services.etcd;
 
 import gcounter.services.etcd.Member.Health;
 import io.grpc.Status;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -181,11 +182,15 @@ final class Members {
         all = new LinkedHashMap<>();
         for (URI name : options.members()) {
             for (InetAddress address : addresses.getOrDefault(name, List.of())) {
-                all.computeIfAbsent(new InetSocketAddress(address, EtcdOptions.address(name).getPort()),
+                all.computeIfAbsent(socket(name, address),
                         key -> gone.containsKey(key) ? gone.remove(key) : open(name, address));
             }
         }
         gone.values().forEach(Member::close);
+    }
+
+    private static InetSocketAddress socket(URI name, InetAddress address) {
+        return new InetSocketAddress(address, EtcdOptions.address(name).getPort());
     }
 
     private Member open(URI name, InetAddress address) {
@@ -219,11 +224,23 @@ final class Members {
 
     private void elect() {
         boolean wasMade = cluster.isMade();
-        int unresolved = (int) options.members().stream().filter(name -> !addresses.containsKey(name)).count();
-        cluster.update(all.values(), unresolved, !isProbing());
+        long unheard = options.members().stream().distinct().mapToLong(this::countUnheard).sum();
+        cluster.update(all.values(), unheard, !isProbing());
         if (cluster.isMade() && !wasMade) {
             all.values().stream().filter(member -> cluster.isForeign(member.clusterId())).forEach(this::refuse);
         }
+    }
+
+    /**
+     * Returns how many members of a name have never answered. Its IPv4 and IPv6 addresses are taken for the same
+     * members, which often listen on only one of them.
+     */
+    private long countUnheard(URI name) {
+        List<InetAddress> found = addresses.getOrDefault(name, List.of());
+        long ipv4 = found.stream().filter(Inet4Address.class::isInstance).count();
+        long expected = found.isEmpty() ? 1 : Math.max(ipv4, found.size() - ipv4);
+        List<Member> members = found.stream().map(address -> all.get(socket(name, address))).toList();
+        return Math.max(0, expected - ClusterChoice.countAnswered(members));
     }
 
     /** If all fail, calls still go to one of our cluster, because it may be back before a probe shows that. */

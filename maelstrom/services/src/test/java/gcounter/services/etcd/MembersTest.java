@@ -20,6 +20,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,7 +36,13 @@ class MembersTest {
     private final List<String> log = new ArrayList<>();
     private EtcdClient client;
 
-    enum Layout { ONE_ADDRESS, THREE_ADDRESSES, ONE_NAME, PROXY }
+    enum Layout {
+        ONE_ADDRESS, THREE_ADDRESSES, ONE_NAME, PROXY;
+
+        String host(int member) {
+            return this == ONE_NAME ? "etcd" : "etcd" + member;
+        }
+    }
 
     enum Security { PLAIN, TLS, LOGIN }
 
@@ -67,9 +74,24 @@ class MembersTest {
             server.needsLogin = security == Security.LOGIN;
             server.isProxied = layout == Layout.PROXY;
             servers.add(server);
-            String host = layout == Layout.ONE_NAME ? "etcd" : "etcd" + i;
-            hosts.computeIfAbsent(host, unseen -> new ArrayList<>()).add(server);
+            hosts.computeIfAbsent(layout.host(i), unseen -> new ArrayList<>()).add(server);
         }
+        connect(hosts, security, random);
+    }
+
+    /** Connects to members that have two addresses each: IPv4 at an even index, and IPv6 at the next. */
+    private void connectOverIpv4AndIpv6(Layout layout, int count) {
+        Map<String, List<Server>> hosts = new LinkedHashMap<>();
+        for (int i = 0; i < count; i++) {
+            Server server = new Server(i, 1);
+            List<Server> both = List.of(server, server.overIpv6());
+            servers.addAll(both);
+            hosts.computeIfAbsent(layout.host(i), unseen -> new ArrayList<>()).addAll(both);
+        }
+        connect(hosts, Security.PLAIN, new Random(1));
+    }
+
+    private void connect(Map<String, List<Server>> hosts, Security security, Random random) {
         List<URI> names = hosts.keySet().stream().map(host -> URI.create("http://" + host + ":2379/")).toList();
         boolean logsIn = security == Security.LOGIN;
         EtcdOptions options = new EtcdOptions(names, "p/", Duration.ofSeconds(1), false, EtcdOptions.DEFAULT_RETENTION,
@@ -266,6 +288,38 @@ class MembersTest {
             server.clusterId = OTHER_CLUSTER;
             server.memberId = 9;
         });
+
+        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ONE_ADDRESS, 1", "THREE_ADDRESSES, 3", "ONE_NAME, 3"})
+    void goesOnAfterARestoreOfMembersWithTwoAddresses(Layout layout, int count) {
+        connectOverIpv4AndIpv6(layout, count);
+        load(2000);
+        servers.forEach(server -> server.isDead = true);
+        load(3000);
+
+        servers.forEach(server -> restart(server, OTHER_CLUSTER));
+        load(RECOVERY);
+
+        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == OTHER_CLUSTER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"THREE_ADDRESSES, false", "THREE_ADDRESSES, true", "ONE_NAME, false", "ONE_NAME, true"})
+    void aMajorityOverridesAForeignMemberWhetherOrNotIpv6Listens(Layout layout, boolean listens) {
+        connectOverIpv4AndIpv6(layout, 3);
+        servers.subList(4, 6).forEach(server -> server.clusterId = OTHER_CLUSTER);
+        servers.subList(0, 4).forEach(server -> server.isDead = true);
+        servers.get(5).isDead = !listens;
+        load(10_000);
+        assertThat(log).anyMatch(line -> line.startsWith("Only 1 of 3 members"));
+
+        for (int i = 0; i < 4; i += listens ? 1 : 2) {
+            restart(servers.get(i), SimulatedMembers.CLUSTER);
+        }
+        load(2000);
 
         assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
     }

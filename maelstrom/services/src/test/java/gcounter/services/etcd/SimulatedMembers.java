@@ -59,7 +59,16 @@ final class SimulatedMembers implements EtcdNetwork {
         int probes;
 
         Server(int number, int roundTrip) {
-            this.address = InetAddresses.forString("192.0.2." + number);
+            this("192.0.2.", number, roundTrip);
+        }
+
+        /** Returns the same member at its IPv6 address. */
+        Server overIpv6() {
+            return new Server("2001:db8::", (int) memberId - 1, roundTrip);
+        }
+
+        private Server(String network, int number, int roundTrip) {
+            this.address = InetAddresses.forString(network + number);
             this.memberId = number + 1;
             this.roundTrip = roundTrip;
         }
