@@ -108,10 +108,30 @@ class OneComparisonTest {
     }
 
     @Test
-    void benchmarksMayShareSomeOfTheirValues() throws IOException {
-        assertThat(report("--by impl --threshold 5", impl("a", 1, 10), impl("b", 1, 10),
-                time("a.Other.c", 20).param("impl", "c"), time("a.Other.c", 10).param("impl", "b"))).isOne();
-        assertThat(output()).contains("c has 2.00 times the time per operation of b").doesNotContain("Missing");
+    void aBenchmarkWithOtherValuesHasItsOwnFirstAsTheReference() throws IOException {
+        assertThat(report("--by impl --threshold 5", impl("list", 1, 10), impl("new", 1, 10),
+                time("a.Other.c", 10).param("impl", "old"), time("a.Other.c", 20).param("impl", "new"))).isOne();
+        assertThat(output()).contains("new has 2.00 times the time per operation of old").doesNotContain("Missing");
+    }
+
+    @Test
+    void theFirstValueOfTheFileIsTheReferenceOfEachBenchmarkThatHasIt() throws IOException {
+        assertThat(report("--by impl --threshold 5", impl("old", 1, 10), impl("list", 1, 10),
+                time("a.Other.c", 20).param("impl", "new"), time("a.Other.c", 10).param("impl", "old"))).isOne();
+        assertThat(output()).contains("new has 2.00 times the time per operation of old").doesNotContain("Missing");
+    }
+
+    @Test
+    void aValueThatAWholeBenchmarkLacksIsMissed() throws IOException {
+        assertThat(reportBesideThreeVariants("a", "b")).isEqualTo(2);
+        assertThat(output()).contains("Missing for c: Other.c.");
+        assertThat(reportBesideThreeVariants("b", "c")).isEqualTo(2);
+        assertThat(output()).contains("Missing for a, the reference: Other.c.");
+    }
+
+    private int reportBesideThreeVariants(String one, String other) throws IOException {
+        return report("--by impl --threshold 5", impl("a", 1, 10), impl("b", 1, 10), impl("c", 1, 10),
+                time("a.Other.c", 10).param("impl", one), time("a.Other.c", 10).param("impl", other));
     }
 
     @Test

@@ -84,13 +84,11 @@ public final class Axes {
                 .filter(score -> onTheAxis.contains(score.coordinates().without(axis.coordinates()))).toList();
         Collection<List<Score>> benchmarks = partition(candidates,
                 score -> score.coordinates().only(ResultKey.NAME).without(axis.coordinates()));
-        List<String> inFileOrder = values(axis, candidates);
         List<List<String>> valuesOfEach = benchmarks.stream().map(one -> values(axis, one)).distinct().toList();
         Set<Score> taken = new HashSet<>();
         for (List<Score> benchmark : benchmarks) {
-            Set<String> expected = new HashSet<>(expected(values(axis, benchmark), valuesOfEach));
-            reference.ifPresent(expected::add);
-            List<String> variants = inFileOrder.stream().filter(expected::contains).toList();
+            List<String> expected = expected(values(axis, benchmark), valuesOfEach);
+            List<String> variants = Stream.concat(reference.stream(), expected.stream()).distinct().toList();
             if (variants.size() > 1) {
                 cases.addAll(axis.comparing(variants, one -> reference.orElse(usualReference(axis, one, variants)))
                         .cases(benchmark));
@@ -101,18 +99,17 @@ public final class Axes {
     }
 
     /**
-     * Returns the variants that each case of a benchmark should have: those that it has anywhere. If that is only one,
-     * the others may have crashed, so it should have those of a benchmark in which this one is compared.
+     * Returns the variants that each case of a benchmark should have, the file's first value first. If another
+     * benchmark has all of its values and more, the rest may have crashed, so it should have those too.
      */
     private static List<String> expected(List<String> own, List<List<String>> valuesOfEach) {
-        if (own.size() > 1) {
-            return own;
-        }
-        return valuesOfEach.stream().filter(theirs -> theirs.size() > 1 && theirs.containsAll(own)).findFirst()
-                .orElse(own);
+        List<String> most = valuesOfEach.stream().filter(theirs -> theirs.containsAll(own))
+                .max(Comparator.comparingInt(List::size)).orElseThrow();
+        String firstOfFile = valuesOfEach.get(0).get(0);
+        return most.stream().sorted(Comparator.comparing(value -> !value.equals(firstOfFile))).toList();
     }
 
-    /** The reference is the first value in the file. Among variants of the node, it may also be {@code now}. */
+    /** The reference is the first variant. Among variants of the node, it may also be {@code now}. */
     private static String usualReference(Axis axis, String variant, List<String> variants) {
         String name = axis.coordinates().get(0).name();
         boolean isOfTheNode = name.equals(ResultKey.VARIANT) || name.equals(ResultKey.BENCH_VARIANT);
