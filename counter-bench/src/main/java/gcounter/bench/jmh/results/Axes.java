@@ -1,5 +1,7 @@
 package gcounter.bench.jmh.results;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import gcounter.bench.jmh.catalog.Baselines;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.comparison.Axis;
@@ -13,12 +15,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,8 +82,8 @@ public final class Axes {
                 .map(score -> score.coordinates().without(axis.coordinates())).collect(Collectors.toSet());
         List<Score> candidates = open.stream().filter(isEligible)
                 .filter(score -> onTheAxis.contains(score.coordinates().without(axis.coordinates()))).toList();
-        Collection<List<Score>> benchmarks = partition(candidates,
-                score -> score.coordinates().only(ResultKey.NAME).without(axis.coordinates()));
+        Collection<List<Score>> benchmarks = Multimaps.asMap(Multimaps.index(candidates,
+                score -> score.coordinates().only(ResultKey.NAME).without(axis.coordinates()))).values();
         List<List<String>> valuesOfEach = benchmarks.stream().map(one -> values(axis, one)).distinct().toList();
         Set<Score> taken = new HashSet<>();
         for (List<Score> benchmark : benchmarks) {
@@ -132,9 +132,10 @@ public final class Axes {
 
     /** Makes cases of the product and its baselines, the product first. A score without baselines is alone. */
     private void takeBaselines() {
-        for (List<Score> scores : partition(open, score -> score.key().description().baselines())) {
-            Axis axis = scores.get(0).key().description().baselines().axis();
-            for (Case<Score> one : axis.cases(scores)) {
+        ListMultimap<Baselines, Score> scores = Multimaps.index(open, score -> score.key().description().baselines());
+        for (Baselines baselines : scores.keySet()) {
+            Axis axis = baselines.axis();
+            for (Case<Score> one : axis.cases(scores.get(baselines))) {
                 cases.add(new Case<>(axis, one.coordinates(), one.measurements().stream()
                         .sorted(Comparator.comparing(score -> !score.key().isProduct())).toList()));
             }
@@ -172,9 +173,5 @@ public final class Axes {
 
     private static List<String> values(Axis axis, List<Score> scores) {
         return scores.stream().map(axis::valueOf).distinct().toList();
-    }
-
-    private static <K> Collection<List<Score>> partition(List<Score> scores, Function<Score, K> by) {
-        return scores.stream().collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList())).values();
     }
 }

@@ -1,5 +1,6 @@
 package gcounter.lab.comparison;
 
+import com.google.common.collect.Multimaps;
 import gcounter.lab.measurement.Coordinate;
 import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.measurement.Measurement;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -52,7 +52,7 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
     /** Sorts measurements into cases, in the order in which these first appear. */
     public <M extends Measurement> List<Case<M>> cases(List<M> measurements) {
         List<Case<M>> cases = new ArrayList<>();
-        group(measurements, one -> one.coordinates().without(coordinates))
+        Multimaps.asMap(Multimaps.index(measurements, one -> one.coordinates().without(coordinates)))
                 .forEach((shared, members) -> cases.addAll(separateRuns(shared, inOrder(members))));
         return cases;
     }
@@ -73,11 +73,11 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
      */
     private <M extends Measurement> List<Case<M>> separateRuns(Coordinates shared, List<M> members) {
         Set<String> differing = new TreeSet<>();
-        for (List<M> ofVariant : group(members, this::valueOf).values()) {
+        for (List<M> ofVariant : Multimaps.asMap(Multimaps.index(members, this::valueOf)).values()) {
             ofVariant.forEach(one -> differing.addAll(ofVariant.get(0).conditions().differences(one.conditions())));
         }
         List<Case<M>> cases = new ArrayList<>();
-        group(members, one -> withConditions(shared, one.conditions(), differing))
+        Multimaps.asMap(Multimaps.index(members, one -> withConditions(shared, one.conditions(), differing)))
                 .forEach((all, run) -> cases.add(new Case<>(this, all, run)));
         return cases;
     }
@@ -88,9 +88,5 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
             all = all.with(new Coordinate(name, Coordinate.Kind.SETTING), conditions.get(name));
         }
         return all;
-    }
-
-    private static <K, M> Map<K, List<M>> group(List<M> measurements, Function<M, K> key) {
-        return measurements.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
     }
 }

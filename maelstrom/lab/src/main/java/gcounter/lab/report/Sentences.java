@@ -1,5 +1,7 @@
 package gcounter.lab.report;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
@@ -11,12 +13,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Puts findings into words: a sentence for each pair, or one for all pairs along a scale. Stateless. */
 public final class Sentences {
@@ -46,7 +44,7 @@ public final class Sentences {
             String context = needsLabel ? section.label(findings.labels()) + ": " : "";
             List<Finding> stated = stated(section);
             if (section.hasScale()) {
-                group(stated, finding -> finding.comparison().phase())
+                Multimaps.asMap(Multimaps.index(stated, finding -> finding.comparison().phase()))
                         .forEach((phase, ofPhase) -> sentences.add(context + phase.prefix() + trend(section, ofPhase)));
             } else {
                 stated.forEach(finding -> sentences.add(context + finding.comparison().sentence()));
@@ -65,17 +63,22 @@ public final class Sentences {
     }
 
     private static List<Finding> stated(Section section) {
-        return group(section.findings().stream().filter(Sentences::isStated).toList(), Finding::pair).values().stream()
+        List<Finding> stated = section.findings().stream().filter(Sentences::isStated).toList();
+        return Multimaps.index(stated, Finding::pair).asMap().values().stream()
                 .flatMap(ofPair -> ofPair.stream().sorted(Comparator.comparing(Finding::isDecisive))).toList();
     }
 
     /** Has a clause for each variant and verdict, and names the steps unless a verdict holds at all of them. */
     private static String trend(Section section, List<Finding> findings) {
         List<String> clauses = new ArrayList<>();
-        for (List<Finding> ofVariant : group(findings, finding -> finding.pair().variant().name()).values()) {
-            ofVariant.sort(Comparator.comparing(finding -> Clause.of(finding).verdict == RatioVerdict.UNDECIDED));
-            group(ofVariant, Clause::of).forEach((clause, alike) -> clauses.add(words(clause, alike)
-                    + where(section, alike.stream().map(one -> section.step(one.pair().inCase())).toList())));
+        ListMultimap<String, Finding> byVariant = Multimaps.index(findings, one -> one.pair().variant().name());
+        for (String variant : byVariant.keySet()) {
+            List<Finding> decidedFirst = byVariant.get(variant).stream()
+                    .sorted(Comparator.comparing(one -> Clause.of(one).verdict == RatioVerdict.UNDECIDED)).toList();
+            Multimaps.asMap(Multimaps.index(decidedFirst, Clause::of)).forEach((clause, alike) -> {
+                List<String> steps = alike.stream().map(one -> section.step(one.pair().inCase())).toList();
+                clauses.add(words(clause, alike) + where(section, steps));
+            });
         }
         return String.join("; ", clauses) + "." + advice(findings);
     }
@@ -123,9 +126,5 @@ public final class Sentences {
         }
         return steps.size() <= NAMED_STEPS ? at + String.join(", ", steps)
                 : " in " + steps.size() + " of " + all.size() + " cases";
-    }
-
-    private static <K> Map<K, List<Finding>> group(List<Finding> findings, Function<Finding, K> key) {
-        return findings.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
     }
 }

@@ -90,7 +90,7 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
         for (Series one : series) {
             Series reference = one.reference(series);
             String program = (one.bin() + " " + String.join(" ", one.arguments())).strip();
-            all.put(one.label(series),
+            all.put(label(one),
                     builds.provenance(one.bin(), one.variant(), reference.variant()).withProgram(program));
         }
         return all;
