@@ -136,10 +136,15 @@ class BrowserIT extends WorkbenchTest {
     @Thorough
     void twoThatAreTickedAreCompared() throws Exception {
         assertThat(workbench.run("correct", "--time-limit", "1")).isZero();
+        Path first = workbench.store().toRealPath().getFileName();
         assertThat(workbench.run("correct", "--time-limit", "1", "--rate", "50")).isZero();
+        Path second = workbench.store().toRealPath().getFileName();
         browser.open(url);
         assertThat(browser.one(".compare").isDisplayed()).isFalse();
-        browser.all("td input").forEach(box -> box.sendKeys(Keys.SPACE));
+        // On a slow machine, the list also has attempts that were repeated.
+        for (Path test : List.of(first, second)) {
+            browser.one("tr[data-key$='" + test + "'] input").sendKeys(Keys.SPACE);
+        }
         browser.one(".compare button").click();
         browser.await(() -> browser.all(".chart canvas").size() == 4, "four charts");
         assertThat(browser.texts("table").toString()).contains("rate\t50\t100", "latency add p99");
