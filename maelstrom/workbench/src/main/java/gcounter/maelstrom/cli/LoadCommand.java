@@ -6,6 +6,7 @@ import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.console.Progress;
 import gcounter.maelstrom.load.LoadOptions;
 import gcounter.maelstrom.load.LoadRun;
+import gcounter.maelstrom.results.DelayRemark;
 import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.store.TestDirectory;
@@ -103,7 +104,7 @@ final class LoadCommand implements Callable<Integer> {
             LoadResults result = run(options, console);
             out.println(ResultsJson.text(result));
             out.println();
-            result.latency().workbench().remark().ifPresent(out::println);
+            DelayRemark.of(result.valid(), result.stats(), result.latency()).ifPresent(out::println);
             if (result.warning() != null) {
                 out.println(result.warning());
             }

@@ -8,6 +8,7 @@ import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadCheck;
 import gcounter.maelstrom.check.WorkloadResult;
+import gcounter.maelstrom.results.DelayResult;
 import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.results.RateResult;
@@ -38,7 +39,7 @@ final class LoadEvaluation {
             verdict = verdict.orWorse(CheckResult.of(Verdict.UNKNOWN,
                     "Some adds are still in doubt, though they were repeated for a minute."));
         }
-        LatencyResult latency = LatencyResult.of(new LatencySummary(history, 0)).withOwnDelays(ownDelays);
+        LatencyResult latency = LatencyResult.of(new LatencySummary(history, 0), DelayResult.of(ownDelays, null));
         RateResult rate = RateResult.of(options.rate(), Math.round(achieved * 10) / 10.0);
         String warning = WorkloadCheck.warning(workload, true);
         return new LoadResults(verdict.valid(), verdict.reason(), initial, workload, stats, latency, rate,

@@ -5,6 +5,7 @@ import gcounter.maelstrom.cluster.net.MessageCounts;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
+import gcounter.maelstrom.cluster.process.ProcessorWait;
 import gcounter.maelstrom.console.ProgressSnapshot;
 import gcounter.maelstrom.rehearsal.CompilerLimit;
 import gcounter.maelstrom.results.LoadResults;
@@ -60,6 +61,7 @@ public final class LoadRun {
     private final History history = new History();
     private final UnsolicitedReplies unsolicited = new UnsolicitedReplies(history, (node, time) -> false);
     private final Clients clients;
+    private final ProcessorWait processorWait = new ProcessorWait();
     private final StallMeter stalls;
     /** Null without {@code --retry}. */
     private final Repeats repeats;
@@ -101,7 +103,7 @@ public final class LoadRun {
         clients = new Clients(options.clients(), names.size(), history, requests, registry,
                 new OperationMix(seeds.split(), new Deltas(adds, seeds.split())), seeds.split(),
                 ErrorCodes::isDefinite, unsolicited, repeats);
-        stalls = clients.ownDelay().stalls();
+        stalls = new StallMeter(processorWait::nanos, clients.ownDelay()::onStall);
     }
 
     /** The buffer for the next request to a node. Its connections take turns. */
@@ -169,6 +171,7 @@ public final class LoadRun {
     }
 
     private void end() {
+        processorWait.close();
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         while (!loop.isTerminated()) {
             loop.run(TICK);

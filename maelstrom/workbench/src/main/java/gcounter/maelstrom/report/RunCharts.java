@@ -117,7 +117,7 @@ record RunCharts(Page page, Analysis analysis, OwnDelays ownDelays, List<String>
                 .dashes(OWN_DELAY, "purple", own[0], ownMillis);
         page.chart(chart, "Latency by percentile. The axis stretches the tail: one operation in 100 took longer than "
                 + "the value at 99 %, and one in 1,000 longer than at 99.9 %. Where the dashes come close to the "
-                + "lines, the latency is the workbench's and not the nodes'.");
+                + "lines, the operations waited for the workbench.");
     }
 
     /** An empty chart with the axes of a latency distribution. */

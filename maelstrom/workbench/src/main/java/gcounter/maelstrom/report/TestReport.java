@@ -117,7 +117,7 @@ public final class TestReport {
     private static void addOwnDelay(List<List<String>> rows, DelayResult delay) {
         if (delay != null && delay.all().count() > 0) {
             rows.add(List.of("the workbench's own delay, p99", Numbers.format(delay.all().p99()) + " ms",
-                    "included in the latencies: " + Math.round(delay.tailShare() * 100) + " % of the slowest 1 %"));
+                    "included in the latencies: at least " + delay.tailPercent() + " % of the slowest 1 %"));
         }
     }
 

@@ -1,45 +1,60 @@
 package gcounter.maelstrom.results;
 
-import gcounter.lab.document.text.Numbers;
+import gcounter.maelstrom.cluster.process.ProcessorUser;
 import gcounter.maelstrom.results.LatencyResult.Percentiles;
 import gcounter.maelstrom.workload.OwnDelayMeter;
 import gcounter.maelstrom.workload.OwnDelays;
-import java.util.Optional;
 
 /**
- * The part of the latencies that is the workbench's own delay, as {@link OwnDelayMeter} defines it. The latencies
+ * A lower bound of the workbench's own part in the latencies, as {@link OwnDelayMeter} defines it. The latencies
  * include it.
  *
- * @param issue     how late operations were sent although their client was free, in milliseconds
- * @param reply     how long their replies waited for the workbench, in milliseconds
- * @param all       the sum of both for each operation, in milliseconds
- * @param tailShare the delay's share of the latency of the slowest 1 % of the operations, from 0 to 1
+ * @param issue             how long operations were due until the workbench turned to them, in milliseconds
+ * @param reply             how long their replies waited after they were read, in milliseconds
+ * @param all               the sum of both for each operation, in milliseconds
+ * @param tailShare         the delay's share of the latency of the slowest 1 % of the operations, from 0 to 1
+ * @param processorShare    the share of the same latency in which the workbench waited for a processor; null if the
+ *                          system does not report that, and in results from before version 1.3.0
+ * @param processorsTakenBy who used the processors most during such waits; null unless they were most of the delay,
+ *                          and for a load
  */
-public record DelayResult(Percentiles issue, Percentiles reply, Percentiles all, double tailShare) {
+public record DelayResult(Percentiles issue, Percentiles reply, Percentiles all, double tailShare,
+                          Double processorShare, ProcessorUser processorsTakenBy) {
     private static final double MUCH = 0.5;
     /** Shorter delays, in milliseconds, are those of any thread that sleeps and wakes. */
     private static final double NOTABLE = 2;
     private static final double THOUSAND = 1000;
     private static final double PERCENT = 100;
 
-    static DelayResult of(OwnDelays delays) {
-        double tailShare = Math.round(delays.tailShare() * THOUSAND) / THOUSAND;
+    /** @param takenBy may be null */
+    public static DelayResult of(OwnDelays delays, ProcessorUser takenBy) {
+        double tailShare = roundedDown(delays.tailShare());
+        double waited = roundedDown(delays.processorShare());
+        Double processorShare = Double.isNaN(waited) ? null : waited;
         return new DelayResult(Percentiles.of(delays.issue()), Percentiles.of(delays.reply()),
-                Percentiles.of(delays.both()), tailShare);
+                Percentiles.of(delays.both()), tailShare, processorShare, isMost(waited, tailShare) ? takenBy : null);
     }
 
-    /** Whether the slowest operations say more about the workbench than about the nodes. */
+    private static boolean isMost(double part, double whole) {
+        return part > MUCH * whole;
+    }
+
+    private static double roundedDown(double share) {
+        return Math.floor(share * THOUSAND) / THOUSAND;
+    }
+
+    /** Whether the slowest operations spent most of their time in the workbench. */
     public boolean dominatesTail() {
-        return tailShare >= MUCH && all.max() >= NOTABLE;
+        return tailShare >= MUCH && all != null && all.max() >= NOTABLE;
     }
 
-    /** A sentence for the summary, if the delay {@linkplain #dominatesTail dominates the tail}. */
-    public Optional<String> remark() {
-        if (!dominatesTail()) {
-            return Optional.empty();
-        }
-        return Optional.of("The slowest 1 % of the operations spent " + Math.round(tailShare * PERCENT)
-                + " % of their time, up to " + Numbers.format(all.max()) + " ms, waiting for the workbench, which was "
-                + "busy or had no processor.");
+    /** Whether most of the delay in the tail was a wait for a processor. */
+    public boolean lackedProcessor() {
+        return processorShare != null && isMost(processorShare, tailShare);
+    }
+
+    /** The tail's share in whole percent, rounded down. */
+    public int tailPercent() {
+        return (int) (tailShare * PERCENT);
     }
 }

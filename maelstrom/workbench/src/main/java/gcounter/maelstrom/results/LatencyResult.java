@@ -2,7 +2,6 @@ package gcounter.maelstrom.results;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import gcounter.maelstrom.check.LatencySummary;
-import gcounter.maelstrom.workload.OwnDelays;
 import java.util.Objects;
 import org.HdrHistogram.Histogram;
 
@@ -23,13 +22,9 @@ public record LatencyResult(String unit, Percentiles add, Percentiles read, Perc
         all = Objects.requireNonNullElse(all, Percentiles.UNMEASURED);
     }
 
-    public static LatencyResult of(LatencySummary summary) {
+    public static LatencyResult of(LatencySummary summary, DelayResult workbench) {
         return new LatencyResult("ms", Percentiles.of(summary.adds()), Percentiles.of(summary.reads()),
-                Percentiles.of(summary.all()), null);
-    }
-
-    public LatencyResult withOwnDelays(OwnDelays delays) {
-        return new LatencyResult(unit, add, read, all, DelayResult.of(delays));
+                Percentiles.of(summary.all()), workbench);
     }
 
     /** A number of operations, and their latencies in milliseconds. Without operations, the file has zeros. */

@@ -2,6 +2,7 @@ package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.Inbox;
+import gcounter.maelstrom.cluster.process.ProcessorWait;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.console.ProgressSnapshot;
 import gcounter.maelstrom.results.ErrorCount;
@@ -36,6 +37,7 @@ final class Conductor implements AutoCloseable {
     private final CycleClock clock;
     private final TestBed bed;
     private final Clients clients;
+    private final ProcessorWait processorWait = new ProcessorWait();
     private final StallMeter stalls;
     private final Saturation saturation;
     private final CpuPhases cpuPhases;
@@ -56,7 +58,7 @@ final class Conductor implements AutoCloseable {
         clock = new CycleClock(time);
         bed = new TestBed(options, new SplittableRandom(options.seed()), clock, inbox, cluster, console);
         clients = bed.clients;
-        stalls = clients.ownDelay().stalls();
+        stalls = new StallMeter(processorWait::nanos, clients.ownDelay()::onStall);
         saturation = new Saturation(options.nodes().names().size(), cluster::hasBacklog);
         cpuPhases = new CpuPhases(options.nodes().names().size(), cluster::readCpuClocks);
         progress = new ProgressMeter(options.nodes().names().size());
@@ -104,9 +106,11 @@ final class Conductor implements AutoCloseable {
         long end = start + TimeUnit.SECONDS.toNanos(options.load().timeLimit());
         Schedule schedule = new Schedule(options.load().rate(), start, bed.intervals);
         clients.begin(start);
-        clients.ownDelay().delays().setWarmUp((long) (options.load().warmUp() * NANOS));
+        long warmUp = (long) (options.load().warmUp() * NANOS);
+        clients.ownDelay().delays().setWarmUp(warmUp);
         bed.nemesis.begin(start);
-        cluster.startCpuMeter();
+        CpuWindows cpuWindows = new CpuWindows(cluster, stalls, options.nodes().names().size(), start + warmUp);
+        cpuWindows.start(start);
         phase = "";
         try {
             while (clock.now() < end) {
@@ -117,13 +121,14 @@ final class Conductor implements AutoCloseable {
                 endCycle(work, Math.min(Math.min(end, bed.nemesis.nextDue()), free ? schedule.next() : NEVER));
                 saturation.passed(clock.now() - now, starving);
                 cpuPhases.update(bed.history.count(Outcome.OK));
+                cpuWindows.update(clock.now());
             }
         } finally {
             long last = Math.min(end, clock.now());
             asked = last - start;
             behind = Math.max(0, last - schedule.next());
             cpuPhases.stop();
-            cluster.stopCpuMeter();
+            cpuWindows.stop(clock.now());
         }
     }
 
@@ -213,5 +218,6 @@ final class Conductor implements AutoCloseable {
     @Override
     public void close() {
         bed.close();
+        processorWait.close();
     }
 }

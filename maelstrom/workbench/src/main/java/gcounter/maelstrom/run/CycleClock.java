@@ -18,6 +18,8 @@ final class CycleClock {
 
     private final LongSupplier source;
     private long now;
+    /** The same moment by {@link System#nanoTime}, or just before it. */
+    private long systemNow = System.nanoTime();
     private long resumed = Long.MIN_VALUE;
     private long backlogReadAt = Long.MIN_VALUE;
     private int postponements;
@@ -34,6 +36,7 @@ final class CycleClock {
     /** Starts a cycle. */
     void update() {
         long before = now;
+        systemNow = System.nanoTime();
         now = source.getAsLong();
         if (now - before <= STALL) {
             return;
@@ -51,6 +54,11 @@ final class CycleClock {
     /** When this cycle began, in nanoseconds. */
     long now() {
         return now;
+    }
+
+    /** How long before this cycle another thread has read {@link System#nanoTime}; 0 if it has done so since. */
+    long timeSince(long systemTime) {
+        return Math.max(0, systemNow - systemTime);
     }
 
     boolean stalledSince(long time) {

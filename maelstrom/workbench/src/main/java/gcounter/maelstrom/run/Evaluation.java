@@ -13,7 +13,10 @@ import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.cluster.fault.Fault;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.net.MessageCounts;
+import gcounter.maelstrom.cluster.process.ProcessorUser;
 import gcounter.maelstrom.results.CpuResult;
+import gcounter.maelstrom.results.DelayRemark;
+import gcounter.maelstrom.results.DelayResult;
 import gcounter.maelstrom.results.FaultResult;
 import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.results.NetResult;
@@ -66,7 +69,8 @@ final class Evaluation {
         CheckResult otherwise = interrupted ? interruption() : CheckResult.of(Verdict.VALID, workload.agreement());
         worst = otherwise.orWorse(nodes).orWorse(workload).orWorse(stats).orWorse(availability);
 
-        LatencyResult latency = LatencyResult.of(latencies).withOwnDelays(recorded.workload().ownDelays());
+        ProcessorUser takenBy = recorded.resources().cpu().waits().takenBy();
+        LatencyResult latency = LatencyResult.of(latencies, DelayResult.of(recorded.workload().ownDelays(), takenBy));
         results = new TestResults(worst.valid(), interrupted, nodes, workload, stats, recorded.workload().errors(),
                 availability, net(), latency, rate.results(), nodeCpu(), faults(),
                 options.results(), ProgramVersion.number(), conditions.all(), null);
@@ -153,7 +157,7 @@ final class Evaluation {
         String partial = results.partial() && results.valid() == Verdict.INVALID ? interruption().reason() : "";
         String shortfall = Objects.requireNonNullElse(results.nodes().flood(), rate.remark());
         String doubt = WorkloadCheck.warning(results.workload(), options.load().largeDeltas());
-        String ownDelay = results.latency().workbench().remark().orElse("");
+        String ownDelay = DelayRemark.of(results.valid(), results.stats(), results.latency()).orElse("");
         return Stream.of(partial, shortfall, ownDelay, doubt).filter(remark -> !remark.isEmpty()).toList();
     }
 }

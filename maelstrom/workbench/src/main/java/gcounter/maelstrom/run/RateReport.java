@@ -20,9 +20,10 @@ import java.util.stream.IntStream;
  * <li>the nodes, when clients spent most of their waiting on requests that got no answer;
  * <li>the workbench, when one of its threads kept a core busy;
  * <li>a node, when it kept a core busy, or left messages unread half of the time or more;
- * <li>the machine, when all of its cores were busy, a good part of them with the test;
+ * <li>the machine, when all of its cores were busy, and the test used most of them or waited for them;
  * <li>the node whose answers took longest, when the network's latency does not explain it;
- * <li>concurrency: all clients were waiting for replies, and no resource was exhausted.
+ * <li>concurrency: all clients were waiting for replies. One test can't show whether more would help, because a node
+ * may limit its own rate.
  * </ol>
  */
 final class RateReport {
@@ -31,10 +32,10 @@ final class RateReport {
     private static final double UNREAD = 0.5;
     private static final double UNANSWERED = 0.5;
     private static final double ALL_CORES = 0.95;
-    /** A test that needs processors gets at least this share, even if other programs keep all of them busy. */
-    private static final double SHARE = 0.2;
-    /** If other programs use this share of the cores, nodes may have to wait for one. */
-    private static final double CROWDED = 0.5;
+    /** A test that uses this share of the cores needs them, whether or not its waits are known. */
+    private static final double MOST_CORES = 0.75;
+    /** A thread that runs or waits for a processor less than this fraction of the time mostly sleeps. */
+    private static final double MOSTLY = 0.5;
     /** A normal reply takes at most QUICK milliseconds, plus the mean latency of HOPS messages. */
     private static final double QUICK = 10;
     private static final double HOPS = 6;
@@ -90,7 +91,7 @@ final class RateReport {
         if (!options.network().nemesis().isEmpty()) {
             sentences += " Faults may have lowered the rate too.";
         }
-        if (noCoreLeft() && !wentUnanswered()) {
+        if (lackedProcessors() && !wentUnanswered()) {
             sentences += coreUse();
         }
         if (limit.kind() != Limit.CONCURRENCY && wouldMoreClientsHelp()) {
@@ -137,31 +138,35 @@ final class RateReport {
         } else if (load(slowest) >= 1) {
             return new Bottleneck(Limit.NODE, text("node %s, which kept %.1f cores busy and left messages unread %.0f "
                     + "%% of the time", nodes.get(slowest), cores(slowest), saturation.backlogged(slowest) * 100));
-        } else if (noCoreLeft() && cpu.workbench() + cpu.ofNodes() >= SHARE * cores) {
+        } else if (lackedProcessors()) {
             return new Bottleneck(Limit.MACHINE, cpu.quota() == null ? "the machine" : "the CPU quota");
         }
         List<Double> means = waits.meanMillis();
         int latest = means.indexOf(Collections.max(means));
         if (means.get(latest) > QUICK + HOPS * options.network().latency().mean()) {
             return new Bottleneck(Limit.NODE, text("node %s, which took %s ms for an answer on average and kept %.1f "
-                    + "cores busy: %s", nodes.get(latest), Numbers.format(means.get(latest)), cores(latest),
-                    whySlow()));
+                    + "cores busy%s", nodes.get(latest), Numbers.format(means.get(latest)), cores(latest),
+                    whySlow(latest)));
         }
-        return new Bottleneck(Limit.CONCURRENCY, text("concurrency: all %d clients were waiting for answers %.0f %% "
-                + "of the time, each for %s ms on average. Raise --concurrency", options.load().concurrency(),
-                saturation.starved() * 100, Numbers.format(1000 * options.load().concurrency() / achieved)));
+        return new Bottleneck(Limit.CONCURRENCY, text("the wait for answers: all %d clients were waiting %.0f %% of "
+                + "the time, each for %s ms on average. A higher --concurrency shows whether the nodes can do more",
+                options.load().concurrency(), saturation.starved() * 100,
+                Numbers.format(1000 * options.load().concurrency() / achieved)));
     }
 
-    /** On a busy machine, a node that sleeps looks the same as one that gets no processor. */
-    private String whySlow() {
-        if (noCoreLeft() || cpu.others() >= CROWDED * cores) {
-            return "other programs kept the machine busy, so it may have waited for a processor";
+    /** A node that sleeps uses as little CPU time as one that gets no processor. Only its wait tells them apart. */
+    private String whySlow(int node) {
+        double waiting = cpu.waits().ofNode(node);
+        if (waiting >= MOSTLY) {
+            return ": it often waited for a processor";
         }
-        return "it sleeps or waits for something";
+        return cores(node) + waiting < MOSTLY ? ": it sleeps or waits for something" : "";
     }
 
-    private boolean noCoreLeft() {
-        return cpu.all() >= ALL_CORES * cores;
+    private boolean lackedProcessors() {
+        boolean noCoreLeft = cpu.all() >= ALL_CORES * cores;
+        boolean usedMost = cpu.workbench() + cpu.ofNodes() >= MOST_CORES * cores;
+        return noCoreLeft && (usedMost || cpu.waits().ofTest() >= MOSTLY);
     }
 
     /** A node's load, scaled so that 1 or more makes it the bottleneck. */

@@ -66,8 +66,6 @@ final class TestBed {
     private final SimulatedNetwork network;
     private final Backend services;
     private final Consumer<NodeEvent> taker = this::take;
-    /** When the current drain began, by {@link System#nanoTime}. */
-    private long drainStart;
     private NodeCrash crash;
 
     /** @param seeds is split into one generator for each part, so that no part changes the random choices of another */
@@ -131,7 +129,6 @@ final class TestBed {
     /** Takes the nodes' output, delivers due messages and expires timeouts. Returns the amount of work done. */
     int doWork() {
         long now = clock.now();
-        drainStart = System.nanoTime();
         int work = inbox.drain(taker) + router.deliver(now);
         handshake.doWork(now); // after the drain, which may have brought an init_ok
         return work + (now < clock.backlogReadAt() ? 0 : clients.expire(now));
@@ -156,7 +153,7 @@ final class TestBed {
             return;
         }
         if (event instanceof NodeEvent.Sent sent) {
-            clients.ownDelay().repliesWaited(Math.max(0, drainStart - sent.readAt()));
+            clients.ownDelay().repliesWaited(clock.timeSince(sent.readAt()));
             router.route(sent, clock.now());
         } else if (event instanceof NodeEvent.Started started) {
             supervisor.started(started.node());

@@ -53,8 +53,9 @@ record KneeInterval(List<RateStep> steps, double mostP99) {
     private Optional<OutsideLimit> outsideLimit() {
         double begin = Double.isNaN(proven()) ? 0 : proven();
         double end = Double.isNaN(high()) ? Double.POSITIVE_INFINITY : high();
-        return OutsideLimit.of(steps.stream().filter(step -> step.rate() > begin && step.rate() <= end)
-                .flatMap(step -> failures(step).stream()).toList());
+        List<TestFigures> failed = steps.stream().filter(step -> step.rate() > begin && step.rate() <= end)
+                .flatMap(step -> failures(step).stream()).toList();
+        return OutsideLimit.of(failed, steps);
     }
 
     /** Returns the result in words, without the subject and the last full stop. */
@@ -78,7 +79,7 @@ record KneeInterval(List<RateStep> steps, double mostP99) {
     }
 
     private static String advice(OutsideLimit limit) {
-        return limit == OutsideLimit.CLIENTS ? "Raise --concurrency" : FURTHER;
+        return limit == OutsideLimit.CLIENTS ? "A higher --concurrency shows whether the nodes carry more" : FURTHER;
     }
 
     /** The middle and the half width, rounded so that they cover both ends. */

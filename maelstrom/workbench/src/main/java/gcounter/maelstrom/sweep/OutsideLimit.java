@@ -1,6 +1,8 @@
 package gcounter.maelstrom.sweep;
 
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.cluster.process.ProcessorUser;
+import gcounter.maelstrom.report.ResultFigure;
 import gcounter.maelstrom.results.DelayResult;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.results.TestResults;
@@ -11,10 +13,14 @@ import java.util.Optional;
 enum OutsideLimit {
     WORKBENCH("the workbench gave out before the nodes did"),
     MACHINE("the machine had no processor to spare"),
-    CLIENTS("all clients were waiting, although the nodes had time");
+    CLIENTS("all clients were waiting for answers");
 
     /** From this share of the cores on, threads queue for a processor, and that shows in the tail. */
     private static final double CROWDED = 0.75;
+
+    /** Clients and threads that are busy for less than this fraction of the time have room for more. */
+    private static final double ROOM = 0.5;
+    private static final double MILLIS = 1000;
 
     private final String reason;
 
@@ -27,14 +33,22 @@ enum OutsideLimit {
         return reason;
     }
 
-    /** Returns the limit of tests that were not carried, unless most of them failed because of the nodes. */
-    static Optional<OutsideLimit> of(List<TestFigures> failed) {
-        List<OutsideLimit> limits = failed.stream().flatMap(test -> of(test.results()).stream()).sorted().toList();
+    /**
+     * Returns the limit of tests that were not carried, unless most of them failed because of the nodes.
+     *
+     * @param steps all tests of their series
+     */
+    static Optional<OutsideLimit> of(List<TestFigures> failed, List<RateStep> steps) {
+        double quickest = steps.stream().filter(RateStep::keptUp).mapToDouble(RateStep::slowerP50)
+                .filter(Double::isFinite).min().orElse(Double.NaN);
+        List<OutsideLimit> limits = failed.stream().flatMap(test -> of(test.results(), quickest).stream()).sorted()
+                .toList();
         boolean areEnough = !limits.isEmpty() && 2 * limits.size() >= failed.size();
         return areEnough ? Optional.of(limits.get(0)) : Optional.empty();
     }
 
-    private static Optional<OutsideLimit> of(TestResults test) {
+    /** @param quickest the series' best median latency, in milliseconds; NaN if it kept up with no rate */
+    private static Optional<OutsideLimit> of(TestResults test, double quickest) {
         RateResult rate = test.rate();
         if (test.valid() != Verdict.VALID || rate == null || rate.limit() == null) {
             return Optional.empty();
@@ -43,16 +57,34 @@ enum OutsideLimit {
             case NODE -> Optional.empty();
             case WORKBENCH -> Optional.of(WORKBENCH);
             case MACHINE -> Optional.of(crowdsOutTheNodes(rate.cores()) ? WORKBENCH : MACHINE);
-            case CONCURRENCY -> Optional.of(crowdsOutTheNodes(rate.cores()) ? WORKBENCH : CLIENTS);
+            case CONCURRENCY -> ofWaitingClients(test, quickest);
             case NONE -> ofLatency(test);
         };
+    }
+
+    /**
+     * The limit of a test whose clients were all waiting. If few of them would have been enough at the latency of a
+     * lower rate (Little's law), then the answers have become slower under load, and the nodes are saturated.
+     */
+    private static Optional<OutsideLimit> ofWaitingClients(TestResults test, double quickest) {
+        RateResult rate = test.rate();
+        if (crowdsOutTheNodes(rate.cores())) {
+            return Optional.of(WORKBENCH);
+        }
+        double clientsNeeded = ResultFigure.THROUGHPUT.of(test) * quickest / MILLIS;
+        boolean wereEnough = test.test() != null && clientsNeeded < ROOM * test.test().concurrency();
+        boolean workbenchHadRoom = rate.cores() != null && rate.cores().workbenchThread() < ROOM;
+        return wereEnough && workbenchHadRoom ? Optional.empty() : Optional.of(CLIENTS);
     }
 
     /** The limit of a test that kept up with its rate, but was too slow. */
     private static Optional<OutsideLimit> ofLatency(TestResults test) {
         DelayResult ownDelay = test.latency().workbench();
-        boolean isOwn = ownDelay != null && ownDelay.dominatesTail();
-        return isOwn || crowdsOutTheNodes(test.rate().cores()) ? Optional.of(WORKBENCH) : Optional.empty();
+        if (ownDelay == null || !ownDelay.dominatesTail()) {
+            return crowdsOutTheNodes(test.rate().cores()) ? Optional.of(WORKBENCH) : Optional.empty();
+        }
+        ProcessorUser takenBy = ownDelay.processorsTakenBy();
+        return Optional.of(takenBy == null || takenBy == ProcessorUser.WORKBENCH ? WORKBENCH : MACHINE);
     }
 
     /** Whether processors were scarce, and the workbench used more of them than all nodes together. */

@@ -3,6 +3,7 @@ package gcounter.maelstrom.sweep;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.google.common.math.Quantiles;
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.results.LatencyResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,14 @@ record RateStep(double rate, List<TestFigures> tests) {
 
     double p50() {
         return median(SweepFigure.P50);
+    }
+
+    /** The median latency of the adds or of the reads, whichever is longer. */
+    double slowerP50() {
+        return median(test -> {
+            LatencyResult latency = test.results().latency();
+            return latency == null ? Double.NaN : Math.max(latency.add().p50(), latency.read().p50());
+        });
     }
 
     double p99() {

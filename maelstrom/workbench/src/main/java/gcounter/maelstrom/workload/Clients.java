@@ -68,6 +68,7 @@ public final class Clients {
     /** Creates the clients, and sets the origin of the history's times. */
     public void begin(long now) {
         start = now;
+        ownDelay.begin(now);
         for (int worker = 0; worker < clients.length; worker++) {
             clients[worker] = registry.add(worker, worker % nodes);
         }
@@ -139,7 +140,7 @@ public final class Clients {
     }
 
     private void ask(ClientState client, int row, long due, long now) {
-        ownDelay.onIssued(client.worker, due - start, now - start);
+        ownDelay.onIssued(client.worker, due, now);
         client.row = row;
         client.deadline = now + TIMEOUT;
         nextTimeout = Math.min(nextTimeout, client.deadline);
@@ -228,10 +229,12 @@ public final class Clients {
     }
 
     private void release(ClientState client, long time, Outcome outcome) {
-        if (outcome == Outcome.OK && history.operation(client.row) != Operation.FINAL_READ) {
-            ownDelay.onSuccess(client.worker, history.intended(client.row), time);
+        Operation operation = history.operation(client.row);
+        if (outcome == Outcome.OK && operation != Operation.FINAL_READ) {
+            long due = start + history.intended(client.row);
+            ownDelay.onSuccess(client.worker, operation == Operation.ADD, due, start + time);
         } else {
-            ownDelay.onFailure(client.worker, time);
+            ownDelay.onFailure(client.worker, start + time);
         }
         waiting--;
         client.deadline = ClientState.NEVER;

@@ -1,48 +1,72 @@
 package gcounter.maelstrom.workload;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.stream.Stream;
 
 /**
- * Measures the workbench's own delay: how much sooner each operation would have ended if the workbench took no time.
- * It has two parts:
+ * Measures the workbench's own delay: the time in which an operation was certainly in its hands. This is a lower bound
+ * of its part in the latency. It has two parts:
  * <ul>
- * <li><b>Issue:</b> how late the operation was sent, although it was due and its client was free.
- * <li><b>Reply:</b> how long its reply waited after it was read, or how long the workbench stalled while the operation
- * was in flight, whichever is more. A stalled workbench reads no replies, and its store does not answer.
+ * <li><b>Issue:</b> how long the operation was due until the workbench turned to it.
+ * <li><b>Reply:</b> how long its reply waited after it was read.
  * </ul>
  *
- * <p>A client counts as free from the time at which its last operation would have ended without that delay. So a
- * backlog belongs to whoever caused it: after a stall of the workbench, the operations that queue for a client are late
- * because of the workbench. After a stall of a node, they are not.
+ * <p>The time in flight never counts, because the node may have held the request. Neither does the wait for a free
+ * client, because the node may set the pace.
  *
- * <p>Times are nanoseconds since the test began. Conductor's thread only.
+ * <p>A stall need not cost the operations that become due in it anything: a node that is behind catches up meanwhile,
+ * and one that naps would have held them anyway. Then the rest of their latency differs from the latency before the
+ * stall. So that difference is taken off.
+ *
+ * <p>Times are nanoseconds on the clock of {@link Clients}. Conductor's thread only.
  */
 public final class OwnDelayMeter {
-    private final StallMeter stalls = new StallMeter();
+    /** Bounds the memory while a backlog lasts. Further stalls don't count. */
+    private static final int MOST_STALLS = 1 << 12;
+
     private final OwnDelays delays = new OwnDelays();
     private final Worker[] workers;
+    /** The stalls in which operations may have become due that are not sent yet, the oldest first. */
+    private final Queue<Holdup> holdups = new ArrayDeque<>();
+    private Stall latestStall = Stall.NONE;
+    private long start;
     private long replyWait;
+    /** The latencies of the latest add and the latest read, without their delays. */
+    private long addLatency;
+    private long readLatency;
+
+    /** A stall, with the latest latencies before it. */
+    private record Holdup(Stall stall, long addLatency, long readLatency) {
+    }
 
     private static final class Worker {
-        /** When it would have become free without the workbench's delay. */
-        private long freeSince;
-        /** When its latest request was sent, how late that was, and the total of all stalls until then. */
-        private long issued;
+        private long freeSince = Long.MIN_VALUE;
+        /** How late its latest request was sent, and the stall in which it became due, or null. */
         private long issueDelay;
-        private long stalledBefore;
+        private Holdup holdup;
     }
 
     OwnDelayMeter(int workers) {
         this.workers = Stream.generate(Worker::new).limit(workers).toArray(Worker[]::new);
     }
 
-    public StallMeter stalls() {
-        return stalls;
+    void begin(long now) {
+        start = now;
+        holdups.clear();
     }
 
     /** The delays of the successful operations so far. */
     public OwnDelays delays() {
         return delays;
+    }
+
+    /** Takes a stall that has just ended. */
+    public void onStall(Stall stall) {
+        latestStall = stall;
+        if (holdups.size() < MOST_STALLS) {
+            holdups.add(new Holdup(stall, addLatency, readLatency));
+        }
     }
 
     /** Sets how long the replies that the clients receive next have waited since they were read. */
@@ -52,19 +76,42 @@ public final class OwnDelayMeter {
 
     void onIssued(int index, long due, long now) {
         Worker worker = workers[index];
-        long couldIssue = Math.max(due, worker.freeSince);
-        worker.issued = now;
-        worker.issueDelay = Math.max(0, now - couldIssue);
-        worker.stalledBefore = stalls.total();
+        worker.holdup = holdupAt(due);
+        if (worker.holdup == null) {
+            worker.issueDelay = Math.max(0, now - Math.max(due, worker.freeSince));
+        } else {
+            worker.issueDelay = worker.holdup.stall.end() - due;
+        }
     }
 
-    void onSuccess(int index, long due, long now) {
+    /** Operations are sent in the order in which they are due, so earlier stalls are no longer needed. */
+    private Holdup holdupAt(long due) {
+        while (!holdups.isEmpty() && holdups.peek().stall.end() <= due) {
+            holdups.remove();
+        }
+        Holdup next = holdups.peek();
+        return next != null && next.stall.begin() <= due ? next : null;
+    }
+
+    void onSuccess(int index, boolean isAdd, long due, long now) {
         Worker worker = workers[index];
-        long inFlight = now - worker.issued;
-        long stalled = stalls.total() - worker.stalledBefore;
-        long replyDelay = Math.min(inFlight, Math.max(replyWait, stalled));
-        delays.record(due, now - due, worker.issueDelay, replyDelay);
-        worker.freeSince = now - worker.issueDelay - replyDelay;
+        long latency = now - due;
+        long issueDelay = worker.issueDelay;
+        long replyDelay = Math.min(replyWait, latency - issueDelay);
+        double waited = latestStall.end() > now - replyDelay ? latestStall.waitedOf(replyDelay) : 0;
+        if (worker.holdup != null) {
+            long before = isAdd ? worker.holdup.addLatency : worker.holdup.readLatency;
+            long rest = latency - issueDelay - replyDelay;
+            issueDelay = Math.max(0, issueDelay - Math.abs(rest - before));
+            waited += worker.holdup.stall.waitedOf(issueDelay);
+        }
+        delays.record(due - start, latency, issueDelay, replyDelay, waited);
+        if (isAdd) {
+            addLatency = latency - issueDelay - replyDelay;
+        } else {
+            readLatency = latency - issueDelay - replyDelay;
+        }
+        worker.freeSince = now;
     }
 
     void onFailure(int index, long now) {

@@ -23,10 +23,11 @@ public final class OwnDelays {
     private final Histogram issue = histogram();
     private final Histogram reply = histogram();
     private final Histogram both = histogram();
-    /** By class of latency: the number of operations, and the sums of their latencies and of their delays. */
+    /** By class of latency: the number of operations, and the sums of their latencies, delays and waits. */
     private final long[] counts = new long[CLASSES];
     private final double[] latencySums = new double[CLASSES];
     private final double[] delaySums = new double[CLASSES];
+    private final double[] waitSums = new double[CLASSES];
     /** The longest delay in each period of the test, or 0. A period takes 2^{@link #periodBits} nanoseconds. */
     private final long[] longest = new long[PERIODS];
     private int periodBits = 20;
@@ -41,7 +42,8 @@ public final class OwnDelays {
         this.warmUp = warmUp;
     }
 
-    void record(long due, long latency, long issueDelay, long replyDelay) {
+    /** @param waited the part of both delays in which the workbench waited for a processor; NaN if unknown */
+    void record(long due, long latency, long issueDelay, long replyDelay, double waited) {
         long delay = issueDelay + replyDelay;
         recordInPeriod(due, delay);
         if (due < warmUp) {
@@ -54,6 +56,7 @@ public final class OwnDelays {
         counts[latencyClass]++;
         latencySums[latencyClass] += latency;
         delaySums[latencyClass] += delay;
+        waitSums[latencyClass] += waited;
     }
 
     /** The position of the latency's highest bit, followed by its next bits. */
@@ -105,6 +108,15 @@ public final class OwnDelays {
 
     /** The delay's share of the latency of the slowest 1 % of the operations, from 0 to 1. */
     public double tailShare() {
+        return shareOfTail(delaySums);
+    }
+
+    /** The part of the {@link #tailShare} in which the workbench waited for a processor; NaN if that is unknown. */
+    public double processorShare() {
+        return shareOfTail(waitSums);
+    }
+
+    private double shareOfTail(double[] sums) {
         double lacking = TAIL * both.getTotalCount();
         double latency = 0;
         double delay = 0;
@@ -112,7 +124,7 @@ public final class OwnDelays {
             if (counts[latencyClass] > 0) {
                 double taken = Math.min(1, lacking / counts[latencyClass]);
                 latency += taken * latencySums[latencyClass];
-                delay += taken * delaySums[latencyClass];
+                delay += taken * sums[latencyClass];
                 lacking -= counts[latencyClass];
             }
         }

@@ -93,7 +93,7 @@ class OtherChecksTest {
         history.complete(late, 10_000_000, 1);
         int failed = history.begin(Operation.ADD, 0, 0, 0, 0, 1);
         history.complete(failed, 900_000_000, Outcome.INFO, History.TIMED_OUT);
-        LatencyResult.Percentiles add = LatencyResult.of(new LatencySummary(history, 0)).add();
+        LatencyResult.Percentiles add = LatencyResult.of(new LatencySummary(history, 0), null).add();
         assertThat(add.count()).isEqualTo(1L);
         assertThat(add.max()).isBetween(9.99, 10.01);
         assertThat(add.p50()).isBetween(9.99, 10.01);
@@ -104,7 +104,7 @@ class OtherChecksTest {
         History history = new History();
         history.complete(history.begin(Operation.ADD, 0, 0, 999, 999, 1), 5_000_000, 1);
         history.complete(history.begin(Operation.READ, 0, 0, 1000, 1000, 0), 2_001_000, 1);
-        LatencyResult latencies = LatencyResult.of(new LatencySummary(history, 1000));
+        LatencyResult latencies = LatencyResult.of(new LatencySummary(history, 1000), null);
         assertThat(latencies.add().count()).isZero();
         assertThat(latencies.read().count()).isEqualTo(1);
         assertThat(latencies.all().max()).isBetween(1.99, 2.01);

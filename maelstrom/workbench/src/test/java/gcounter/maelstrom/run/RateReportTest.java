@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.program.CpuQuota;
 import gcounter.maelstrom.cli.ParsedOptions;
+import gcounter.maelstrom.cluster.process.Contention;
 import gcounter.maelstrom.cluster.process.CpuUse;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.results.RateResult.Limit;
@@ -15,7 +16,17 @@ import org.junit.jupiter.api.Test;
 class RateReportTest {
     private static final int CORES = 4;
     private static final Waits QUICK = answered(3.0, 5.0);
-    private static final CpuUse RESTING = new CpuUse(0.5, 0.2, List.of(0.1, 0.3), 0.1);
+    private static final CpuUse RESTING = cpu(0.5, 0.2, List.of(0.1, 0.3), 0.1);
+
+    /** On a system that does not report the wait for a processor. */
+    private static CpuUse cpu(double workbench, double thread, List<Double> nodes, double others) {
+        return new CpuUse(workbench, thread, nodes, others, null, Contention.UNKNOWN);
+    }
+
+    /** Other programs keep the machine busy. Takes the wait of the second node for a processor. */
+    private static CpuUse crowded(double waiting) {
+        return new CpuUse(0.5, 0.2, List.of(0.3, 0.3), 2.9, null, new Contention(0.1, List.of(0.0, waiting), null));
+    }
 
     private static Waits answered(Double... meanMillis) {
         return new Waits(List.of(meanMillis), 0, 0);
@@ -61,7 +72,7 @@ class RateReportTest {
 
     @Test
     void requestsWithoutAnAnswerAreNotBlamedOnABusyMachine() {
-        CpuUse busy = new CpuUse(1.5, 0.98, List.of(0.3, 0.3), 1.9);
+        CpuUse busy = cpu(1.5, 0.98, List.of(0.3, 0.3), 1.9);
         Waits lost = new Waits(List.of(3.0, 5001.0), 40, 0.99);
         RateReport report = new RateReport(options(), 500, 10, 9, saturation(1, 0), busy, CORES, lost);
         assertThat(report.remark()).isEqualTo("The rate fell short by 95.0 %: 50 operations a second of 1,000. "
@@ -81,8 +92,8 @@ class RateReportTest {
         assertThat(report.results()).extracting(RateResult::limit, RateResult::missing, RateResult::clientsAllWaiting)
                 .containsExactly(Limit.CONCURRENCY, 0.5, 0.75);
         assertThat(report.remark()).isEqualTo("The rate fell short by 50.0 %: 500 operations a second of 1,000. "
-                + "The limit was concurrency: all 20 clients were waiting for answers 75 % of the time, each for "
-                + "40 ms on average. Raise --concurrency.");
+                + "The limit was the wait for answers: all 20 clients were waiting 75 % of the time, each for 40 ms on "
+                + "average. A higher --concurrency shows whether the nodes can do more.");
     }
 
     @Test
@@ -100,19 +111,19 @@ class RateReportTest {
 
     @Test
     void aNodeThatKeepsACoreBusyIsTheLimit() {
-        RateReport report = report(5, saturation(1, 0), new CpuUse(0.5, 0.2, List.of(0.95, 0.1), 0));
+        RateReport report = report(5, saturation(1, 0), cpu(0.5, 0.2, List.of(0.95, 0.1), 0));
         assertThat(report.remark()).contains("The limit was node n0");
     }
 
     @Test
     void aThreadOfTheWorkbenchThatKeepsACoreBusyIsTheLimit() {
-        RateReport report = report(5, saturation(1, 0.9), new CpuUse(1.5, 0.98, List.of(0.95, 0.1), 0));
+        RateReport report = report(5, saturation(1, 0.9), cpu(1.5, 0.98, List.of(0.95, 0.1), 0));
         assertThat(report.results().limit()).isEqualTo(Limit.WORKBENCH);
     }
 
     @Test
     void aMachineWithoutACoreToSpareIsTheLimit() {
-        RateReport report = report(5, saturation(1, 0.1), new CpuUse(0.5, 0.2, List.of(0.3, 0.3), 2.9));
+        RateReport report = report(5, saturation(1, 0.1), crowded(0.6));
         assertThat(report.results().limit()).isEqualTo(Limit.MACHINE);
         assertThat(report.remark()).endsWith("The limit was the machine. The machine's 4 cores were busy: the "
                 + "workbench used 0.5, the nodes 0.6, other programs 2.9.");
@@ -121,7 +132,7 @@ class RateReportTest {
     @Test
     void aCpuQuotaThatIsUsedUpIsTheLimit() {
         RateReport report = report(5, saturation(1, 0.1),
-                new CpuUse(0.2, 0.1, List.of(0.05, 0.05), 0, new CpuQuota(0.3, Path.of("group"))));
+                new CpuUse(0.2, 0.1, List.of(0.05, 0.05), 0, new CpuQuota(0.3, Path.of("group")), Contention.UNKNOWN));
         assertThat(report.remark()).endsWith("The limit was the CPU quota. The CPU quota of 0.3 processors was used "
                 + "up: the workbench used 0.20, the nodes 0.10, other programs 0.00.");
         assertThat(report.results().cores().quota()).isEqualTo(0.3);
@@ -135,15 +146,26 @@ class RateReportTest {
     }
 
     @Test
-    void aSlowNodeIsSaidToSleepOnlyIfProcessorsWereFree() {
-        assertThat(remarkOnSlowNode(0)).contains("The limit was node n1, which took 250 ms for an answer on average "
-                + "and kept 0.0 cores busy: it sleeps or waits for something.");
-        assertThat(remarkOnSlowNode(3.9)).contains("other programs kept the machine busy").doesNotContain("sleeps");
+    void aNodeThatSleepsIsTheLimitOnABusyMachineToo() {
+        assertThat(remarkOnSlowNode(crowded(0.1))).endsWith("The limit was node n1, which took 250 ms for an answer on "
+                + "average and kept 0.3 cores busy: it sleeps or waits for something.");
     }
 
-    private String remarkOnSlowNode(double others) {
-        RateReport report = new RateReport(options(), 500, 10, 9, saturation(0.99, 0),
-                new CpuUse(0.1, 0.1, List.of(0.0, 0.0), others), CORES, answered(3.0, 250.0));
+    @Test
+    void withoutTheWaitForAProcessorASlowNodeGetsNoReason() {
+        assertThat(remarkOnSlowNode(crowded(Double.NaN))).endsWith("on average and kept 0.3 cores busy.");
+    }
+
+    @Test
+    void aNodeMayWaitForAProcessorWhileOthersAreFree() {
+        CpuUse pinned = new CpuUse(0.1, 0.1, List.of(0.0, 0.3), 1, null, new Contention(0, List.of(0.0, 0.7), null));
+
+        assertThat(remarkOnSlowNode(pinned)).endsWith("kept 0.3 cores busy: it often waited for a processor.");
+    }
+
+    private String remarkOnSlowNode(CpuUse cpu) {
+        RateReport report = new RateReport(options(), 500, 10, 9, saturation(0.99, 0), cpu, CORES,
+                answered(3.0, 250.0));
         assertThat(report.results().limit()).isEqualTo(Limit.NODE);
         return report.remark();
     }
@@ -158,7 +180,7 @@ class RateReportTest {
     @Test
     void moreClientsAreSuggestedIfAFewKeepTheMachineBusy() {
         RateReport report = new RateReport(options("--concurrency", "1n"), 5000, 10, 5, saturation(1, 0),
-                new CpuUse(2.4, 0.5, List.of(0.8, 0.8), 0), CORES, QUICK);
+                cpu(2.4, 0.5, List.of(0.8, 0.8), 0), CORES, QUICK);
         assertThat(report.remark()).contains("The limit was the machine.", "a higher --concurrency");
     }
 }

@@ -85,7 +85,7 @@ class KneeSearchTest {
         "none        | 0.9 | 0.3  | 0.3  | Beyond that, the workbench gave out",
         "workbench   | 0.1 | 1.0  | 0.3  | bench run FloodBenchmark",
         "machine     | 0.1 | 0.5  | 1.4  | Beyond that, the machine had no processor to spare",
-        "concurrency | 0.1 | 0.2  | 0.2  | Raise --concurrency"})
+        "concurrency | 0.1 | 0.2  | 0.2  | A higher --concurrency shows"})
     void aKneeThatIsNotTheNodesIsALowerBound(String limit, double share, double workbench, double nodes, String why) {
         failure = FakeFigures.slow(limit, share, workbench, nodes);
         assertThat(search(rate -> rate <= 212_000)).startsWith("carries at least 208,000 operations/s").contains(why);
@@ -96,6 +96,25 @@ class KneeSearchTest {
     void aKneeThatIsTheNodesHasBothEnds(String limit, double share, double workbench, double nodes) {
         failure = FakeFigures.slow(limit, share, workbench, nodes);
         assertThat(search(rate -> rate <= 212_000)).startsWith("carries 212,000 ± 4,000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nodes, the machine had no", "others, the machine had no", "workbench, the workbench gave out"})
+    void aWorkbenchWithoutAProcessorHasNotGivenOut(String takenBy, String why) {
+        failure = FakeFigures.starved(takenBy);
+
+        assertThat(search(rate -> rate <= 212_000)).contains(why);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', value = {
+        "a node that caps its rate answers quickly below the cap | 0.2 | carries 2,000 ± 100",
+        "ten clients can't do more if each answer takes 5 ms     | 5   | carries at least 1,900"})
+    void clientsThatAllWaitAreTheLimitOnlyIfTheyWereNeededAtALowerRate(String what, double latency, String said) {
+        List<RateStep> steps = List.of(new RateStep(1900, List.of(FakeFigures.ofTenClients(1900, latency, true))),
+                new RateStep(2100, List.of(FakeFigures.ofTenClients(2000, 300, false))));
+
+        assertThat(new KneeInterval(steps, 10).sentence()).as(what).startsWith(said);
     }
 
     @Test

@@ -178,8 +178,14 @@ public final class Cluster {
         measurements.execute(meter::start);
     }
 
-    public void stopCpuMeter() {
-        measurements.execute(meter::stop);
+    /** @param weight how much the conductor's waits for a processor since the last call matter; 0 if it had none */
+    public void endCpuWindow(double weight) {
+        measurements.execute(() -> meter.endWindow(weight));
+    }
+
+    /** @param weight as for {@link #endCpuWindow} */
+    public void stopCpuMeter(double weight) {
+        measurements.execute(() -> meter.stop(weight));
     }
 
     /** Reads the CPU time of all nodes in the background. The consumer is not called if a node has been killed. */

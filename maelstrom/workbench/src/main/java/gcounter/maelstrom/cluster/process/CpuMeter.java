@@ -5,11 +5,16 @@ import com.sun.management.ThreadMXBean;
 import gcounter.lab.program.CpuQuota;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
-/** Measures the CPU time of the workbench, the nodes and all other programs. One thread at a time. */
+/**
+ * Measures the CPU time of the workbench, the nodes and all other programs. It measures in short windows, because
+ * whoever has the processors during a stall may use few of them in the rest of the test. One thread at a time.
+ */
 final class CpuMeter {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -19,13 +24,46 @@ final class CpuMeter {
     private final ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     private final CpuQuota quota = CpuQuota.current()
             .filter(limit -> limit.processors() <= system.getAvailableProcessors()).orElse(null);
+    /** The cores that each party used, summed over the windows with their weights. */
+    private final Map<ProcessorUser, Double> duringStalls = new EnumMap<>(ProcessorUser.class);
     private QuotaMeter quotaMeter;
     private long[] threadIds = {};
     private long[] threadsBefore = {};
-    private List<Double> nodesBefore = List.of();
-    private long ownBefore;
-    private long since;
+    private Reading first;
+    private Reading latest;
+    private Reading waitsBefore;
+    /** The CPU time of all programs in the windows so far. */
+    private double busySeconds;
     private volatile CpuUse use = CpuUse.UNKNOWN;
+
+    /** The totals of the workbench and of each node at one time, in seconds; NaN for a node that has exited. */
+    private record Reading(long time, double workbench, List<Double> nodes) {
+        double secondsSince(Reading earlier) {
+            return (time - earlier.time) / NANOS;
+        }
+
+        /** How much each total has grown in a second. */
+        Rates since(Reading earlier) {
+            double seconds = secondsSince(earlier);
+            List<Double> ofNodes = IntStream.range(0, earlier.nodes.size())
+                    .mapToObj(node -> Math.max(0, nodes.get(node) - earlier.nodes.get(node)) / seconds).toList();
+            return new Rates(Math.max(0, workbench - earlier.workbench) / seconds, ofNodes);
+        }
+    }
+
+    private record Rates(double workbench, List<Double> nodes) {
+        List<Double> nodesOrZero() {
+            return nodes.stream().map(cores -> cores.isNaN() ? 0 : cores).toList();
+        }
+
+        double ofNodes() {
+            return nodesOrZero().stream().mapToDouble(Double::doubleValue).sum();
+        }
+
+        double others(double busyCores) {
+            return Math.max(0, busyCores - workbench - ofNodes());
+        }
+    }
 
     /** @param nodes a live list, in which a restarted node replaces its old process */
     CpuMeter(List<NodeProcess> nodes) {
@@ -33,27 +71,61 @@ final class CpuMeter {
     }
 
     void start() {
-        nodesBefore = nodes.stream().map(NodeProcess::cpuNow).toList();
-        ownBefore = system.getProcessCpuTime();
         threadIds = threads.getAllThreadIds();
         threadsBefore = threads.getThreadCpuTime(threadIds);
         system.getCpuLoad(); // the next call returns the load since this one
-        quotaMeter = quota == null ? null : new QuotaMeter(quota, Path.of("/proc/stat"));
-        since = System.nanoTime();
+        quotaMeter = newQuotaMeter();
+        first = readCpu();
+        latest = first;
+        waitsBefore = readWaits();
     }
 
-    void stop() {
-        double elapsed = System.nanoTime() - since;
-        List<Double> cores = new ArrayList<>();
-        for (int i = 0; i < nodesBefore.size(); i++) {
-            double seconds = nodes.get(i).cpuNow() - nodesBefore.get(i);
-            cores.add(seconds > 0 ? seconds * NANOS / elapsed : 0); // NaN for a node that has exited
+    /**
+     * Ends a window, and begins the next.
+     *
+     * @param weight how much the conductor's waits for a processor in this window matter; 0 if it had none
+     */
+    void endWindow(double weight) {
+        Reading now = readCpu();
+        double seconds = now.secondsSince(latest);
+        double busyCores = quotaMeter == null ? system.getCpuLoad() * system.getAvailableProcessors()
+                : quotaMeter.busyCores(seconds);
+        busySeconds += busyCores * seconds;
+        if (weight > 0) {
+            Rates cores = now.since(latest);
+            duringStalls.merge(ProcessorUser.WORKBENCH, weight * cores.workbench(), Double::sum);
+            duringStalls.merge(ProcessorUser.NODES, weight * cores.ofNodes(), Double::sum);
+            duringStalls.merge(ProcessorUser.OTHERS, weight * cores.others(busyCores), Double::sum);
         }
-        double workbench = (system.getProcessCpuTime() - ownBefore) / elapsed;
-        double busy = quotaMeter == null ? system.getCpuLoad() * system.getAvailableProcessors()
-                : quotaMeter.busyCores(elapsed / NANOS);
-        double others = busy - workbench - cores.stream().mapToDouble(Double::doubleValue).sum();
-        use = new CpuUse(workbench, busiestThread() / elapsed, List.copyOf(cores), Math.max(0, others), quota);
+        quotaMeter = newQuotaMeter();
+        latest = now;
+    }
+
+    /** Ends the last window, and with it the measurement. */
+    void stop(double weight) {
+        endWindow(weight);
+        double seconds = latest.secondsSince(first);
+        double busiestThread = busiestThread() / NANOS / seconds;
+        Rates cores = latest.since(first);
+        Rates waits = readWaits().since(waitsBefore);
+        ProcessorUser takenBy = duringStalls.entrySet().stream().max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey).orElse(null);
+        use = new CpuUse(cores.workbench(), busiestThread, cores.nodesOrZero(), cores.others(busySeconds / seconds),
+                quota, new Contention(waits.workbench(), waits.nodes(), takenBy));
+    }
+
+    private QuotaMeter newQuotaMeter() {
+        return quota == null ? null : new QuotaMeter(quota, Path.of("/proc/stat"));
+    }
+
+    private Reading readCpu() {
+        return new Reading(System.nanoTime(), system.getProcessCpuTime() / NANOS,
+                nodes.stream().map(NodeProcess::cpuNow).toList());
+    }
+
+    private Reading readWaits() {
+        return new Reading(System.nanoTime(), ProcessorDemand.waitingSeconds(ProcessHandle.current()),
+                nodes.stream().map(NodeProcess::waitingSeconds).toList());
     }
 
     private long busiestThread() {

@@ -10,15 +10,12 @@ import java.util.List;
  * @param nodes  each node with its child processes; 0 for a node that was killed
  * @param others other programs; under a quota, only as far as they took cores that the test could have used
  * @param quota  the limit on workbench and nodes together, or null if they may use all cores
+ * @param waits  who had to wait for a processor
  */
-public record CpuUse(double workbench, double thread, List<Double> nodes, double others, CpuQuota quota) {
+public record CpuUse(double workbench, double thread, List<Double> nodes, double others, CpuQuota quota,
+                     Contention waits) {
     /** Nothing was measured. */
-    static final CpuUse UNKNOWN = new CpuUse(0, 0, List.of(), 0);
-
-    /** The use of a machine without a quota. */
-    public CpuUse(double workbench, double thread, List<Double> nodes, double others) {
-        this(workbench, thread, nodes, others, null);
-    }
+    static final CpuUse UNKNOWN = new CpuUse(0, 0, List.of(), 0, null, Contention.UNKNOWN);
 
     /** The cores that the nodes kept busy together. */
     public double ofNodes() {

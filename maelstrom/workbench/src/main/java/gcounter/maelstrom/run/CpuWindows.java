@@ -1,0 +1,51 @@
+package gcounter.maelstrom.run;
+
+import gcounter.maelstrom.cluster.process.Cluster;
+import gcounter.maelstrom.workload.StallMeter;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Cuts the measurement of CPU time into windows, and weighs each by the conductor's waits for a processor in it. That
+ * shows who had the processors when it mattered. Times are nanoseconds. Conductor's thread only.
+ */
+final class CpuWindows {
+    /** Windows are long enough that reading each node's CPU time costs little. */
+    private static final long SHORTEST = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long PER_NODE = TimeUnit.MILLISECONDS.toNanos(25);
+
+    private final Cluster cluster;
+    private final StallMeter stalls;
+    private final long length;
+    private final long warmUpEnd;
+    private long end;
+
+    /** @param warmUpEnd windows that end before this time have no weight */
+    CpuWindows(Cluster cluster, StallMeter stalls, int nodes, long warmUpEnd) {
+        this.cluster = cluster;
+        this.stalls = stalls;
+        this.length = Math.max(SHORTEST, nodes * PER_NODE);
+        this.warmUpEnd = warmUpEnd;
+    }
+
+    void start(long now) {
+        stalls.takeWeight(); // that of the nodes' start
+        cluster.startCpuMeter();
+        end = now + length;
+    }
+
+    void update(long now) {
+        if (now >= end) {
+            cluster.endCpuWindow(weight(now));
+            end = now + length;
+        }
+    }
+
+    void stop(long now) {
+        cluster.stopCpuMeter(weight(now));
+    }
+
+    private double weight(long now) {
+        double weight = stalls.takeWeight();
+        return now < warmUpEnd ? 0 : weight;
+    }
+}
