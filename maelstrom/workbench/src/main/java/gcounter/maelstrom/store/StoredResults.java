@@ -2,6 +2,7 @@ package gcounter.maelstrom.store;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
 import com.fasterxml.jackson.core.filter.TokenFilter;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -87,6 +88,8 @@ public record StoredResults(TestResults results, Map<String, String> options, Ma
                 throw new NotATestException(name + " does not hold a test's results");
             }
             return tree;
+        } catch (StreamConstraintsException e) {
+            throw new NotATestException(name + " has a value that is too long or too deeply nested");
         } catch (JsonProcessingException e) {
             throw new NotATestException(name + " ends early or is not JSON, as its line " + e.getLocation().getLineNr()
                     + " shows");

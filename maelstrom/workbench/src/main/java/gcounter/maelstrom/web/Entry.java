@@ -62,6 +62,8 @@ record Entry(String path, String time, State state, String remark, String node, 
             return of(path, State.valueOf(stored.results().valid().name()), "", stored);
         } catch (NotATestException e) {
             return of(path, State.DAMAGED, e.getMessage(), StoredResults.NONE);
+        } catch (RuntimeException e) { // whatever one file holds, the other tests have to be listed
+            return of(path, State.DAMAGED, file.getFileName() + " can't be read: " + e, StoredResults.NONE);
         }
     }
 
