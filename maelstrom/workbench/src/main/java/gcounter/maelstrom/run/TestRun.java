@@ -155,6 +155,9 @@ public final class TestRun {
         CompilerLimit limit = CompilerLimit.during(load.rate(), load.timeLimit());
         try (limit) {
             new TestRehearsal(options).runBefore(load.rate());
+            if (interrupted) {
+                throw new InterruptedException();
+            }
             startNodes(store, recorder);
             conductor.run();
         }

@@ -3,10 +3,12 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.maelstrom.cli.Main;
+import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -64,6 +66,25 @@ class InterruptIT extends WorkbenchTest {
         assertThat(workbench.results().path("partial").booleanValue()).isTrue();
         assertThat(workbench.results().path("rate").path("achieved").doubleValue()).isPositive();
         assertThat(workbench.store().resolve("report.html")).content().contains("partial report");
+    }
+
+    /** The live file is written just before the rehearsal, which takes a second. */
+    @Test
+    void aSignalDuringTheRehearsalStartsNoNode() throws Exception {
+        Process process = start("--rate", "1000", "--", "correct");
+        Await.value("the live file", () -> filesNamed(LiveFile.NAME), files -> files > 0);
+
+        process.destroy();
+
+        assertThat(Await.exit(process)).isEqualTo(128 + SIGTERM);
+        assertThat(directory.resolve("output")).content().contains("Interrupted: there are no results.");
+        assertThat(filesNamed("n0.log")).isZero();
+    }
+
+    private long filesNamed(String name) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.endsWith(name)).count();
+        }
     }
 
     @Test
