@@ -8,12 +8,16 @@ import java.util.Locale;
  *
  * @param phase   the phase of the test; empty while clients send operations
  * @param seconds how long the test has run
- * @param total   how long it is going to run
+ * @param total   how long it is going to run at least. Waiting for replies may take it beyond its plan
  * @param pace    the recent rate and latency
  * @param faults  the active faults; empty if there are none
  */
 public record ProgressSnapshot(String phase, double seconds, double total, long ok, long fail, long info, Pace pace,
                        String faults) {
+    public ProgressSnapshot {
+        total = Math.max(total, seconds);
+    }
+
     /**
      * Rate and latency in the last half second.
      *

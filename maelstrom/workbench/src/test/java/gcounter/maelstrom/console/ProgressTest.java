@@ -69,6 +69,13 @@ class ProgressTest {
     }
 
     @Test
+    void aTestThatOutlastsItsPlanIsNotBeyondItsEnd() {
+        ProgressSnapshot late = new ProgressSnapshot("finishing", 15, 9, 5, 0, 0, ProgressSnapshot.Pace.NONE, "");
+
+        assertThat(late.line().strip()).startsWith("15/15 s");
+    }
+
+    @Test
     void linesGoAboveTheBar() {
         Console console = console(140);
         console.show(SNAPSHOT);
