@@ -61,7 +61,8 @@ final class CounterCheck {
         List<Integer> wrong = reads.stream()
                 .filter(row -> sums.contains(history.value(row)) == SubsetSums.Answer.NO).toList();
         CheckResult verdict = judge(history, reads, wrong, adds, sums);
-        String agreement = wrong.isEmpty() ? agreement(reads.size(), failedFinalReads(history), adds) : null;
+        boolean hasPassed = verdict.valid() == Verdict.VALID;
+        String agreement = hasPassed ? agreement(reads.size(), failedFinalReads(history), adds) : null;
         List<Long> values = reads.stream().map(history::value).toList();
         WorkloadResult.Sums span = new WorkloadResult.Sums(sums.lowest(), sums.highest());
         List<WorkloadResult.WrongFinalRead> errors = wrong.stream().map(row -> wrongRead(history, row)).toList();

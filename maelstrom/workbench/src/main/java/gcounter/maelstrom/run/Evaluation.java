@@ -6,6 +6,7 @@ import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.check.LatencySummary;
 import gcounter.maelstrom.check.OutcomeChecks;
 import gcounter.maelstrom.check.RewindExcuse;
+import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadCheck;
@@ -28,6 +29,7 @@ import gcounter.node.ProgramVersion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -150,6 +152,19 @@ final class Evaluation {
             return worst.reason();
         }
         return worst.reason() + " " + ignored;
+    }
+
+    /** Says so if the test failed only checks that Maelstrom does not have, because that looks like a false alarm. */
+    Optional<String> beyondMaelstrom() {
+        WorkloadResult workload = results.workload();
+        Verdict others = results.nodes().orWorse(results.stats()).orWorse(results.availability()).valid();
+        if (workload.agreement() == null || others != Verdict.VALID) {
+            return Optional.empty();
+        }
+        boolean checksFresh = options.demands().rules() == RuleSet.ALL_AND_FRESH;
+        String flags = checksFresh ? "--checks maelstrom in place of --check-fresh" : "--checks maelstrom";
+        return workload.firstBroken().map(check -> "Maelstrom's own check passed: " + workload.agreement()
+                + " The check that failed, " + check + ", is a further one. To leave those out, use " + flags + ".");
     }
 
     /** Warnings and hints to show beside the verdict. */

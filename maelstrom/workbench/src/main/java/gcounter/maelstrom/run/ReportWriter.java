@@ -27,6 +27,7 @@ final class ReportWriter {
             }
             Page page = new Page("A test of a grow-only counter").verdict(
                     results.valid().name().toLowerCase(Locale.ROOT), results.valid().headline(), evaluation.reason());
+            evaluation.beyondMaelstrom().ifPresent(page::paragraph);
             evaluation.remarks().forEach(page::paragraph);
             page.listing(options.command());
             new TestReport(page, results, recorded.history(), recorded.workload().ownDelays(), messages)

@@ -40,8 +40,8 @@ final class Summary {
         this.evaluation = evaluation;
         List<String> headline = Text.wrap(results.valid().sentence(evaluation.reason()), WIDTH);
         // The launcher finds out whether stdout is a terminal.
-        lines.addAll(Boolean.getBoolean("maelstrom.colour") ? coloured(headline, results.valid()) : headline);
-        lines.add("");
+        paragraph(Boolean.getBoolean("maelstrom.colour") ? coloured(headline, results.valid()) : headline);
+        evaluation.beyondMaelstrom().ifPresent(text -> paragraph(Text.wrap(text, WIDTH)));
         cause();
         figures();
         errors();
@@ -70,9 +70,13 @@ final class Summary {
 
     private void cause() {
         if (results.cause() != null) {
-            lines.addAll(results.cause().lines());
-            lines.add("");
+            paragraph(results.cause().lines());
         }
+    }
+
+    private void paragraph(List<String> text) {
+        lines.addAll(text);
+        lines.add("");
     }
 
     private void figures() {

@@ -30,6 +30,7 @@ class ViolationIT extends WorkbenchTest {
         assertThat(finding.path("violation-count").intValue()).isPositive();
         assertThat(finding.path("violations").get(0).path("what").textValue()).contains(words);
         assertThat(workload.path("errors")).isEmpty();
+        assertThat(summary()).contains("Maelstrom's own check passed: ", "use --checks maelstrom.");
     }
 
     @Test
@@ -47,5 +48,10 @@ class ViolationIT extends WorkbenchTest {
     void withLargeDeltasTheSumShowsEveryAdd(String mode) throws Exception {
         assertThat(workbench.run(mode, "--time-limit", "1", "--deltas", "large")).isEqualTo(1);
         assertThat(workbench.results().path("workload").path("errors")).hasSize(2);
+        assertThat(summary()).doesNotContain("Maelstrom's own check");
+    }
+
+    private String summary() {
+        return workbench.out.toString().replace('\n', ' ');
     }
 }
