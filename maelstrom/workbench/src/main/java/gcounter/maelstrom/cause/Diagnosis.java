@@ -27,11 +27,15 @@ import java.util.stream.Stream;
  */
 public final class Diagnosis {
     /** Damage in the store comes first, because it makes a read wrong however the node reads. */
-    private static final List<Evidence> OF_LOW_READS = List.of(EarlyAck::find, FailedCas::find, Overwrite::find,
-            StaleAnswer::find, UnreachablePeer::find, Restart::find, LateGossip::find, LostGossip::find);
+    private static final List<Evidence> OF_LOW_READS = List.of(EarlyAck::ofWrite, FailedCas::find, Overwrite::find,
+            StaleAnswer::find, UnreachablePeer::find, Restart::find, LateGossip::find, LostGossip::find,
+            EarlyAck::inMemory);
     private static final List<Evidence> OF_HIGH_READS =
             List.of(ErrorButApplied::find, AppliedTwice::inStore, AppliedTwice::atPeer);
     private static final int MAX_FAILURES = 20;
+    /** A test that needs more time gets Maelstrom's, or a multiple of its own. */
+    private static final long USUAL_RECOVERY_SECONDS = 10;
+    private static final int LONGER = 3;
 
     private final TestResults results;
     private final Trace trace;
@@ -68,7 +72,7 @@ public final class Diagnosis {
             return SecondReply.toInit(trace); // the journal lacks the node's later messages, so other evidence misleads
         }
         WorkloadResult workload = results.workload();
-        List<WrongRead> named = WrongRead.named(workload, trace);
+        List<WrongRead> named = WrongRead.named(trace);
         if (!named.isEmpty()) {
             return Optional.of(ofWrongRead(named));
         }
@@ -102,6 +106,10 @@ public final class Diagnosis {
         if (found.isPresent() && !found.get().ambiguous()) {
             return found.get();
         }
+        Optional<Cause> rising = found.isPresent() ? Optional.empty() : StillRising.find(trace, read);
+        if (rising.isPresent()) {
+            return askForRecoveryTime(rising.get());
+        }
         Cause cause = found.orElseGet(() -> withOtherRead(Unexplained.describe(trace, read, true)));
         if (results.test().deltas().equals("large")) {
             return cause;
@@ -118,7 +126,7 @@ public final class Diagnosis {
 
     /** Mentions another wrong read that has a clear cause, in place of the general advice. */
     private Cause withOtherRead(Cause unexplained) {
-        return WrongRead.allOf(results.workload(), trace).stream().filter(read -> read.call().isAcknowledged())
+        return WrongRead.allOf(trace).stream().filter(read -> read.call().isAcknowledged())
                 .flatMap(read -> ofRead(read).stream()).filter(cause -> !cause.ambiguous()).findFirst()
                 .map(other -> unexplained.withAdvice("Read " + other.operation() + " is wrong too, and its cause is "
                         + other.kind() + ": " + other.finding() + "."))
@@ -171,6 +179,12 @@ public final class Diagnosis {
             return Optional.empty();
         }
         return Optional.of(askForJournal(new Cause(CauseKind.UNKNOWN, "The messages may show why", List.of(), "")));
+    }
+
+    private Cause askForRecoveryTime(Cause cause) {
+        long seconds = Math.max(USUAL_RECOVERY_SECONDS, (long) Math.ceil(LONGER * results.test().recoveryTime()));
+        return cause.withNextTest("The nodes may only need more time to agree:",
+                new Rerun(command, results).set("--recovery-time", Long.toString(seconds)).command());
     }
 
     private Cause askForJournal(Cause cause) {

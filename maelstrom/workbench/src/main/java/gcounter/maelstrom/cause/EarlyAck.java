@@ -4,19 +4,25 @@ import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.check.Check;
+import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.maelstrom.workload.Operation;
+import gcounter.maelstrom.workload.Outcome;
+import gcounter.services.message.Names;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Evidence that a read overtook the write of an add that was already acknowledged. It counts only if the read was no
- * higher than the store, and if the node's writes caught up afterwards, so that no add was lost.
+ * Evidence that a read overtook an add that was already acknowledged: its write to a store, or its way into the node's
+ * memory. It counts only if the node caught up afterwards, so that no add was lost.
  */
 final class EarlyAck {
     private EarlyAck() {
     }
 
-    static Optional<Cause> find(Trace trace, WrongRead read) {
+    /** The read has to be no higher than the store. */
+    static Optional<Cause> ofWrite(Trace trace, WrongRead read) {
         boolean storeLacked = trace.store().amountAt(read.call().begin()) < read.call().value() + read.minError();
         if (read.hasFallen() || !storeLacked || !read.isWithin(trace.store())) {
             return Optional.empty();
@@ -40,14 +46,58 @@ final class EarlyAck {
         if (!catchesUp) {
             return Optional.empty();
         }
-        ClientCall add = Lists.reverse(trace.addsAt(node)).stream()
-                .filter(each -> each.isAcknowledged() && each.value() > 0 && each.end() <= begin)
-                .findFirst().orElseThrow();
+        ClientCall add = lastAddBefore(trace, node, read).orElseThrow();
         List<Step> steps = List.of(Steps.of(add.request(), "operation " + add.row()),
                 Steps.of(add.reply(), "its adds come to " + acknowledged + ", its writes to " + written),
                 Steps.of(read.call().request()), Steps.of(later.get(0), "its next write is applied"), read.step());
         String finding = node + " acknowledged an add before the store had it, and a read overtook the write";
         return Optional.of(new Cause(CauseKind.EARLY_ACK, finding, steps,
                 "Send add_ok only after the store has confirmed the write."));
+    }
+
+    /**
+     * The node has to answer both operations from memory. If it asked anybody, was killed, or ever let a read fall,
+     * it may have applied the add in time, and lost sight of it.
+     */
+    static Optional<Cause> inMemory(Trace trace, WrongRead read) {
+        String node = read.node();
+        boolean usesService = trace.sentBy(node).stream().anyMatch(packet -> Names.isService(packet.dest()));
+        boolean wasKilled = trace.lastKill(node, read.call().end()).isPresent();
+        if (read.check() != Check.READS_BELOW_OWN_ADDS || usesService || wasKilled || !keepsEveryAdd(trace, node)) {
+            return Optional.empty();
+        }
+        return lastAddBefore(trace, node, read)
+                .filter(add -> !hasAsked(trace, add) && !hasAsked(trace, read.call()))
+                .map(add -> appliedLate(trace, add, read));
+    }
+
+    /** Whether the node's reads never fall, and end with all acknowledged adds. The history has all of them. */
+    private static boolean keepsEveryAdd(Trace trace, String node) {
+        WorkloadResult workload = trace.workload();
+        boolean hasFinalRead = trace.allCalls().anyMatch(call -> call.operation() == Operation.FINAL_READ
+                && call.node().equals(node) && call.outcome() == Outcome.OK);
+        return hasFinalRead && workload.errors().isEmpty() && workload.violationsOf(Check.READS_GOING_DOWN).isEmpty();
+    }
+
+    /** Whether the node got a reply to a request that it sent during an operation. */
+    private static boolean hasAsked(Trace trace, ClientCall call) {
+        return trace.sentDuring(call).stream().flatMap(request -> request.replies().stream())
+                .anyMatch(reply -> reply.isDeliveredBy(call.end()));
+    }
+
+    private static Cause appliedLate(Trace trace, ClientCall add, WrongRead read) {
+        long acknowledged = trace.acknowledgedSum(add.node(), read.call().begin());
+        List<Step> steps = List.of(Steps.of(add.request(), "operation " + add.row()),
+                Steps.of(add.reply(), "its adds come to " + acknowledged), Steps.of(read.call().request()),
+                read.step());
+        String finding = add.node() + " acknowledged an add before its reads included it. No add was lost in the end";
+        return new Cause(CauseKind.EARLY_ACK, finding, steps,
+                "Send add_ok only after the add is part of the value that reads return.");
+    }
+
+    private static Optional<ClientCall> lastAddBefore(Trace trace, String node, WrongRead read) {
+        return Lists.reverse(trace.addsAt(node)).stream()
+                .filter(add -> add.isAcknowledged() && add.value() > 0 && add.end() <= read.call().begin())
+                .findFirst();
     }
 }

@@ -42,7 +42,7 @@ final class LateGossip {
         if (lacking < read.minError()) {
             return Optional.empty();
         }
-        boolean isSumOfLast = fits(trace, read.call(), totals.sumOfLastAt(time));
+        boolean isSumOfLast = trace.isOwnAddsPlus(totals.sumOfLastAt(time), read.call());
         if (!isSumOfLast && !read.isOffBy(lacking)) {
             return Optional.empty();
         }
@@ -64,18 +64,11 @@ final class LateGossip {
             return Fit.UNDECIDED;
         }
         long last = totals.sumOfLastAt(read.begin());
-        boolean fitsLast = fits(trace, read, last);
-        if (fitsLast == fits(trace, read, last + lacking)) {
+        boolean fitsLast = trace.isOwnAddsPlus(last, read);
+        if (fitsLast == trace.isOwnAddsPlus(last + lacking, read)) {
             return Fit.UNDECIDED;
         }
         return fitsLast ? Fit.LAST_VALUES : Fit.LARGEST_VALUES;
-    }
-
-    /** Whether a read is the sum of its node's own adds and this amount from the peers. */
-    private static boolean fits(Trace trace, ClientCall read, long ofPeers) {
-        long own = read.value() - ofPeers;
-        return own >= trace.acknowledgedSum(read.node(), read.begin())
-                && own <= trace.requestedSum(read.node(), read.end());
     }
 
     private static Cause cause(PeerTotals.Setback setback, WrongRead read) {

@@ -96,14 +96,15 @@ final class Restart {
     }
 
     /**
-     * Whether the node had written less than it acknowledged, and nothing since its last add. False if it uses a
+     * Whether the node had written less than it acknowledged, and nothing since its last add. False if it changes a
      * service in a way that the store's log does not understand.
      */
     private static boolean isUnstored(Trace trace, Downtime kill, long acknowledged) {
         List<Packet> requests = trace.sentBy(kill.node()).stream()
                 .filter(packet -> packet.sent() <= kill.time() && Names.isService(packet.dest())).toList();
         List<StoreLog.Write> writes = trace.store().writesOf(requests);
-        if (writes.isEmpty() && !requests.isEmpty()) {
+        List<Packet> changes = requests.stream().filter(request -> !request.type().equals("read")).toList();
+        if (!changes.isEmpty() && changes.stream().noneMatch(trace.store()::isAboutCounter)) {
             return false;
         }
         long lastAdd = lastBefore(trace.addsAt(kill.node()), kill).map(add -> add.request().id()).orElse(0L);

@@ -25,7 +25,8 @@ record WrongRead(ClientCall call, Check check, boolean isLow, long minError, lon
     private static final long DISTINCTIVE = 10_000;
 
     /** The read that the verdict names; empty if it names none. It is listed twice if it may be low or high. */
-    static List<WrongRead> named(WorkloadResult workload, Trace trace) {
+    static List<WrongRead> named(Trace trace) {
+        WorkloadResult workload = trace.workload();
         if (!workload.errors().isEmpty()) {
             return ofFinal(workload.errors().get(0), workload, trace);
         }
@@ -34,7 +35,8 @@ record WrongRead(ClientCall call, Check check, boolean isLow, long minError, lon
     }
 
     /** The first wrong reads of each check. */
-    static List<WrongRead> allOf(WorkloadResult workload, Trace trace) {
+    static List<WrongRead> allOf(Trace trace) {
+        WorkloadResult workload = trace.workload();
         List<WrongRead> reads = new ArrayList<>();
         workload.errors().stream().limit(MAX_FINAL_READS).forEach(read -> reads.addAll(ofFinal(read, workload, trace)));
         for (Check check : Check.values()) {

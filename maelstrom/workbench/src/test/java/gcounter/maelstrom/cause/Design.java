@@ -15,6 +15,8 @@ public enum Design {
     POLLED_KEYS(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE),
     /** A total in memory, to which the node raises its own key. So a retry is harmless. */
     OWN_TOTAL(FaultKind.PARTITION, FaultKind.PAUSE, FaultKind.LOSS, FaultKind.DUPLICATE, FaultKind.KV_OUTAGE),
+    /** A total in memory. A timer writes it to the node's own key, and reads the others. Clients wait meanwhile. */
+    WRITE_BEHIND(FaultKind.PARTITION, FaultKind.PAUSE),
     /** A lock in seq-kv around a read and a write. */
     LOCK(FaultKind.PARTITION, FaultKind.PAUSE),
     /** Totals in memory, sent to the peers on a timer. */

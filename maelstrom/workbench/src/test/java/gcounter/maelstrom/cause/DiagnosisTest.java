@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,15 +37,20 @@ class DiagnosisTest {
     @MethodSource("mistakes")
     void aMistakeGetsItsOwnCause(Mistake mistake) throws IOException {
         List<CauseResult> causes = new ArrayList<>();
-        for (int seed = 0; causes.size() < FAILURES && seed < 30 * FAILURES; seed++) {
+        int failures = 0;
+        for (int seed = 0; failures < FAILURES && seed < 30 * FAILURES; seed++) {
             Setup setup = Setup.of(seed, mistake);
             Simulation simulation = new Simulation(setup);
             if (simulation.run().valid() != Verdict.VALID) {
-                CauseResult cause = simulation.diagnose().orElseThrow(() -> new AssertionError("no cause: " + setup));
-                check(setup, mistake, cause);
-                causes.add(cause);
+                failures++;
+                Optional<CauseResult> cause = simulation.diagnose();
+                // For an operation that only timed out, there may be nothing to add to the verdict.
+                assertThat(cause.isPresent() || mistake.costsAvailability()).as("a cause for %s", setup).isTrue();
+                cause.ifPresent(found -> check(setup, mistake, found));
+                cause.ifPresent(causes::add);
             }
         }
+
         List<CauseResult> own = causes.stream().filter(cause -> is(cause, mistake.kind)).toList();
         assertThat(own).hasSizeGreaterThanOrEqualTo(FAILURES * 9 / 10).anyMatch(cause -> !cause.ambiguous());
     }
@@ -86,6 +92,20 @@ class DiagnosisTest {
         List<Step> steps = failed(Mistake.RACE_BEFORE_THE_STORE, 3).diagnose(0).orElseThrow().steps();
         assertThat(steps.get(0).note()).endsWith("is the last right one");
         assertThat(Iterables.getLast(steps).note()).contains("is below");
+    }
+
+    @Test
+    void readsThatLagDoNotShowWhenAnAddGotLost() throws IOException {
+        List<Step> steps = failed(Mistake.RACE, 3).diagnose().orElseThrow().steps();
+
+        assertThat(steps).hasSize(2);
+        assertThat(steps.get(0).note()).endsWith("is the last before the final reads");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RACE", "RACE_BEFORE_THE_STORE"})
+    void moreTimeIsNotSuggestedForAnAddThatIsLost(Mistake mistake) throws IOException {
+        assertThat(failed(mistake, 1).diagnose().orElseThrow().next().command()).endsWith("--deltas large");
     }
 
     @Test

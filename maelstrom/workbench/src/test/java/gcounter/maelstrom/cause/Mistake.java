@@ -30,6 +30,11 @@ public enum Mistake {
     CRASHES_ON_TIMEOUT(Design.SHARED_KEY, CauseKind.AFTER_FAULT, "the network lost", FaultKind.LOSS),
     FALLS_SILENT_ON_ERROR(Design.SHARED_KEY, CauseKind.AFTER_FAULT, "with error 22"),
     ANSWERS_INIT_TWICE(Design.GOSSIP, CauseKind.SECOND_REPLY, "the second reply to init", FaultKind.LOSS),
+    APPLIES_AFTER_ACKNOWLEDGING(Design.GOSSIP, CauseKind.EARLY_ACK, "before its reads included it"),
+    BUFFERS_IN_MEMORY(Design.WRITE_BEHIND, CauseKind.RESTART, "is killed", FaultKind.KILL),
+    FLUSHES_WITHOUT_TIMEOUT(Design.WRITE_BEHIND, CauseKind.NO_TIMEOUT, "never arrived", FaultKind.LOSS),
+    FLUSHES_RARELY(Design.WRITE_BEHIND, CauseKind.UNKNOWN, "--recovery-time 10"),
+    WAITS_WHILE_IT_POLLS(Design.POLLED_KEYS, CauseKind.NO_TIMEOUT, "never arrived", FaultKind.LOSS),
     /** The faults leave many late, lost and repeated messages that are not to blame. */
     RACE(Design.GOSSIP, CauseKind.UNKNOWN, "is below", FaultKind.PARTITION, FaultKind.LOSS, FaultKind.DUPLICATE),
     /** There are many stale answers, errors and kills that are not to blame. */
@@ -49,6 +54,6 @@ public enum Mistake {
 
     /** Whether it only makes operations fail, which takes {@code --availability total} to notice. */
     boolean costsAvailability() {
-        return this == WAITS_FOR_EVER || this == FALLS_SILENT_ON_ERROR;
+        return kind == CauseKind.NO_TIMEOUT || this == FALLS_SILENT_ON_ERROR;
     }
 }

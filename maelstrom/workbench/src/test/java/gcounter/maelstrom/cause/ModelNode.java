@@ -28,6 +28,8 @@ public final class ModelNode {
     private static final int TIMEOUT_MILLIS = 200;
     private static final int GOSSIP_MILLIS = 10;
     private static final int PUSH_MILLIS = 70;
+    private static final int FLUSH_MILLIS = 100;
+    private static final int RARE_FLUSH_MILLIS = 800;
     private static final int RACE_MILLIS = 20;
     private static final int LOCK_MILLIS = 40;
     private static final int REJECTED_EVERY = 7;
@@ -38,6 +40,8 @@ public final class ModelNode {
     private final List<String> peers = new ArrayList<>();
     private final Map<String, Long> totals = new HashMap<>();
     private final Map<Long, Consumer<JsonNode>> pending = new HashMap<>();
+    /** The requests that wait for the end of a flush; null between flushes. */
+    private List<JsonNode> blocked;
     private String name;
     private long nextId;
     private long sharedDelta;
@@ -75,6 +79,10 @@ public final class ModelNode {
     void handle(JsonNode message) {
         JsonNode body = message.path("body");
         String src = message.path("src").asText();
+        if (blocked != null && src.startsWith("c")) {
+            blocked.add(message);
+            return;
+        }
         Consumer<ObjectNode> reply = answer -> send(src, answer.set("in_reply_to", body.path("msg_id")));
         switch (body.path("type").asText()) {
             case "init" -> init(body, reply);
@@ -121,6 +129,8 @@ public final class ModelNode {
             gossip();
         } else if (setup.design() == Design.PLAIN_READS) {
             refresh();
+        } else if (setup.design() == Design.WRITE_BEHIND) {
+            load(name, this::flushLater);
         }
     }
 
@@ -139,6 +149,11 @@ public final class ModelNode {
                 addInStore(KEY, sharedDelta, body("add_ok"), reply);
                 sharedDelta = 0;
             });
+        } else if (makes(Mistake.APPLIES_AFTER_ACKNOWLEDGING)) {
+            timers.after(RACE_MILLIS, () -> addInMemory(delta, () -> { }));
+            done.run();
+        } else if (makes(Mistake.WAITS_WHILE_IT_POLLS)) {
+            addUntilLoss(delta, done);
         } else {
             switch (setup.design()) {
                 case SHARED_KEY, PLAIN_READS -> addInStore(KEY, delta, body("add_ok"), reply);
@@ -170,6 +185,18 @@ public final class ModelNode {
                     addInStore(key, delta, makes(Mistake.PASSES_ON_FIRST_ERROR) ? error(22) : success, reply);
                 }
             });
+        });
+    }
+
+    /** Only the polls have timeouts. They read the node's own key too. */
+    private void addUntilLoss(long delta, Runnable done) {
+        long total = totals.merge(name, delta, Long::sum);
+        callWithoutTimeout("seq-kv", write(name, total), written -> {
+            if (own() == total) {
+                done.run();
+            } else { // a concurrent write may have been overtaken
+                addUntilLoss(0, done);
+            }
         });
     }
 
@@ -243,6 +270,25 @@ public final class ModelNode {
 
     private void refresh() {
         timers.after(TIMEOUT_MILLIS, () -> barrier(this::refresh));
+    }
+
+    private void flushLater(long stored) {
+        totals.merge(name, stored, Long::sum);
+        timers.after(makes(Mistake.FLUSHES_RARELY) ? RARE_FLUSH_MILLIS : FLUSH_MILLIS, this::flush);
+    }
+
+    private void flush() {
+        blocked = new ArrayList<>();
+        callUntilAnswered(write(name, own()), written -> barrier(() -> sum(peers, 0, this::raisePeer, ignored -> {
+            List<JsonNode> waiting = blocked;
+            blocked = null;
+            waiting.forEach(this::handle);
+            flushLater(0);
+        })));
+    }
+
+    private void raisePeer(String peer, LongConsumer done) {
+        load(peer, value -> done.accept(totals.merge(peer, value, Math::max)));
     }
 
     private void poll() {
@@ -325,9 +371,7 @@ public final class ModelNode {
 
     /** @param done receives the reply, or a missing node after a timeout */
     private void call(String dest, ObjectNode request, Consumer<JsonNode> done) {
-        long id = nextId++;
-        pending.put(id, done);
-        send(dest, request.put("msg_id", id));
+        long id = callWithoutTimeout(dest, request, done);
         if (setup.hasTimeouts()) {
             timers.after(TIMEOUT_MILLIS, () -> {
                 if (pending.remove(id) == null) {
@@ -339,6 +383,14 @@ public final class ModelNode {
                 done.accept(MissingNode.getInstance());
             });
         }
+    }
+
+    /** Returns the request's id. */
+    private long callWithoutTimeout(String dest, ObjectNode request, Consumer<JsonNode> done) {
+        long id = nextId++;
+        pending.put(id, done);
+        send(dest, request.put("msg_id", id));
+        return id;
     }
 
     private void onReply(JsonNode body) {

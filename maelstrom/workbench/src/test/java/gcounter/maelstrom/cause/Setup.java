@@ -2,6 +2,7 @@ package gcounter.maelstrom.cause;
 
 import com.google.common.collect.ImmutableSet;
 import gcounter.maelstrom.cluster.fault.FaultKind;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +19,8 @@ record Setup(Design design, Set<Mistake> mistakes, Set<FaultKind> faults, long s
 
     /** The adds of other nodes would hide that a read lacks one of its own node. */
     List<String> nodes() {
-        return mistakes.contains(Mistake.ACKNOWLEDGES_EARLY) ? List.of("n0") : List.of("n0", "n1", "n2");
+        boolean acknowledgesEarly = mistakes.stream().anyMatch(mistake -> mistake.kind == CauseKind.EARLY_ACK);
+        return acknowledgesEarly ? List.of("n0") : List.of("n0", "n1", "n2");
     }
 
     int clients() {
@@ -43,6 +45,7 @@ record Setup(Design design, Set<Mistake> mistakes, Set<FaultKind> faults, long s
     boolean hasTimeouts() {
         boolean losesMessages = faults.contains(FaultKind.LOSS) || faults.contains(FaultKind.KV_OUTAGE)
                 || design == Design.ASKS_PEERS || mistakes.contains(Mistake.RESENDS_OLD_TOTAL);
-        return losesMessages && !mistakes.contains(Mistake.WAITS_FOR_EVER);
+        return losesMessages && Collections.disjoint(mistakes,
+                Set.of(Mistake.WAITS_FOR_EVER, Mistake.FLUSHES_WITHOUT_TIMEOUT));
     }
 }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A node with two mistakes gets a cause that it really has, and that can produce the symptom in the verdict. */
 @Execution(ExecutionMode.CONCURRENT)
 class TwoMistakesTest {
+    private static final int MOST_SEEDS = 30;
     private static final Pattern NAMED_READ = Pattern.compile("Read (\\d+) at ");
 
     /** The symptoms that a verdict may name, each with the kinds of cause that can produce it. */
@@ -72,14 +74,20 @@ class TwoMistakesTest {
     @MethodSource("pairs")
     void theCauseExplainsWhatTheVerdictNames(Mistake one, Mistake other) throws IOException {
         int firstSeed = one.ordinal() + other.ordinal(); // so that few seeds cover all clients and deltas
-        for (int seed = firstSeed; seed < firstSeed + Seeds.times(2); seed++) {
-            Setup setup = Setup.of(seed, one, other);
+        List<String> own = List.of(one.kind.toString(), other.kind.toString());
+        boolean isFound = false;
+        for (int tried = 0; tried < Seeds.times(2) || !isFound && tried < MOST_SEEDS; tried++) {
+            Setup setup = Setup.of(firstSeed + tried, one, other);
             Simulation simulation = new Simulation(setup);
             TestResults results = simulation.run();
             if (results.valid() != Verdict.VALID) {
-                simulation.diagnose().ifPresent(cause -> check(setup, results, cause));
+                Optional<CauseResult> cause = simulation.diagnose();
+                cause.ifPresent(found -> check(setup, results, found));
+                isFound |= cause.map(CauseResult::kind).filter(own::contains).isPresent();
             }
         }
+
+        assertThat(isFound).as("the cause of either mistake, from seed %d on", firstSeed).isTrue();
     }
 
     /** In these tests a harmless duplicate arrives shortly before the failure. */

@@ -105,6 +105,15 @@ public final class PeerTotals {
         return statesAt(time).mapToLong(state -> state.late().number()).sum();
     }
 
+    /** Whether a value arrived at this time that is larger than all earlier ones of its peer. */
+    public boolean risesAt(long time) {
+        return sumOfLargestAt(time) > sumOfLargestAt(time - 1);
+    }
+
+    private long sumOfLargestAt(long time) {
+        return statesAt(time).mapToLong(state -> state.newer().number()).sum();
+    }
+
     /** Whether a value arrived in an interval, its ends included. */
     public boolean changesBetween(long begin, long end) {
         return byPeer.values().stream().anyMatch(states -> !states.subMap(begin, true, end, true).isEmpty());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
+import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.FaultResult;
 import gcounter.maelstrom.results.TestResults;
@@ -34,6 +35,7 @@ public final class Trace {
     private static final double NANOS = 1e9;
 
     private final History history;
+    private final WorkloadResult workload;
     private final List<String> nodes;
     private final List<Packet> packets;
     private final ListMultimap<String, Packet> bySender = ArrayListMultimap.create();
@@ -52,6 +54,7 @@ public final class Trace {
 
     public Trace(TestResults results, History history, List<TimedMessage> messages) {
         this.history = history;
+        workload = results.workload();
         nodes = results.test().nodes();
         hasConcurrentClients = results.test().concurrency() > nodes.size();
         packets = messages.stream().map(Packet::new).toList();
@@ -149,6 +152,11 @@ public final class Trace {
         return history;
     }
 
+    /** What the checks found in the history. */
+    public WorkloadResult workload() {
+        return workload;
+    }
+
     public List<String> nodes() {
         return nodes;
     }
@@ -242,6 +250,12 @@ public final class Trace {
     /** The sum of the adds that a node had received at a time. */
     public long requestedSum(String node, long time) {
         return addsAt(node).stream().filter(add -> add.begin() <= time).mapToLong(ClientCall::value).sum();
+    }
+
+    /** Whether a read is the sum of its node's own adds and this amount from the peers. */
+    public boolean isOwnAddsPlus(long ofPeers, ClientCall read) {
+        long own = read.value() - ofPeers;
+        return own >= acknowledgedSum(read.node(), read.begin()) && own <= requestedSum(read.node(), read.end());
     }
 
     /** The other operations that were open at the same node at the same time. */
