@@ -1,6 +1,7 @@
 package gcounter.maelstrom.results;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The cause of a verdict, with its evidence.
@@ -15,6 +16,10 @@ import java.util.List;
  */
 public record CauseResult(String kind, String finding, List<Step> steps, String advice, boolean ambiguous,
                           Integer operation, NextTest next, List<String> lines) {
+    public CauseResult {
+        steps = Objects.requireNonNullElse(steps, List.of());
+        lines = Objects.requireNonNullElse(lines, List.of());
+    }
 
     /**
      * One line of evidence: a message, or an event such as a kill.

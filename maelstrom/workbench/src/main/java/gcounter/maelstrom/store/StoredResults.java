@@ -14,6 +14,7 @@ import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.edn.EdnReader;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -105,6 +106,8 @@ public record StoredResults(TestResults results, Map<String, String> options, Ma
                 return tree.without(WORKLOAD);
             }
             throw new NotATestException(name + " does not hold a test's results");
+        } catch (CharacterCodingException e) {
+            throw new NotATestException(name + " is not text in UTF-8");
         } catch (IllegalArgumentException e) {
             throw new NotATestException(name + " " + e.getMessage());
         } catch (IOException e) {
