@@ -39,7 +39,7 @@ enum OutsideLimit {
      * @param steps all tests of their series
      */
     static Optional<OutsideLimit> of(List<TestFigures> failed, List<RateStep> steps) {
-        double quickest = steps.stream().filter(RateStep::keptUp).mapToDouble(RateStep::slowerP50)
+        double quickest = steps.stream().filter(RateStep::keptUp).mapToDouble(RateStep::meanAtMost)
                 .filter(Double::isFinite).min().orElse(Double.NaN);
         List<OutsideLimit> limits = failed.stream().flatMap(test -> of(test.results(), quickest).stream()).sorted()
                 .toList();
@@ -47,7 +47,7 @@ enum OutsideLimit {
         return areEnough ? Optional.of(limits.get(0)) : Optional.empty();
     }
 
-    /** @param quickest the series' best median latency, in milliseconds; NaN if it kept up with no rate */
+    /** @param quickest the series' best mean latency, in milliseconds; NaN if it kept up with no rate */
     private static Optional<OutsideLimit> of(TestResults test, double quickest) {
         RateResult rate = test.rate();
         if (test.valid() != Verdict.VALID || rate == null || rate.limit() == null) {

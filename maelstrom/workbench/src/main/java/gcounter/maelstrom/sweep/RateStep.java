@@ -34,11 +34,11 @@ record RateStep(double rate, List<TestFigures> tests) {
         return median(SweepFigure.P50);
     }
 
-    /** The median latency of the adds or of the reads, whichever is longer. */
-    double slowerP50() {
+    /** An upper bound of the mean latency. */
+    double meanAtMost() {
         return median(test -> {
             LatencyResult latency = test.results().latency();
-            return latency == null ? Double.NaN : Math.max(latency.add().p50(), latency.read().p50());
+            return latency == null ? Double.NaN : latency.all().orNaN().meanAtMost();
         });
     }
 

@@ -108,11 +108,12 @@ class KneeSearchTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', value = {
-        "a node that caps its rate answers quickly below the cap | 0.2 | carries 2,000 ± 100",
-        "ten clients can't do more if each answer takes 5 ms     | 5   | carries at least 1,900"})
-    void clientsThatAllWaitAreTheLimitOnlyIfTheyWereNeededAtALowerRate(String what, double latency, String said) {
-        List<RateStep> steps = List.of(new RateStep(1900, List.of(FakeFigures.ofTenClients(1900, latency, true))),
-                new RateStep(2100, List.of(FakeFigures.ofTenClients(2000, 300, false))));
+        "a node that caps its rate answers quickly below the cap | 0.2 | 0.4 | carries 2,000 ± 100",
+        "ten clients can't do more if each answer takes 5 ms     | 5   | 5   | carries at least 1,900",
+        "nor if a few slow answers keep them waiting             | 0.2 | 10  | carries at least 1,900"})
+    void waitingClientsAreTheLimitOnlyIfALowerRateNeededThem(String what, double p50, double p95, String said) {
+        List<RateStep> steps = List.of(new RateStep(1900, List.of(FakeFigures.ofTenClients(1900, p50, p95, true))),
+                new RateStep(2100, List.of(FakeFigures.ofTenClients(2000, 300, 300, false))));
 
         assertThat(new KneeInterval(steps, 10).sentence()).as(what).startsWith(said);
     }
