@@ -20,8 +20,10 @@ import java.util.stream.IntStream;
  * <li>the nodes, when clients spent most of their waiting on requests that got no answer;
  * <li>the workbench, when one of its threads kept a core busy;
  * <li>a node, when it kept a core busy, or left messages unread half of the time or more;
- * <li>the machine, when all of its cores were busy, and the test used most of them or waited for them;
+ * <li>the machine, when all of its cores were busy, and the test used most of them or the workbench kept asking
+ * for one;
  * <li>the node whose answers took longest, when the network's latency does not explain it;
+ * <li>the workbench, when the test ended further behind than its clients had ever been waiting;
  * <li>concurrency: all clients were waiting for replies. One test can't show whether more would help, because a node
  * may limit its own rate.
  * </ol>
@@ -34,7 +36,7 @@ final class RateReport {
     private static final double ALL_CORES = 0.95;
     /** A test that uses this share of the cores needs them, whether or not its waits are known. */
     private static final double MOST_CORES = 0.75;
-    /** A thread that runs or waits for a processor less than this fraction of the time mostly sleeps. */
+    /** A node mostly sleeps if on average fewer of its threads run or wait for a processor. */
     private static final double MOSTLY = 0.5;
     /** A normal reply takes at most QUICK milliseconds, plus the mean latency of HOPS messages. */
     private static final double QUICK = 10;
@@ -74,7 +76,7 @@ final class RateReport {
      * @param missing  the final backlog, as a fraction of the test's duration
      */
     private RateResult compare(double achieved, double missing) {
-        Bottleneck limit = missing > TOLERATED ? limit(achieved) : null;
+        Bottleneck limit = missing > TOLERATED ? limit(achieved, missing) : null;
         // The intervals are random, so a test that ends behind its schedule may still have reached its rate.
         double shortfall = 1 - achieved / options.load().rate();
         if (limit != null && shortfall > TOLERATED) {
@@ -91,7 +93,8 @@ final class RateReport {
         if (!options.network().nemesis().isEmpty()) {
             sentences += " Faults may have lowered the rate too.";
         }
-        if (lackedProcessors() && !wentUnanswered()) {
+        boolean mayLackProcessors = lackedProcessors() || limit.kind() == Limit.CONCURRENCY && noCoreLeft();
+        if (mayLackProcessors && !wentUnanswered()) {
             sentences += coreUse();
         }
         if (limit.kind() != Limit.CONCURRENCY && wouldMoreClientsHelp()) {
@@ -126,7 +129,7 @@ final class RateReport {
     private record Bottleneck(Limit kind, String reason) {
     }
 
-    private Bottleneck limit(double achieved) {
+    private Bottleneck limit(double achieved, double missing) {
         int slowest = IntStream.range(0, nodes.size()).boxed().max(Comparator.comparingDouble(this::load))
                 .orElseThrow();
         if (wentUnanswered()) {
@@ -148,10 +151,12 @@ final class RateReport {
                     + "cores busy%s", nodes.get(latest), Numbers.format(means.get(latest)), cores(latest),
                     whySlow(latest)));
         }
-        return new Bottleneck(Limit.CONCURRENCY, text("the wait for answers: all %d clients were waiting %.0f %% of "
-                + "the time, each for %s ms on average. A higher --concurrency shows whether the nodes can do more",
-                options.load().concurrency(), saturation.starved() * 100,
-                Numbers.format(1000 * options.load().concurrency() / achieved)));
+        if (saturation.starved() < missing) {
+            return new Bottleneck(Limit.WORKBENCH, "the workbench, which stalled while clients were free");
+        }
+        return new Bottleneck(Limit.CONCURRENCY, text("the wait for answers: all clients were waiting %.0f %% of the "
+                + "time, each for %s ms on average. A higher --concurrency shows whether the nodes can do more",
+                saturation.starved() * 100, Numbers.format(1000 * options.load().concurrency() / achieved)));
     }
 
     /** A node that sleeps uses as little CPU time as one that gets no processor. Only its wait tells them apart. */
@@ -163,10 +168,15 @@ final class RateReport {
         return cores(node) + waiting < MOSTLY ? ": it sleeps or waits for something" : "";
     }
 
+    /** A node's waits don't count, because they may be those of a thread that no request depends on. */
     private boolean lackedProcessors() {
-        boolean noCoreLeft = cpu.all() >= ALL_CORES * cores;
         boolean usedMost = cpu.workbench() + cpu.ofNodes() >= MOST_CORES * cores;
-        return noCoreLeft && (usedMost || cpu.waits().ofTest() >= MOSTLY);
+        boolean workbenchKeptAsking = cpu.workbench() + cpu.waits().workbench() >= FULL;
+        return noCoreLeft() && (usedMost || workbenchKeptAsking);
+    }
+
+    private boolean noCoreLeft() {
+        return cpu.all() >= ALL_CORES * cores;
     }
 
     /** A node's load, scaled so that 1 or more makes it the bottleneck. */

@@ -23,9 +23,9 @@ class RateReportTest {
         return new CpuUse(workbench, thread, nodes, others, null, Contention.UNKNOWN);
     }
 
-    /** Other programs keep the machine busy. Takes the wait of the second node for a processor. */
-    private static CpuUse crowded(double waiting) {
-        return new CpuUse(0.5, 0.2, List.of(0.3, 0.3), 2.9, null, new Contention(0.1, List.of(0.0, waiting), null));
+    /** Other programs keep the machine busy. Takes the waits of workbench and second node for a processor. */
+    private static CpuUse crowded(double workbench, double node) {
+        return new CpuUse(0.5, 0.2, List.of(0.3, 0.3), 2.9, null, new Contention(workbench, List.of(0.3, node), null));
     }
 
     private static Waits answered(Double... meanMillis) {
@@ -92,8 +92,14 @@ class RateReportTest {
         assertThat(report.results()).extracting(RateResult::limit, RateResult::missing, RateResult::clientsAllWaiting)
                 .containsExactly(Limit.CONCURRENCY, 0.5, 0.75);
         assertThat(report.remark()).isEqualTo("The rate fell short by 50.0 %: 500 operations a second of 1,000. "
-                + "The limit was the wait for answers: all 20 clients were waiting 75 % of the time, each for 40 ms on "
+                + "The limit was the wait for answers: all clients were waiting 75 % of the time, each for 40 ms on "
                 + "average. A higher --concurrency shows whether the nodes can do more.");
+    }
+
+    @Test
+    void clientsThatWereFreeAreNotTheLimit() {
+        assertThat(report(5, saturation(0.1, 0), RESTING).remark())
+                .endsWith("The limit was the workbench, which stalled while clients were free.");
     }
 
     @Test
@@ -123,7 +129,7 @@ class RateReportTest {
 
     @Test
     void aMachineWithoutACoreToSpareIsTheLimit() {
-        RateReport report = report(5, saturation(1, 0.1), crowded(0.6));
+        RateReport report = report(5, saturation(1, 0.1), crowded(0.6, 0.1));
         assertThat(report.results().limit()).isEqualTo(Limit.MACHINE);
         assertThat(report.remark()).endsWith("The limit was the machine. The machine's 4 cores were busy: the "
                 + "workbench used 0.5, the nodes 0.6, other programs 2.9.");
@@ -147,13 +153,13 @@ class RateReportTest {
 
     @Test
     void aNodeThatSleepsIsTheLimitOnABusyMachineToo() {
-        assertThat(remarkOnSlowNode(crowded(0.1))).endsWith("The limit was node n1, which took 250 ms for an answer on "
-                + "average and kept 0.3 cores busy: it sleeps or waits for something.");
+        assertThat(remarkOnSlowNode(crowded(0.3, 0.1))).endsWith("The limit was node n1, which took 250 ms for an "
+                + "answer on average and kept 0.3 cores busy: it sleeps or waits for something.");
     }
 
     @Test
     void withoutTheWaitForAProcessorASlowNodeGetsNoReason() {
-        assertThat(remarkOnSlowNode(crowded(Double.NaN))).endsWith("on average and kept 0.3 cores busy.");
+        assertThat(remarkOnSlowNode(crowded(Double.NaN, Double.NaN))).endsWith("on average and kept 0.3 cores busy.");
     }
 
     @Test

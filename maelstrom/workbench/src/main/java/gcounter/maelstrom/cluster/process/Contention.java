@@ -18,9 +18,4 @@ public record Contention(double workbench, List<Double> nodes, ProcessorUser tak
     public double ofNode(int node) {
         return node < nodes.size() ? nodes.get(node) : Double.NaN;
     }
-
-    /** The wait of the workbench and of the nodes together. It leaves out nodes whose wait is unknown. */
-    public double ofTest() {
-        return workbench + nodes.stream().mapToDouble(Double::doubleValue).filter(Double::isFinite).sum();
-    }
 }

@@ -36,7 +36,10 @@ final class CpuMeter {
     private double busySeconds;
     private volatile CpuUse use = CpuUse.UNKNOWN;
 
-    /** The totals of the workbench and of each node at one time, in seconds; NaN for a node that has exited. */
+    /**
+     * A total of the workbench and of each node at one moment: either their CPU time or their wait for a processor. It
+     * is in seconds, and NaN for a node that has exited.
+     */
     private record Reading(long time, double workbench, List<Double> nodes) {
         double secondsSince(Reading earlier) {
             return (time - earlier.time) / NANOS;
