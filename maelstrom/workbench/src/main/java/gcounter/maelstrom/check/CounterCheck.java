@@ -20,15 +20,15 @@ final class CounterCheck {
     private static final int MOST_SHOWN = 100;
 
     private final List<String> nodes;
-    private final boolean requiresEvidence;
+    private final boolean isStrict;
 
     /**
-     * @param requiresEvidence whether a test needs a successful add and a successful final read to be valid, unlike in
-     *                         Maelstrom
+     * @param isStrict whether an add that failed must not count, and a test needs a successful add and a successful
+     *                 final read to be valid; Maelstrom demands neither
      */
-    CounterCheck(List<String> nodes, boolean requiresEvidence) {
+    CounterCheck(List<String> nodes, boolean isStrict) {
         this.nodes = nodes;
-        this.requiresEvidence = requiresEvidence;
+        this.isStrict = isStrict;
     }
 
     WorkloadResult check(History history) {
@@ -46,7 +46,7 @@ final class CounterCheck {
                 } else if (operation == Operation.ADD && outcome == Outcome.OK) {
                     added = Math.addExact(added, history.value(row));
                     adds++;
-                } else if (operation == Operation.ADD && outcome != Outcome.FAIL) {
+                } else if (operation == Operation.ADD && (outcome != Outcome.FAIL || !isStrict)) {
                     uncertain.merge(history.value(row), 1, Integer::sum);
                 }
             }
@@ -61,8 +61,7 @@ final class CounterCheck {
         List<Integer> wrong = reads.stream()
                 .filter(row -> sums.contains(history.value(row)) == SubsetSums.Answer.NO).toList();
         CheckResult verdict = judge(history, reads, wrong, adds, sums);
-        boolean hasPassed = verdict.valid() == Verdict.VALID;
-        String agreement = hasPassed ? agreement(reads.size(), failedFinalReads(history), adds) : null;
+        String agreement = wrong.isEmpty() ? agreement(reads.size(), failedFinalReads(history), adds) : null;
         List<Long> values = reads.stream().map(history::value).toList();
         WorkloadResult.Sums span = new WorkloadResult.Sums(sums.lowest(), sums.highest());
         List<WorkloadResult.WrongFinalRead> errors = wrong.stream().map(row -> wrongRead(history, row)).toList();
@@ -85,10 +84,10 @@ final class CounterCheck {
             }
             return CheckResult.of(Verdict.INVALID, reason);
         }
-        if (reads.isEmpty() && requiresEvidence) {
+        if (reads.isEmpty() && isStrict) {
             return CheckResult.of(Verdict.UNKNOWN, "No final read succeeded: the counter is unknown.");
         }
-        if (adds == 0 && requiresEvidence) {
+        if (adds == 0 && isStrict) {
             return CheckResult.of(Verdict.UNKNOWN, "No add succeeded, so there was nothing to count.");
         }
         if (reads.stream().anyMatch(row -> sums.contains(history.value(row)) == SubsetSums.Answer.UNKNOWN)) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * The result of {@link WorkloadCheck}. If the sum of the adds leaves the range of 64 bits, the components that describe
  * final reads and sums are null.
  *
- * @param agreement       a sentence on the final reads if their check passed, or null; it is not stored
+ * @param agreement       a sentence on the final reads if they are right; it is not stored
  * @param finalReads      the values of the final reads that succeeded
  * @param acceptable      the first hundred ranges of sums that a final read may have
  * @param acceptableSpan  the lowest and the highest of these sums; null in results of older releases

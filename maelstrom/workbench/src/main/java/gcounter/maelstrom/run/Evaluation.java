@@ -6,7 +6,6 @@ import gcounter.maelstrom.check.CheckResult;
 import gcounter.maelstrom.check.LatencySummary;
 import gcounter.maelstrom.check.OutcomeChecks;
 import gcounter.maelstrom.check.RewindExcuse;
-import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadCheck;
@@ -154,17 +153,9 @@ final class Evaluation {
         return worst.reason() + " " + ignored;
     }
 
-    /** Says so if the test failed only checks that Maelstrom does not have, because that looks like a false alarm. */
+    /** Says so if the test is not valid only by rules that Maelstrom does not have. */
     Optional<String> beyondMaelstrom() {
-        WorkloadResult workload = results.workload();
-        Verdict others = results.nodes().orWorse(results.stats()).orWorse(results.availability()).valid();
-        if (workload.agreement() == null || others != Verdict.VALID) {
-            return Optional.empty();
-        }
-        boolean checksFresh = options.demands().rules() == RuleSet.ALL_AND_FRESH;
-        String flags = checksFresh ? "--checks maelstrom in place of --check-fresh" : "--checks maelstrom";
-        return workload.firstBroken().map(check -> "Maelstrom's own check passed: " + workload.agreement()
-                + " The check that failed, " + check + ", is a further one. To leave those out, use " + flags + ".");
+        return MaelstromVerdict.remark(recorded, results);
     }
 
     /** Warnings and hints to show beside the verdict. */

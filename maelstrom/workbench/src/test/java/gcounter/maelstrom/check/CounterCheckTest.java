@@ -89,6 +89,14 @@ class CounterCheckTest {
     }
 
     @Test
+    void onlyMaelstromLetsAnAddCountThatFailed() {
+        Timeline timeline = fiveAndThree().add(2, Outcome.FAIL).finalRead(10);
+
+        assertThat(new CounterCheck(List.of("n0"), false).check(timeline.history).valid()).isEqualTo(Verdict.VALID);
+        assertThat(check(timeline).valid()).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
     void withLargeDeltasWhatIsLostAmongManyInDoubtIsFound() {
         for (int change : new int[] {-1, 0, 1}) {
             Random random = new Random(7);

@@ -30,7 +30,7 @@ class ViolationIT extends WorkbenchTest {
         assertThat(finding.path("violation-count").intValue()).isPositive();
         assertThat(finding.path("violations").get(0).path("what").textValue()).contains(words);
         assertThat(workload.path("errors")).isEmpty();
-        assertThat(summary()).contains("Maelstrom's own check passed: ", "use --checks maelstrom.");
+        assertThat(summary()).contains("Maelstrom's own check, of the final reads, passed.", "use --checks maelstrom.");
     }
 
     @Test
