@@ -2,6 +2,8 @@ package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
+import gcounter.maelstrom.cause.trace.Delivery;
+import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
@@ -56,8 +58,8 @@ final class EarlyAck {
     }
 
     /**
-     * The node has to answer both operations from memory. If it asked anybody, was killed, or ever let a read fall,
-     * it may have applied the add in time, and lost sight of it.
+     * The node has to answer both operations from memory. If it asked a peer or a service, was killed, or was told its
+     * own total, it may have applied the adds in time, and lost sight of them.
      */
     static Optional<Cause> inMemory(Trace trace, WrongRead read) {
         String node = read.node();
@@ -67,11 +69,12 @@ final class EarlyAck {
             return Optional.empty();
         }
         return lastAddBefore(trace, node, read)
-                .filter(add -> !hasAsked(trace, add) && !hasAsked(trace, read.call()))
+                .filter(add -> !trace.hasAskedPeer(add) && !trace.hasAskedPeer(read.call()))
+                .filter(add -> addedSinceLastEcho(trace, read) >= read.minError())
                 .map(add -> appliedLate(trace, add, read));
     }
 
-    /** Whether the node's reads never fall, and end with all acknowledged adds. The history has all of them. */
+    /** Whether no read falls, and the node ends with all acknowledged adds. The history has all reads. */
     private static boolean keepsEveryAdd(Trace trace, String node) {
         WorkloadResult workload = trace.workload();
         boolean hasFinalRead = trace.allCalls().anyMatch(call -> call.operation() == Operation.FINAL_READ
@@ -79,10 +82,21 @@ final class EarlyAck {
         return hasFinalRead && workload.errors().isEmpty() && workload.violationsOf(Check.READS_GOING_DOWN).isEmpty();
     }
 
-    /** Whether the node got a reply to a request that it sent during an operation. */
-    private static boolean hasAsked(Trace trace, ClientCall call) {
-        return trace.sentDuring(call).stream().flatMap(request -> request.replies().stream())
-                .anyMatch(reply -> reply.isDeliveredBy(call.end()));
+    /** The sum of the adds that the node received and acknowledged between the last echo and the read. */
+    private static long addedSinceLastEcho(Trace trace, WrongRead read) {
+        long heard = trace.receivedBy(read.node(), read.call().end()).stream()
+                .filter(delivery -> mayBeEcho(delivery.packet())).mapToLong(Delivery::time).max()
+                .orElse(Long.MIN_VALUE);
+        return trace.addsAt(read.node()).stream()
+                .filter(add -> add.isAcknowledged() && add.begin() > heard && add.end() <= read.call().begin())
+                .mapToLong(ClientCall::value).sum();
+    }
+
+    /** Whether a peer's message may carry its receiver's own total. One number without the receiver's name can't. */
+    private static boolean mayBeEcho(Packet packet) {
+        String body = packet.message().body();
+        boolean isOneNumber = packet.numbers().size() == 1 && !body.contains("[");
+        return packet.isBetweenNodes() && (!isOneNumber || body.contains('"' + packet.dest() + '"'));
     }
 
     private static Cause appliedLate(Trace trace, ClientCall add, WrongRead read) {

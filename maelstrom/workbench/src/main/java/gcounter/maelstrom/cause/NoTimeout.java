@@ -2,6 +2,7 @@ package gcounter.maelstrom.cause;
 
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
+import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.workload.Outcome;
@@ -9,7 +10,8 @@ import gcounter.services.message.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Evidence that a client timed out because its node waited for a reply that the network had lost. It counts only if the
@@ -28,9 +30,13 @@ final class NoTimeout {
                 .filter(packet -> packet.request() == null)
                 .filter(packet -> trace.isRequest(packet) || packet.field("msg_id").isNumber())
                 .toList();
-        Polls polls = new Polls(trace, call.node());
-        List<Packet> withoutPolls = requests.stream().filter(request -> !polls.resemble(request)).toList();
-        return Cause.clearest(Stream.of(withoutPolls, requests).map(each -> during(trace, call, each)))
+        Polls polls = new Polls(trace, call);
+        // Whatever touches a key of the operation may be its retry.
+        Set<StoreLog.Key> ownKeys = requests.stream().filter(request -> !polls.includes(request))
+                .map(StoreLog.Key::of).collect(Collectors.toSet());
+        List<Packet> own = requests.stream().filter(request -> ownKeys.contains(StoreLog.Key.of(request))).toList();
+        return during(trace, call, own).filter(cause -> !cause.ambiguous())
+                .or(() -> during(trace, call, requests)) // the operation may wait for a poll
                 .or(() -> before(trace, call, polls));
     }
 

@@ -96,22 +96,34 @@ final class Restart {
     }
 
     /**
-     * Whether the node had written less than it acknowledged, and nothing since its last add. False if it changes a
-     * service in a way that the store's log does not understand.
+     * Whether the node had written less than it acknowledged, and nothing since its last add. False if it may keep its
+     * adds elsewhere.
      */
     private static boolean isUnstored(Trace trace, Downtime kill, long acknowledged) {
         List<Packet> requests = trace.sentBy(kill.node()).stream()
                 .filter(packet -> packet.sent() <= kill.time() && Names.isService(packet.dest())).toList();
-        List<StoreLog.Write> writes = trace.store().writesOf(requests);
-        List<Packet> changes = requests.stream().filter(request -> !request.type().equals("read")).toList();
-        if (!changes.isEmpty() && changes.stream().noneMatch(trace.store()::isAboutCounter)) {
+        if (!isUnderstood(trace.store(), requests) || forwardsAdds(trace, kill.node())) {
             return false;
         }
+        List<StoreLog.Write> writes = trace.store().writesOf(requests);
         long lastAdd = lastBefore(trace.addsAt(kill.node()), kill).map(add -> add.request().id()).orElse(0L);
         boolean wroteSince = requests.stream().filter(request -> request.id() > lastAdd)
                 .flatMap(request -> request.replies().stream())
                 .anyMatch(answer -> trace.store().revealsAmount(answer) && !answer.request().type().equals("read"));
         return !wroteSince && writes.stream().mapToLong(write -> Math.max(0, write.growth())).sum() < acknowledged;
+    }
+
+    /** Whether the store's log knows the key of a node's changes, or of its reads if it has made no change. */
+    private static boolean isUnderstood(StoreLog store, List<Packet> requests) {
+        List<Packet> changes = requests.stream().filter(request -> !request.type().equals("read")).toList();
+        List<Packet> telling = changes.isEmpty() ? requests : changes;
+        return telling.isEmpty() || telling.stream().anyMatch(store::isAboutCounter);
+    }
+
+    /** Whether the node acknowledges most adds only after a peer's reply. */
+    private static boolean forwardsAdds(Trace trace, String node) {
+        List<ClientCall> adds = trace.addsAt(node).stream().filter(ClientCall::isAcknowledged).toList();
+        return 2 * adds.stream().filter(trace::hasAskedPeer).count() > adds.size();
     }
 
     private static Optional<ClientCall> lastBefore(List<ClientCall> calls, Downtime kill) {

@@ -9,36 +9,38 @@ import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
- * Evidence that a final read is low because the test ended too soon: its node was still learning of further adds at its
- * usual pace. That shows no mistake, so the cause stays unknown.
+ * Evidence that a final read is low because the test ended too soon: the nodes did not agree yet, and this one was
+ * still learning of further adds at its usual pace. That shows no mistake, so the cause stays unknown.
  */
 final class StillRising {
     private static final double MICROS = 1e6;
-    /** The node has stopped learning after so many of its usual intervals without a rise. */
-    private static final int MISSED_INTERVALS = 2;
+    /** The node has stopped learning if its next rise is overdue by this factor. */
+    private static final double OVERDUE = 1.2;
 
     private StillRising() {
     }
 
     static Optional<Cause> find(Trace trace, WrongRead read) {
-        if (!read.isFinal() || !read.isLow()) {
+        if (!read.isFinal() || !read.isLow() || Set.copyOf(trace.workload().finalReads()).size() == 1) {
             return Optional.empty();
         }
         List<Delivery> rises = rises(trace, read.call());
-        if (rises.isEmpty()) {
+        if (rises.size() < 2) {
             return Optional.empty();
         }
         Delivery last = Iterables.getLast(rises);
         double interval = usualInterval(rises);
-        if (read.call().begin() - last.time() > MISSED_INTERVALS * interval) {
+        if (read.call().begin() - last.time() > OVERDUE * interval) {
             return Optional.empty();
         }
         String finding = String.format(Locale.ROOT, "The value at %s was still rising at the end, about every %.1f s",
@@ -75,17 +77,13 @@ final class StillRising {
      * of a timer may bring several rises.
      */
     private static double usualInterval(List<Delivery> rises) {
-        long[] intervals = new long[rises.size()];
-        long previous = 0;
-        for (int i = 0; i < intervals.length; i++) {
-            intervals[i] = rises.get(i).time() - previous;
-            previous += intervals[i];
-        }
-        Arrays.sort(intervals);
+        long[] intervals = IntStream.range(1, rises.size())
+                .mapToLong(i -> rises.get(i).time() - rises.get(i - 1).time()).sorted().toArray();
+        long all = LongStream.of(intervals).sum();
         long covered = 0;
         for (long interval : intervals) {
             covered += interval;
-            if (2 * covered >= previous) {
+            if (2 * covered >= all) {
                 return interval;
             }
         }

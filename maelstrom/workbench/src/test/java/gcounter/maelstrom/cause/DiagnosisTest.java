@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -106,6 +107,19 @@ class DiagnosisTest {
     @EnumSource(names = {"RACE", "RACE_BEFORE_THE_STORE"})
     void moreTimeIsNotSuggestedForAnAddThatIsLost(Mistake mistake) throws IOException {
         assertThat(failed(mistake, 1).diagnose().orElseThrow().next().command()).endsWith("--deltas large");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"node":"n1","total":7}        | early-ack
+            {"node":"n0","total":7}        | unknown
+            {"totals":{"n0":0,"n1":7}}     | unknown
+            {"totals":[0,7]}               | unknown
+            """)
+    void gossipThatMayOverwriteANodesOwnTotalRulesOutAnEarlyAck(String gossip, String kind) throws IOException {
+        Simulation simulation = failed(Mistake.APPLIES_AFTER_ACKNOWLEDGING, 0);
+
+        assertThat(simulation.diagnoseAfterGossip(gossip).orElseThrow().kind()).isEqualTo(kind);
     }
 
     @Test

@@ -35,6 +35,8 @@ public enum Mistake {
     FLUSHES_WITHOUT_TIMEOUT(Design.WRITE_BEHIND, CauseKind.NO_TIMEOUT, "never arrived", FaultKind.LOSS),
     FLUSHES_RARELY(Design.WRITE_BEHIND, CauseKind.UNKNOWN, "--recovery-time 10"),
     WAITS_WHILE_IT_POLLS(Design.POLLED_KEYS, CauseKind.NO_TIMEOUT, "never arrived", FaultKind.LOSS),
+    /** Its retry looks like a poll. */
+    FORGETS_CLIENT_AFTER_RETRY(Design.POLLED_KEYS, CauseKind.AFTER_FAULT, "the network lost", FaultKind.LOSS),
     /** The faults leave many late, lost and repeated messages that are not to blame. */
     RACE(Design.GOSSIP, CauseKind.UNKNOWN, "is below", FaultKind.PARTITION, FaultKind.LOSS, FaultKind.DUPLICATE),
     /** There are many stale answers, errors and kills that are not to blame. */
@@ -54,6 +56,6 @@ public enum Mistake {
 
     /** Whether it only makes operations fail, which takes {@code --availability total} to notice. */
     boolean costsAvailability() {
-        return kind == CauseKind.NO_TIMEOUT || this == FALLS_SILENT_ON_ERROR;
+        return kind == CauseKind.NO_TIMEOUT || this == FALLS_SILENT_ON_ERROR || this == FORGETS_CLIENT_AFTER_RETRY;
     }
 }

@@ -28,8 +28,9 @@ public final class ModelNode {
     private static final int TIMEOUT_MILLIS = 200;
     private static final int GOSSIP_MILLIS = 10;
     private static final int PUSH_MILLIS = 70;
+    private static final int POLL_MILLIS = 50;
     private static final int FLUSH_MILLIS = 100;
-    private static final int RARE_FLUSH_MILLIS = 800;
+    private static final int RARE_FLUSH_MILLIS = 400;
     private static final int RACE_MILLIS = 20;
     private static final int LOCK_MILLIS = 40;
     private static final int REJECTED_EVERY = 7;
@@ -181,6 +182,8 @@ public final class ModelNode {
                 if (isOk(answer) || makes(Mistake.ACKNOWLEDGES_FAILED_CAS)) {
                     totals.merge(key, value + delta, Math::max);
                     reply.accept(success);
+                } else if (answer.isMissingNode() && makes(Mistake.FORGETS_CLIENT_AFTER_RETRY)) {
+                    load(key, ignored -> { });
                 } else if (answer.isMissingNode() || !makes(Mistake.FALLS_SILENT_ON_ERROR)) {
                     addInStore(key, delta, makes(Mistake.PASSES_ON_FIRST_ERROR) ? error(22) : success, reply);
                 }
@@ -188,7 +191,7 @@ public final class ModelNode {
         });
     }
 
-    /** Only the polls have timeouts. They read the node's own key too. */
+    /** Only the polls have timeouts. */
     private void addUntilLoss(long delta, Runnable done) {
         long total = totals.merge(name, delta, Long::sum);
         callWithoutTimeout("seq-kv", write(name, total), written -> {
@@ -274,7 +277,8 @@ public final class ModelNode {
 
     private void flushLater(long stored) {
         totals.merge(name, stored, Long::sum);
-        timers.after(makes(Mistake.FLUSHES_RARELY) ? RARE_FLUSH_MILLIS : FLUSH_MILLIS, this::flush);
+        int millis = makes(Mistake.FLUSHES_RARELY) ? RARE_FLUSH_MILLIS : FLUSH_MILLIS;
+        timers.after(millis + POLL_MILLIS * Integer.parseInt(name.substring(1)), this::flush); // nodes drift apart
     }
 
     private void flush() {
@@ -292,7 +296,11 @@ public final class ModelNode {
     }
 
     private void poll() {
-        timers.after(GOSSIP_MILLIS, () -> loadAll(this::poll));
+        if (makes(Mistake.WAITS_WHILE_IT_POLLS)) {
+            timers.after(POLL_MILLIS, () -> sum(peers, 0, this::loadPeer, ignored -> poll()));
+        } else {
+            timers.after(GOSSIP_MILLIS, () -> loadAll(this::poll));
+        }
     }
 
     private void loadAll(Runnable done) {

@@ -23,8 +23,10 @@ record Setup(Design design, Set<Mistake> mistakes, Set<FaultKind> faults, long s
         return acknowledgesEarly ? List.of("n0") : List.of("n0", "n1", "n2");
     }
 
+    /** Polls and the requests for other clients together would hide whether a node retries. */
     int clients() {
-        return nodes().size() * (seed % 2 == 0 ? 1 : 4);
+        boolean failsWhileItPolls = design == Design.POLLED_KEYS && availability() != null;
+        return nodes().size() * (seed % 2 == 0 || failsWhileItPolls ? 1 : 4);
     }
 
     boolean largeDeltas() {

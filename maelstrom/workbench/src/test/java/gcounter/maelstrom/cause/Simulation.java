@@ -174,6 +174,15 @@ final class Simulation implements NodeControl {
         return new Diagnosis(results, history, messages, "maelstrom test").cause();
     }
 
+    /** Searches the journal, as if a peer's message had reached n0 just as the first wrong read began. */
+    Optional<CauseResult> diagnoseAfterGossip(String body) {
+        int read = results.workload().firstViolation().orElseThrow().operation();
+        long time = TimeUnit.NANOSECONDS.toMicros(history.invoked(read));
+        List<TimedMessage> messages = new ArrayList<>(TimedMessage.of(log, 0));
+        messages.add(new TimedMessage(messages.size(), "n1", "n0", body, time, List.of(time), List.of()));
+        return new Diagnosis(results, history, messages, "maelstrom test").cause();
+    }
+
     private boolean hasCrashed() {
         return crash != null;
     }
