@@ -5,12 +5,15 @@ import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadCheck;
 import gcounter.maelstrom.check.WorkloadResult;
+import gcounter.maelstrom.results.NodesResult.ProtocolErrors;
 import gcounter.maelstrom.results.TestResults;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Explains a test that is not valid although Maelstrom's check passes, which looks like a false alarm. Stateless. */
 final class MaelstromVerdict {
+    private static final ProtocolErrors NO_ERRORS = new ProtocolErrors(0, 0, 0, 0, 0);
+
     private MaelstromVerdict() {
     }
 
@@ -26,17 +29,23 @@ final class MaelstromVerdict {
         }
         String flags = results.test().checkFresh() ? "--checks maelstrom in place of --check-fresh"
                 : "--checks maelstrom";
-        return Optional.of("Maelstrom's own check, of the final reads, passed. " + difference(results.workload())
-                + " To test by Maelstrom's rules, use " + flags + ".");
+        String passed = theirs.finalReads().isEmpty() ? theirs.agreement()
+                : "Maelstrom's own check, of the final reads, passed.";
+        String caveat = hasStrayOutput(results) ? " But Maelstrom may ignore a node after its stray output." : "";
+        return Optional.of(passed + " " + difference(results.workload()) + caveat + " To test by Maelstrom's rules, "
+                + "use " + flags + ".");
     }
 
     private static String difference(WorkloadResult ours) {
         if (!ours.errors().isEmpty()) {
             return "Unlike the workbench, it lets an add count after a definite error.";
         }
-        String failed = "The check that failed, " + ours.firstBroken().orElseThrow() + ", is a further one.";
+        return "The check that failed, " + ours.firstBroken().orElseThrow() + ", is a further one.";
+    }
+
+    private static boolean hasStrayOutput(TestResults results) {
         boolean hasStrayReplies = Stream.of(Check.LATE_REPLIES, Check.SECOND_REPLIES, Check.UNKNOWN_REPLIES)
-                .anyMatch(check -> !ours.violationsOf(check).isEmpty());
-        return hasStrayReplies ? failed + " But Maelstrom may stop listening to a node after a stray reply." : failed;
+                .anyMatch(check -> !results.workload().violationsOf(check).isEmpty());
+        return hasStrayReplies || !results.nodes().protocolErrors().equals(NO_ERRORS);
     }
 }

@@ -76,7 +76,7 @@ final class RateReport {
      * @param missing  the final backlog, as a fraction of the test's duration
      */
     private RateResult compare(double achieved, double missing) {
-        Bottleneck limit = missing > TOLERATED ? limit(achieved, missing) : null;
+        Bottleneck limit = missing > TOLERATED ? limit(missing) : null;
         // The intervals are random, so a test that ends behind its schedule may still have reached its rate.
         double shortfall = 1 - achieved / options.load().rate();
         if (limit != null && shortfall > TOLERATED) {
@@ -129,7 +129,7 @@ final class RateReport {
     private record Bottleneck(Limit kind, String reason) {
     }
 
-    private Bottleneck limit(double achieved, double missing) {
+    private Bottleneck limit(double missing) {
         int slowest = IntStream.range(0, nodes.size()).boxed().max(Comparator.comparingDouble(this::load))
                 .orElseThrow();
         if (wentUnanswered()) {
@@ -154,9 +154,9 @@ final class RateReport {
         if (saturation.starved() < missing) {
             return new Bottleneck(Limit.WORKBENCH, "the workbench, which stalled while clients were free");
         }
-        return new Bottleneck(Limit.CONCURRENCY, text("the wait for answers: all clients were waiting %.0f %% of the "
-                + "time, each for %s ms on average. A higher --concurrency shows whether the nodes can do more",
-                saturation.starved() * 100, Numbers.format(1000 * options.load().concurrency() / achieved)));
+        return new Bottleneck(Limit.CONCURRENCY, text("the wait for answers: no client was free %.0f %% of the time, "
+                + "and the slowest node took %s ms on average. A higher --concurrency shows whether the nodes can do "
+                + "more", saturation.starved() * 100, Numbers.format(means.get(latest))));
     }
 
     /** A node that sleeps uses as little CPU time as one that gets no processor. Only its wait tells them apart. */

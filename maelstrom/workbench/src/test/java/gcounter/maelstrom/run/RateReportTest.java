@@ -92,8 +92,8 @@ class RateReportTest {
         assertThat(report.results()).extracting(RateResult::limit, RateResult::missing, RateResult::clientsAllWaiting)
                 .containsExactly(Limit.CONCURRENCY, 0.5, 0.75);
         assertThat(report.remark()).isEqualTo("The rate fell short by 50.0 %: 500 operations a second of 1,000. "
-                + "The limit was the wait for answers: all clients were waiting 75 % of the time, each for 40 ms on "
-                + "average. A higher --concurrency shows whether the nodes can do more.");
+                + "The limit was the wait for answers: no client was free 75 % of the time, and the slowest node took "
+                + "5 ms on average. A higher --concurrency shows whether the nodes can do more.");
     }
 
     @Test
@@ -104,8 +104,10 @@ class RateReportTest {
 
     @Test
     void aLongWaitIsAPlainNumber() {
-        RateReport report = new RateReport(options(), 200, 10, 9.8, saturation(1, 0), RESTING, CORES, QUICK);
-        assertThat(report.remark()).contains("each for 1,000 ms on average");
+        RateReport report = new RateReport(options("--latency", "500"), 200, 10, 9.8, saturation(1, 0), RESTING, CORES,
+                answered(900.0, 1000.0));
+
+        assertThat(report.remark()).contains("took 1,000 ms on average");
     }
 
     @Test
