@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cause;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
@@ -12,6 +13,7 @@ import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 import gcounter.services.message.Names;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,12 +71,12 @@ final class EarlyAck {
             return Optional.empty();
         }
         return lastAddBefore(trace, node, read)
-                .filter(add -> !trace.hasAskedPeer(add) && !trace.hasAskedPeer(read.call()))
+                .filter(add -> !hasAsked(trace, add) && !hasAsked(trace, read.call()))
                 .filter(add -> addedSinceLastEcho(trace, read) >= read.minError())
                 .map(add -> appliedLate(trace, add, read));
     }
 
-    /** Whether no read falls, and the node ends with all acknowledged adds. The history has all reads. */
+    /** Whether no read falls, and the node ends with all acknowledged adds. */
     private static boolean keepsEveryAdd(Trace trace, String node) {
         WorkloadResult workload = trace.workload();
         boolean hasFinalRead = trace.allCalls().anyMatch(call -> call.operation() == Operation.FINAL_READ
@@ -82,21 +84,38 @@ final class EarlyAck {
         return hasFinalRead && workload.errors().isEmpty() && workload.violationsOf(Check.READS_GOING_DOWN).isEmpty();
     }
 
-    /** The sum of the adds that the node received and acknowledged between the last echo and the read. */
+    /** Whether the node got a reply to a request that it sent during an operation. */
+    private static boolean hasAsked(Trace trace, ClientCall call) {
+        return trace.sentDuring(call).stream().flatMap(request -> request.replies().stream())
+                .anyMatch(reply -> reply.isDeliveredBy(call.end()));
+    }
+
+    /** The sum of the adds that the node acknowledged after a peer may last have told it its own total. */
     private static long addedSinceLastEcho(Trace trace, WrongRead read) {
-        long heard = trace.receivedBy(read.node(), read.call().end()).stream()
-                .filter(delivery -> mayBeEcho(delivery.packet())).mapToLong(Delivery::time).max()
-                .orElse(Long.MIN_VALUE);
+        List<Delivery> fromPeers = trace.receivedBy(read.node(), read.call().end()).stream()
+                .filter(delivery -> delivery.packet().isBetweenNodes()).toList();
+        List<String> echoing = fromPeers.stream().map(delivery -> delivery.packet().src()).distinct()
+                .filter(peer -> mayEcho(trace, peer, read.node())).toList();
+        long heard = fromPeers.stream().filter(delivery -> echoing.contains(delivery.packet().src()))
+                .mapToLong(Delivery::time).max().orElse(Long.MIN_VALUE);
         return trace.addsAt(read.node()).stream()
                 .filter(add -> add.isAcknowledged() && add.begin() > heard && add.end() <= read.call().begin())
                 .mapToLong(ClientCall::value).sum();
     }
 
-    /** Whether a peer's message may carry its receiver's own total. One number without the receiver's name can't. */
-    private static boolean mayBeEcho(Packet packet) {
+    /** Whether any message from a peer to a node may carry more than the peer's own adds. */
+    private static boolean mayEcho(Trace trace, String peer, String node) {
+        long ownAdds = trace.requestedSum(peer, Long.MAX_VALUE);
+        return trace.sentBy(peer).stream().filter(packet -> packet.dest().equals(node))
+                .anyMatch(packet -> !isOneNumberUpTo(ownAdds, packet));
+    }
+
+    /** Whether a message has a single number, which is within a bound and not labelled with the receiver's name. */
+    private static boolean isOneNumberUpTo(long bound, Packet packet) {
         String body = packet.message().body();
-        boolean isOneNumber = packet.numbers().size() == 1 && !body.contains("[");
-        return packet.isBetweenNodes() && (!isOneNumber || body.contains('"' + packet.dest() + '"'));
+        Collection<Long> numbers = packet.numbers().values();
+        boolean mayListNodes = body.contains("[") || body.contains('"' + packet.dest() + '"');
+        return !mayListNodes && numbers.size() == 1 && Iterables.getOnlyElement(numbers) <= bound;
     }
 
     private static Cause appliedLate(Trace trace, ClientCall add, WrongRead read) {

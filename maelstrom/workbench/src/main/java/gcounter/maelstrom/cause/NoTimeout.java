@@ -32,7 +32,7 @@ final class NoTimeout {
                 .toList();
         Polls polls = new Polls(trace, call);
         // Whatever touches a key of the operation may be its retry.
-        Set<StoreLog.Key> ownKeys = requests.stream().filter(request -> !polls.includes(request))
+        Set<StoreLog.Key> ownKeys = requests.stream().filter(request -> !polls.canExplain(request))
                 .map(StoreLog.Key::of).collect(Collectors.toSet());
         List<Packet> own = requests.stream().filter(request -> ownKeys.contains(StoreLog.Key.of(request))).toList();
         return during(trace, call, own).filter(cause -> !cause.ambiguous())
@@ -90,7 +90,8 @@ final class NoTimeout {
         steps.add(Steps.event(call.end(), call.client(), "gives up"));
         String finding = call.node() + " got no reply from " + lost.dest() + ", and never answered its client";
         Cause cause = new Cause(CauseKind.NO_TIMEOUT, finding, steps,
-                "Give each request a timeout. Then retry it, or answer the client with an error.");
+                "Each request needs a timeout. When that expires, release any lock, and retry or answer the client "
+                + "with an error.");
         return cause.about(call);
     }
 }

@@ -65,8 +65,8 @@ final class Polls {
         return requests;
     }
 
-    /** Whether a request during the operation is one of the polls, and not the operation's own. */
-    boolean includes(Packet request) {
+    /** Whether a request during the operation looks like a poll, and not like the operation's own. */
+    boolean canExplain(Packet request) {
         return shapes.contains(RequestShape.of(request));
     }
 }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Evidence that a node lost its state in a kill: the last value before it, and the first write or read after it. */
 final class Restart {
@@ -115,15 +117,26 @@ final class Restart {
 
     /** Whether the store's log knows the key of a node's changes, or of its reads if it has made no change. */
     private static boolean isUnderstood(StoreLog store, List<Packet> requests) {
-        List<Packet> changes = requests.stream().filter(request -> !request.type().equals("read")).toList();
+        List<Packet> changes = requests.stream().filter(Restart::isChange).toList();
         List<Packet> telling = changes.isEmpty() ? requests : changes;
         return telling.isEmpty() || telling.stream().anyMatch(store::isAboutCounter);
     }
 
-    /** Whether the node acknowledges most adds only after a peer's reply. */
+    /** Whether the node lets a peer store its adds: it passes most of them on, and only peers change a service. */
     private static boolean forwardsAdds(Trace trace, String node) {
+        Set<String> writers = trace.packets().stream().filter(Restart::isChange).map(Packet::src)
+                .collect(Collectors.toSet());
+        if (writers.isEmpty() || writers.contains(node)) {
+            return false;
+        }
         List<ClientCall> adds = trace.addsAt(node).stream().filter(ClientCall::isAcknowledged).toList();
-        return 2 * adds.stream().filter(trace::hasAskedPeer).count() > adds.size();
+        long passedOn = adds.stream().filter(add -> trace.sentDuring(add).stream().anyMatch(Packet::isBetweenNodes))
+                .count();
+        return 2 * passedOn > adds.size();
+    }
+
+    private static boolean isChange(Packet request) {
+        return Names.isService(request.dest()) && !request.type().equals("read");
     }
 
     private static Optional<ClientCall> lastBefore(List<ClientCall> calls, Downtime kill) {

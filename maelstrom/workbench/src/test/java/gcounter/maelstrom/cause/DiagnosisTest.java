@@ -111,10 +111,11 @@ class DiagnosisTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {"node":"n1","total":7}        | early-ack
-            {"node":"n0","total":7}        | unknown
-            {"totals":{"n0":0,"n1":7}}     | unknown
-            {"totals":[0,7]}               | unknown
+            {"node":"n1","total":0}    | early-ack
+            {"node":"n0","total":0}    | unknown
+            {"totals":{"n0":0,"n1":0}} | unknown
+            {"totals":[0,0]}           | unknown
+            {"sum-of-all":7}           | unknown
             """)
     void gossipThatMayOverwriteANodesOwnTotalRulesOutAnEarlyAck(String gossip, String kind) throws IOException {
         Simulation simulation = failed(Mistake.APPLIES_AFTER_ACKNOWLEDGING, 0);

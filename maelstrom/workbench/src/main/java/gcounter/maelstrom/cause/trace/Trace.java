@@ -236,12 +236,6 @@ public final class Trace {
                 .toList();
     }
 
-    /** Whether an operation's node sent a request to a peer, and got the reply, before the operation ended. */
-    public boolean hasAskedPeer(ClientCall call) {
-        return sentDuring(call).stream().filter(Packet::isBetweenNodes).flatMap(request -> request.replies().stream())
-                .anyMatch(reply -> reply.isDeliveredBy(call.end()));
-    }
-
     /** The messages that a node received until a time, in the order of arrival. */
     public List<Delivery> receivedBy(String node, long time) {
         return byReceiver.get(node).stream().takeWhile(delivery -> delivery.time() <= time).toList();
