@@ -3,6 +3,7 @@ package gcounter.maelstrom.results;
 import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.cluster.process.ProcessorUser;
 import java.util.Optional;
 
 /** The remark on the workbench's own delay. It appears only if a reader would blame the nodes without it. Stateless. */
@@ -39,13 +40,13 @@ public final class DelayRemark {
     }
 
     private static String reason(DelayResult delay) {
-        if (delay.processorShare() == null) {
-            return "";
-        } else if (!delay.lackedProcessor()) {
-            return ", which was busy or stopped";
-        } else if (delay.processorsTakenBy() == null) {
-            return ", which had no processor";
+        if (delay.lackedProcessor()) {
+            ProcessorUser takenBy = delay.processorsTakenBy();
+            return takenBy == null ? ", which had no processor"
+                    : ", because " + takenBy.noun() + " had taken the processors";
         }
-        return ", because " + delay.processorsTakenBy().noun() + " had taken the processors";
+        // Only the conductor's wait for a processor is known. A reply may have waited in the thread that read it.
+        boolean isConductors = delay.issue().max() >= delay.all().max() / 2;
+        return isConductors && delay.processorShare() != null ? ", which was busy or stopped" : "";
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.results.LatencyResult.Percentiles;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,5 +31,16 @@ class DelayRemarkTest {
 
         assertThat(DelayRemark.of(verdict, stats, new LatencyResult("ms", all, all, all, delay)).isPresent()).as(what)
                 .isEqualTo(isSaid);
+    }
+
+    @Test
+    void aReplyThatWaitedWhileTheConductorRanGetsNoReason() {
+        Percentiles brief = new Percentiles(500, 0, 0, 10, 10, 10);
+        Percentiles lengthy = new Percentiles(500, 0, 0, 400, 400, 400);
+        DelayResult delay = new DelayResult(brief, lengthy, lengthy, 0.2, 0.004, null);
+        StatsResult stats = new StatsResult(Verdict.VALID, null, 500, 500, 0, 0, null);
+
+        assertThat(DelayRemark.of(Verdict.VALID, stats, new LatencyResult("ms", lengthy, lengthy, lengthy, delay)))
+                .contains("Operations waited up to 400 ms for the workbench.");
     }
 }
