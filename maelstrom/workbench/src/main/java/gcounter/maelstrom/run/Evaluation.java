@@ -48,6 +48,7 @@ final class Evaluation {
     private final LatencySummary latencies;
     private final CheckResult worst;
     private final TestResults results;
+    private final Optional<String> beyondMaelstrom;
 
     Evaluation(TestRecord recorded, TestOptions options, Conditions conditions) {
         this.recorded = recorded;
@@ -75,6 +76,7 @@ final class Evaluation {
         results = new TestResults(worst.valid(), interrupted, nodes, workload, stats, recorded.workload().errors(),
                 availability, net(), latency, rate.results(), nodeCpu(), faults(),
                 options.results(), ProgramVersion.number(), conditions.all(), null);
+        beyondMaelstrom = MaelstromVerdict.remark(recorded, results);
     }
 
     private RateReport rateReport() {
@@ -155,7 +157,7 @@ final class Evaluation {
 
     /** Says so if the test is not valid only by rules that Maelstrom does not have. */
     Optional<String> beyondMaelstrom() {
-        return MaelstromVerdict.remark(recorded, results);
+        return beyondMaelstrom;
     }
 
     /** Warnings and hints to show beside the verdict. */
