@@ -60,8 +60,8 @@ final class EarlyAck {
     }
 
     /**
-     * The node has to answer both operations from memory. If it asked a peer or a service, was killed, or was told its
-     * own total, it may have applied the adds in time, and lost sight of them.
+     * Counts only if the node answered both operations from memory. A node may also apply an add in time and then lose
+     * it. That is possible if it used a peer or a service, was killed, or received its own total from a peer.
      */
     static Optional<Cause> inMemory(Trace trace, WrongRead read) {
         String node = read.node();
@@ -90,7 +90,7 @@ final class EarlyAck {
                 .anyMatch(reply -> reply.isDeliveredBy(call.end()));
     }
 
-    /** The sum of the adds that the node acknowledged after a peer may last have told it its own total. */
+    /** The sum of the adds that the node acknowledged after the last message that may contain its own total. */
     private static long addedSinceLastEcho(Trace trace, WrongRead read) {
         List<Delivery> fromPeers = trace.receivedBy(read.node(), read.call().end()).stream()
                 .filter(delivery -> delivery.packet().isBetweenNodes()).toList();

@@ -1,7 +1,6 @@
 package gcounter.maelstrom.cause;
 
 import gcounter.maelstrom.cause.trace.Packet;
-import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
@@ -40,15 +39,11 @@ record FailedRequest(Packet request, Packet error) {
             if (failure.isPresent()) {
                 open.add(failure.get());
             } else if (request.replies().stream().anyMatch(reply -> reply.isDeliveredBy(time))) {
-                open.removeIf(earlier -> earlier.isLike(request)
+                open.removeIf(earlier -> RequestShape.areAlike(earlier.request, request)
                         && !(earlier.isUnanswered() && trace.hasConcurrentClients()));
             }
         }
         return open;
-    }
-
-    private boolean isLike(Packet other) {
-        return request.type().equals(other.type()) && StoreLog.Key.of(request).equals(StoreLog.Key.of(other));
     }
 
     boolean isUnanswered() {

@@ -80,7 +80,7 @@ final class NoTimeout {
         if (!request.isExchangeLost()) {
             return false;
         }
-        return sent.stream().filter(other -> !other.equals(request) && Polls.areAlike(other, request))
+        return sent.stream().filter(other -> !other.equals(request) && RequestShape.areAlike(other, request))
                 .allMatch(other -> other.id() < request.id() && !other.isExchangeLost());
     }
 

@@ -8,7 +8,6 @@ import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
-import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.workload.Operation;
 import java.util.List;
@@ -22,12 +21,6 @@ final class Polls {
     private final List<Packet> requests;
     /** The shapes of the polls that most operations of the kind don't need. */
     private final Set<RequestShape> shapes;
-
-    private record RequestShape(String type, StoreLog.Key key) {
-        static RequestShape of(Packet request) {
-            return new RequestShape(request.type(), StoreLog.Key.of(request));
-        }
-    }
 
     /** @param stuck an operation that the node did not answer */
     Polls(Trace trace, ClientCall stuck) {
@@ -53,11 +46,6 @@ final class Polls {
         }
         return polls.stream().map(RequestShape::of).filter(shape -> 2 * needed.count(shape) < answered.size())
                 .collect(Collectors.toSet());
-    }
-
-    /** Whether two requests have the same type, receiver and key. */
-    static boolean areAlike(Packet one, Packet other) {
-        return RequestShape.of(one).equals(RequestShape.of(other));
     }
 
     /** In the order of sending. */

@@ -118,8 +118,8 @@ final class Restart {
     /** Whether the store's log knows the key of a node's changes, or of its reads if it has made no change. */
     private static boolean isUnderstood(StoreLog store, List<Packet> requests) {
         List<Packet> changes = requests.stream().filter(Restart::isChange).toList();
-        List<Packet> telling = changes.isEmpty() ? requests : changes;
-        return telling.isEmpty() || telling.stream().anyMatch(store::isAboutCounter);
+        List<Packet> decisive = changes.isEmpty() ? requests : changes;
+        return decisive.isEmpty() || decisive.stream().anyMatch(store::isAboutCounter);
     }
 
     /** Whether the node lets a peer store its adds: it passes most of them on, and only peers change a service. */

@@ -49,7 +49,7 @@ final class StillRising {
         return Optional.of(new Cause(CauseKind.UNKNOWN, finding, steps, "").about(read.call()));
     }
 
-    /** The messages from a store or a peer that brought a node more than it had been told before. */
+    /** The messages from a store or a peer whose total is larger than any that the node had received before. */
     private static List<Delivery> rises(Trace trace, ClientCall read) {
         StoreLog store = trace.store();
         // A field that does not add up to the read may be a clock, which rises for ever.

@@ -28,7 +28,7 @@ record WrongRead(ClientCall call, Check check, boolean isLow, long minError, lon
     static List<WrongRead> named(Trace trace) {
         WorkloadResult workload = trace.workload();
         if (!workload.errors().isEmpty()) {
-            return ofFinal(workload.errors().get(0), workload, trace);
+            return ofFinal(workload.errors().get(0), trace);
         }
         return workload.firstBroken().map(check -> of(check, workload.violationsOf(check).get(0), trace))
                 .orElse(List.of());
@@ -38,15 +38,15 @@ record WrongRead(ClientCall call, Check check, boolean isLow, long minError, lon
     static List<WrongRead> allOf(Trace trace) {
         WorkloadResult workload = trace.workload();
         List<WrongRead> reads = new ArrayList<>();
-        workload.errors().stream().limit(MAX_FINAL_READS).forEach(read -> reads.addAll(ofFinal(read, workload, trace)));
+        workload.errors().stream().limit(MAX_FINAL_READS).forEach(read -> reads.addAll(ofFinal(read, trace)));
         for (Check check : Check.values()) {
             workload.violationsOf(check).forEach(violation -> reads.addAll(of(check, violation, trace)));
         }
         return reads;
     }
 
-    private static List<WrongRead> ofFinal(WorkloadResult.WrongFinalRead read, WorkloadResult workload, Trace trace) {
-        return of(trace.call(read.operation()), null, workload.acceptableSpan(), null);
+    private static List<WrongRead> ofFinal(WorkloadResult.WrongFinalRead read, Trace trace) {
+        return of(trace.call(read.operation()), null, trace.workload().acceptableSpan(), null);
     }
 
     private static List<WrongRead> of(Check check, Violation violation, Trace trace) {
