@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,20 +37,15 @@ class DiagnosisTest {
     @MethodSource("mistakes")
     void aMistakeGetsItsOwnCause(Mistake mistake) throws IOException {
         List<CauseResult> causes = new ArrayList<>();
-        int failures = 0;
-        for (int seed = 0; failures < FAILURES && seed < 30 * FAILURES; seed++) {
+        for (int seed = 0; causes.size() < FAILURES && seed < 30 * FAILURES; seed++) {
             Setup setup = Setup.of(seed, mistake);
             Simulation simulation = new Simulation(setup);
             if (simulation.run().valid() != Verdict.VALID) {
-                failures++;
-                Optional<CauseResult> cause = simulation.diagnose();
-                // For an operation that only timed out, there may be nothing to add to the verdict.
-                assertThat(cause.isPresent() || mistake.costsAvailability()).as("a cause for %s", setup).isTrue();
-                cause.ifPresent(found -> check(setup, mistake, found));
-                cause.ifPresent(causes::add);
+                CauseResult cause = simulation.diagnose().orElseThrow(() -> new AssertionError("no cause: " + setup));
+                check(setup, mistake, cause);
+                causes.add(cause);
             }
         }
-
         List<CauseResult> own = causes.stream().filter(cause -> is(cause, mistake.kind)).toList();
         assertThat(own).hasSizeGreaterThanOrEqualTo(FAILURES * 9 / 10).anyMatch(cause -> !cause.ambiguous());
     }

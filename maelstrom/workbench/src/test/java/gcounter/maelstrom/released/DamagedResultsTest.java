@@ -1,5 +1,6 @@
 package gcounter.maelstrom.released;
 
+import static gcounter.services.flags.ExitStatus.BAD_ARGUMENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonPointer;
@@ -33,7 +34,6 @@ class DamagedResultsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String DAMAGED = "g-counter/20260101T000000.000Z";
     private static final Release RELEASE = Release.E64FC9B;
-    private static final int BAD_ARGUMENTS = 254;
     private static final List<String> ODD_VALUES =
             List.of("null", "{}", "{\"a\":null}", "[null]", "[{}]", "\"text\"", "-1e999");
 
