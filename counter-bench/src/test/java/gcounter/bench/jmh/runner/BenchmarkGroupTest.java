@@ -145,7 +145,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         Trial mutex = node("mutex", "4096");
         Trial floor = node("floor", "4096");
         run(0, StoppingRule.forMany(Duration.ofHours(1)), Map.of(counter, 0.05, mutex, 0.05, floor, 0.3));
-        assertThat(forks.get(floor)).hasSize(3);
+        assertThat(forks.get(floor)).hasSize(6);
         assertThat(forks.get(mutex)).hasSizeGreaterThan(6).hasSameSizeAs(forks.get(counter));
     }
 
@@ -190,6 +190,15 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         int decided = order.lastIndexOf(headline);
         assertThat(order.subList(0, decided)).filteredOn(other::equals).hasSize(3);
         assertThat(order.subList(decided, order.size())).contains(other);
+    }
+
+    @Test
+    void ofManyComparisonsEachGetsSixRoundsBeforeAHeadlineGetsMore() throws Exception {
+        run(0, StoppingRule.forMany(Duration.ofSeconds(260)), Map.of(node("counter", "4096"), 0.3,
+                node("mutex", "4096"), 0.3, node("counter", "128"), 0.3, node("mutex", "128"), 0.3));
+
+        assertThat(forks.get(node("mutex", "128"))).hasSize(6);
+        assertThat(forks.get(node("mutex", "4096"))).hasSize(7);
     }
 
     @Test

@@ -86,7 +86,8 @@ public final class Rounds {
         if (round.variants.stream().anyMatch(each -> round.number < round.group.reservedRounds(each, rule))) {
             return FIRST_PRIORITY - round.number;
         }
-        int lacking = Math.max(count, FIRST_ROUNDS) - round.number;
+        int forEveryGroup = rule.isForMany() ? StoppingRule.RELIABLE_ROUNDS : FIRST_ROUNDS;
+        int lacking = Math.max(count, forEveryGroup) - round.number;
         if (lacking > 0) {
             return lacking;
         }
@@ -105,7 +106,7 @@ public final class Rounds {
         if (!addsRounds) {
             return group.rounds(variant) < count;
         }
-        int least = Math.max(rule.leastRounds(), group.reservedRounds(variant, rule));
+        int least = Math.max(StoppingRule.RELIABLE_ROUNDS, group.reservedRounds(variant, rule));
         return group.rounds(variant) < Math.max(count, least) || group.compared().stream()
                 .filter(other -> other.equals(variant) || group.reference(other).equals(variant))
                 .anyMatch(other -> !group.isDecided(other, rule));

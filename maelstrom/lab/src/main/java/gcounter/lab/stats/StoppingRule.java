@@ -14,33 +14,30 @@ import java.util.List;
  * difference of 5 % is found in more than 9 of 10, as long as the ratios of single rounds scatter by 4 % or less and
  * the budget lasts for 50 rounds. Immutable.
  *
- * @param leastRounds no comparison ends with fewer rounds
- * @param widest      the largest error that a clear difference may have
- * @param budget      how long the experiment may take
+ * @param widest the largest error that a clear difference may have
+ * @param budget how long the experiment may take
  */
-public record StoppingRule(int leastRounds, double widest, Duration budget) {
-    /** With fewer rounds, the width of an interval is itself a matter of chance. */
+public record StoppingRule(double widest, Duration budget) {
+    /** No comparison ends with fewer rounds, because the width of its interval would be a matter of chance. */
     public static final int RELIABLE_ROUNDS = 6;
 
     /** An error of 2 % to either side is small enough for any difference. */
     private static final double PRECISION = 0.02;
     /** A difference of this many times its error is clear, and needs no more precision. */
     private static final double CLEAR = 4;
-    /** Only a difference of this size may end before the reliable number of rounds. */
-    private static final double LARGE = Math.log(1.5);
 
     /** Returns the rule that the calibration checks: at least six rounds, until the error is 2 %. */
     public static StoppingRule within(Duration budget) {
-        return new StoppingRule(RELIABLE_ROUNDS, Double.POSITIVE_INFINITY, budget);
+        return new StoppingRule(Double.POSITIVE_INFINITY, budget);
     }
 
-    /** Returns the rule for many comparisons: a large difference ends after three rounds, if its error is 15 %. */
+    /** Returns the rule for many comparisons: even a large difference goes on until its error is 15 %. */
     public static StoppingRule forMany(Duration budget) {
-        return new StoppingRule(3, Math.log(1.15), budget);
+        return new StoppingRule(Math.log(1.15), budget);
     }
 
     public StoppingRule withBudget(Duration other) {
-        return new StoppingRule(leastRounds, widest, other);
+        return new StoppingRule(widest, other);
     }
 
     /** Returns whether many comparisons share the budget. */
@@ -53,14 +50,9 @@ public record StoppingRule(int leastRounds, double widest, Duration budget) {
         Ratio ratio = PairedRounds.unwidened(reference, variant);
         if (ratio.rounds() == 0) {
             // A figure that is always zero, such as the CPU time of an idle node, will never have a ratio.
-            return Math.min(reference.size(), variant.size()) >= leastRounds;
+            return Math.min(reference.size(), variant.size()) >= RELIABLE_ROUNDS;
         }
-        return hasEnoughRounds(ratio) && isPrecise(ratio) && hasVerdict(reference, variant);
-    }
-
-    private boolean hasEnoughRounds(Ratio ratio) {
-        int required = difference(ratio) >= LARGE ? leastRounds : RELIABLE_ROUNDS;
-        return ratio.rounds() >= required;
+        return ratio.rounds() >= RELIABLE_ROUNDS && isPrecise(ratio) && hasVerdict(reference, variant);
     }
 
     private boolean isPrecise(Ratio ratio) {

@@ -75,12 +75,12 @@ class SentenceTest {
     }
 
     @Test
-    void ofManyComparisonsLargeDifferencesEndEarly() {
+    void ofManyComparisonsLargeDifferencesNeedSixRoundsToo() {
         StoppingRule many = StoppingRule.forMany(Duration.ofMinutes(10));
-        assertThat(isDecided(many, 2, 0.02, 3)).isTrue();
-        assertThat(isDecided(many, 2, 0.001, 2)).isFalse();
-        assertThat(isDecided(many, 1.2, 0.001, 3)).as("not large").isFalse();
-        assertThat(isDecided(many, 9, 0.1, 3)).as("large, but hardly known").isFalse();
+        assertThat(isDecided(many, 2, 0.02, 6)).isTrue();
+        assertThat(isDecided(many, 2, 0.001, 5)).isFalse();
+        assertThat(isDecided(many, 9, 0.3, 6)).as("large, but hardly known").isFalse();
+        assertThat(isDecided(RULE, 9, 0.3, 6)).as("the same under the usual rule").isTrue();
     }
 
     @Test
