@@ -1,5 +1,6 @@
 package gcounter.bench.cli;
 
+import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.readme.FigureTable;
 import gcounter.bench.jmh.readme.Readmes;
 import gcounter.bench.jmh.readme.WorkbenchRuns;
@@ -62,12 +63,13 @@ final class ReadmeCommand implements Callable<Integer> {
     /**
      * Runs the benchmarks and tests that these tables need.
      *
-     * @param rule null for the default
+     * @param rule null for as many rounds as the README's picture needs
      */
     static List<Results> measure(BenchContext context, RunDirectory directory, List<FigureTable> tables,
             List<String> arguments, StoppingRule rule) throws Exception {
-        List<Options> selections =
-                Experiment.parse(tables.stream().flatMap(table -> table.selections().stream()).toList());
+        String rounds = rule == null ? " -f " + PictureRow.ROUNDS : "";
+        List<Options> selections = Experiment.parse(tables.stream().flatMap(table -> table.selections().stream())
+                .map(selection -> selection + rounds).toList());
         List<Results> results = new ArrayList<>();
         if (!selections.isEmpty()) {
             results.add(context.measure(directory, new Experiment(arguments, selections, rule)));

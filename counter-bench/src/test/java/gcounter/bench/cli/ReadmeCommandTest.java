@@ -89,8 +89,7 @@ class ReadmeCommandTest {
     }
 
     private void add(String benchmark, double score, Map<String, String> params, Map<String, Double> others) {
-        String unit = benchmark.startsWith("Node") ? "ops/s" : "us/op";
-        scores.add(Score.single("gcounter.bench.wholenode." + benchmark, params, unit, score, others));
+        scores.add(Score.single("gcounter.bench.wholenode." + benchmark, params, "ops/s", score, others));
     }
 
     @Test
@@ -105,6 +104,7 @@ class ReadmeCommandTest {
                 .contains("src=\"counter-bench/results/plots/overview.svg")
                 .contains("Measured on 2026-01-02 by `counter-bench/bench readme` at commit abc1234:"
                         + " 2 processors, Linux 6, Java 17, `-XX:+UseSerialGC`.")
+                .contains("Each row has 3 rounds.")
                 .contains("20 % of the machine was used by other programs.")
                 .endsWith("\n<!-- end -->\n\nAfter\n").doesNotContain("STALE");
         assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
@@ -128,13 +128,33 @@ class ReadmeCommandTest {
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content()
                 .contains("| The contended add path: 4 handlers | can't tell (3.00× better, no interval)"
-                        + " | `lock` | 60 | 20 | ops/µs |")
+                        + " | `lock` | 60 | 20 | ops/µs | 1 |")
                 .contains("""
-                        | adds/µs | 4 handlers |
-                        | --- | ---: |
-                        | node | 60 |
-                        | lock | 20 |
+                        | adds/µs | 4 handlers | rounds |
+                        | --- | ---: | ---: |
+                        | node | 60 | 1 |
+                        | lock | 20 | 1 |
                         """);
+    }
+
+    @Test
+    void eachQuestionShowsTheCasesOfThePicture() throws Exception {
+        Path file = write("README.md", place("questions"));
+        for (String node : List.of("counter", "mutex")) {
+            flood(node, "adds", "all");
+            flood(node, "mixed", "all");
+            flood(node, "mixed", "one");
+        }
+        assertThat(readme("--from", results())).as(err::toString).isZero();
+        assertThat(file).content().doesNotContain("adds, all cores").containsSubsequence(
+                "| A flood through a whole node: mixed, all cores |",
+                "| A flood through a whole node: mixed, one core |",
+                "| The node's CPU time in a flood: mixed, all cores |",
+                "| The node's CPU time in a flood: mixed, one core |");
+    }
+
+    private void flood(String node, String mix, String cores) {
+        add("FloodBenchmark.requests", 1, Map.of("node", node, "mix", mix, "cores", cores), Map.of("nodeCpu", 0.1));
     }
 
     @Test
@@ -146,11 +166,15 @@ class ReadmeCommandTest {
             scores.add(Score.single(WorkbenchRuns.TEST, Map.of("flags", flags), "operations/s", 99.7,
                     Map.of("p50", 1.25, "p99", 6.4, "messages", 0.75)));
         }
-        scores.add(Score.single(WorkbenchRuns.LOAD, Map.of("flags", WorkbenchRuns.LOAD_FLAGS), "operations/s", 99_000,
-                Map.of("p50", 1.5, "p99", 7.0, "cpu", 2.5)));
+        scores.add(load(7).pooledWith(load(70)));
         assertThat(readme("--from", results())).as(err::toString).isZero();
-        assertThat(file).content().contains(" --nemesis partition` | 99.7 | 1.25 / 6.4 ms | 0.75 |\n")
-                .contains("` | 99,000 | 1.5 / 7 ms | 2.5 µs |\n");
+        assertThat(file).content().contains(" --nemesis partition` | 99.7 | 1.25 | 6.4 | 0.75 | 1 |\n")
+                .contains("` | 99,000 | 1.5 | 7 to 70 | 2.5 | 2 |\n");
+    }
+
+    private static Score load(double p99) {
+        return Score.single(WorkbenchRuns.LOAD, Map.of("flags", WorkbenchRuns.LOAD_FLAGS), "operations/s", 99_000,
+                Map.of("p50", 1.5, "p99", p99, "cpu", 2.5));
     }
 
     @Test

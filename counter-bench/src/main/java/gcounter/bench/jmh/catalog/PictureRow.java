@@ -60,6 +60,11 @@ public record PictureRow(Step step, String label, Question question, Map<String,
         return new PictureRow(NO_LOCK_ALONE, label, question, Map.of("threads", String.valueOf(handlers)));
     }
 
+    /** Returns whether a result is a side of any row. */
+    public static boolean isSide(ResultKey key) {
+        return ALL.stream().anyMatch(row -> row.needs(key));
+    }
+
     /** Returns whether a result is one of this row's sides. */
     public boolean needs(ResultKey key) {
         String variant = key.param(question.baselines().param());

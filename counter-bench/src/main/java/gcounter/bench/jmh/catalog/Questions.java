@@ -11,8 +11,13 @@ public final class Questions {
     private static final List<String> NODE_CPU = List.of(AuxCounter.NODE_CPU);
 
     private static final Cases HANDLERS = Cases.named("{threads} handlers").headline(Map.of("threads", "4"));
-    private static final Cases FLOODS = Cases.named("{mix}, {cores} cores");
-    private static final Cases WINDOWS = Cases.named("{mix}, {window} in flight");
+    private static final Cases FLOODS = Cases.named("{mix}, {cores} cores")
+            .headline(Map.of("mix", "mixed", "cores", "all"))
+            .headline(Map.of());
+    private static final Cases WINDOWS = Cases.named("{mix}, {window} in flight")
+            .headline(Map.of("mix", "adds", "window", "4096"))
+            .headline(Map.of("mix", "adds", "window", "64"))
+            .headline(Map.of("mix", "mixed", "window", "4096"));
 
     /** The throughput of the add path over the number of handlers. */
     public static final Question ADD_PATH = new Question("add-path", "The contended add path", "%s",
@@ -24,11 +29,9 @@ public final class Questions {
                     .headline(Map.of("threads", "16")));
     /** The rate of a whole node in a flood. */
     public static final Question FLOOD = new Question("flood", "A flood through a whole node", "Rate in a flood: %s",
-            Catalog.FLOOD, SCORE, "ops/s", FLOODS.headline(Map.of("mix", "mixed", "cores", "all")).headline(Map.of()));
+            Catalog.FLOOD, SCORE, "ops/s", FLOODS);
     static final Question NODE = new Question("node", "Requests through a whole node", "Rate: %s",
-            Catalog.NODE, SCORE, "ops/s", WINDOWS.headline(Map.of("mix", "adds", "window", "4096"))
-                    .headline(Map.of("mix", "adds", "window", "64"))
-                    .headline(Map.of("mix", "mixed", "window", "4096")));
+            Catalog.NODE, SCORE, "ops/s", WINDOWS);
     static final Question STORE = new Question("group-commit", "128 adds in flight, by the store's round trip",
             "Rate: store at %s", Catalog.STORE, SCORE, "ops/s",
             Cases.named("{storeMicros} µs").headline(Map.of("storeMicros", "1000")));

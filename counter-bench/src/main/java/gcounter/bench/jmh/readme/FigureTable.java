@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,7 +61,7 @@ public enum FigureTable {
     }
 
     private static boolean isPicturedFlood(ResultKey key) {
-        return Questions.FLOOD.asks(key) && PictureRow.ALL.stream().anyMatch(row -> row.needs(key));
+        return Questions.FLOOD.asks(key) && PictureRow.isSide(key);
     }
 
     /** The JMH runs that measure it. More combinations would leave too little time for each comparison. */
@@ -75,9 +74,8 @@ public enum FigureTable {
                     "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex",
                     "ColdBenchmark -p requests=3000 -p node=counter,own_thread,mutex");
             case QUESTIONS -> List.of("AddPathBenchmark -p burst=1",
-                    "AddPathBenchmark.handlers1$ -p burst=64",
-                    "AddPathBenchmark.handlers(2|4|16)$ -p burst=64 -p path=node,lock,synchronized",
-                    "FloodBenchmark -p cores=all", "FloodBenchmark -p cores=one -p mix=mixed", "ArrivalBenchmark",
+                    "AddPathBenchmark.handlers(1|4)$ -p burst=64 -p path=node,lock,synchronized",
+                    "FloodBenchmark -p mix=mixed", "ArrivalBenchmark",
                     "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex,locked",
                     "StoreBenchmark -p storeMicros=1000", "OneAddBenchmark -p node=counter,mutex,floor",
                     "ColdBenchmark -p requests=3000", "ParserBenchmark", "IdleBenchmark");
@@ -132,8 +130,9 @@ public enum FigureTable {
                 <img src="%1$s.svg" alt="%2$s">
                 </picture>
 
-                %3$s
-                """, plots.resolve(Overview.ID), SpeedPicture.alternativeText(scores), Overview.CAPTION).text();
+                %3$s Each row has %4$s rounds.
+                """, plots.resolve(Overview.ID), SpeedPicture.alternativeText(scores), Overview.CAPTION,
+                SpeedPicture.rounds(scores).range()).text();
     }
 
     IOException missing(String figure) {
@@ -142,31 +141,40 @@ public enum FigureTable {
     }
 
     private static List<List<String>> ranges(ChartData chart) {
-        List<List<String>> rows = new ArrayList<>(List.of(row("adds/µs", chart.cases().stream())));
-        chart.variants().forEach(variant -> rows.add(row(variant,
-                chart.cases().stream().map(name -> Objects.toString(chart.forks(variant, name), "")))));
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(row("adds/µs", Stream.concat(chart.cases().stream(), Stream.of("rounds"))));
+        chart.variants().forEach(variant -> rows.add(rangeRow(chart, variant)));
         return rows;
+    }
+
+    private static List<String> rangeRow(ChartData chart, String variant) {
+        List<ForkValues> cells = chart.cases().stream().map(name -> chart.forks(variant, name)).toList();
+        double[] rounds = cells.stream().filter(Objects::nonNull).mapToDouble(ForkValues::forks).toArray();
+        Stream<String> ranges = cells.stream().map(forks -> Objects.toString(forks, ""));
+        return row(variant, Stream.concat(ranges, Stream.of(new ForkValues(rounds).range())));
     }
 
     private static List<List<String>> headlines(List<ChartData> charts) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("question", "ours is", "against", "ours", "theirs", "unit"));
+        rows.add(List.of("question", "ours is", "against", "ours", "theirs", "unit", "rounds"));
         for (ChartData chart : charts) {
-            Optional<Comparison> best = chart.againstBest(chart.headline());
-            if (best.isPresent() && best.get().variant().name().equals(chart.question().baselines().ours())) {
-                rows.add(headlineRow(chart, best.get()));
+            String ours = chart.question().baselines().ours();
+            for (String caseName : chart.mainCases()) {
+                chart.againstBest(caseName).filter(best -> best.variant().name().equals(ours))
+                        .ifPresent(best -> rows.add(headlineRow(chart, caseName, best)));
             }
         }
         return rows;
     }
 
-    private static List<String> headlineRow(ChartData chart, Comparison comparison) {
+    private static List<String> headlineRow(ChartData chart, String caseName, Comparison comparison) {
         String question = chart.question().heading();
-        if (!chart.headline().isEmpty()) {
-            question += ": " + chart.headline();
+        if (!caseName.isEmpty()) {
+            question += ": " + caseName;
         }
+        int rounds = Math.min(comparison.variant().values().forks(), comparison.reference().values().forks());
         return row(question, Stream.of(RatioLabel.of(comparison), "`" + comparison.reference().name() + "`",
-                comparison.variant().values(), comparison.reference().values(), chart.unit()));
+                comparison.variant().values(), comparison.reference().values(), chart.unit(), rounds));
     }
 
     private static List<String> row(String first, Stream<?> others) {

@@ -7,6 +7,7 @@ import gcounter.bench.jmh.results.Score;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.report.RatioLabel;
+import gcounter.lab.stats.ForkValues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,15 @@ final class SpeedPicture {
             sentences.add(row.label() + ": " + ratio(row, scores) + ".");
         }
         return String.join(" ", sentences);
+    }
+
+    /** Returns the number of rounds behind each row. */
+    static ForkValues rounds(List<Score> scores) throws IOException {
+        double[] rounds = new double[PictureRow.ALL.size()];
+        for (int i = 0; i < rounds.length; i++) {
+            rounds[i] = ratio(PictureRow.ALL.get(i), scores).gain().rounds();
+        }
+        return new ForkValues(rounds);
     }
 
     private static RatioLabel ratio(PictureRow row, List<Score> scores) throws IOException {

@@ -8,6 +8,7 @@ import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
 import gcounter.bench.jmh.runner.WorkingTree;
 import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.stats.StoppingRule;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -16,10 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Measures tests of the workbench and a load on the daemon, and stores the figures in JMH's format. Main thread. */
 public final class WorkbenchRuns {
@@ -32,8 +34,6 @@ public final class WorkbenchRuns {
             "--node-count 3 --rate 100 --time-limit 20 --nemesis partition",
             "--node-count 25 --rate 200 --latency 50 --nemesis partition --time-limit 30",
             "--node-count 3 --rate 5000 --concurrency 20n --time-limit 20 --availability total",
-            "--node-count 20 --rate 100 --time-limit 20",
-            "--node-count 20 --rate 100 --time-limit 20 --nemesis partition --nemesis-interval 3",
             "--node-count 1 --rate 500000 --concurrency 1000n --time-limit 10 --recovery-time 1");
     public static final String LOAD_FLAGS =
             "--connections 4 --rate 100000 --concurrency 1000n --time-limit 10 --recovery-time 1";
@@ -57,57 +57,76 @@ public final class WorkbenchRuns {
     }
 
     static List<List<String>> testRows(List<Score> scores) {
-        return Stream.concat(Stream.of(List.of("`maelstrom/maelstrom test -w g-counter --bin maelstrom/counter` and",
-                "operations/s", "add p50 / p99", "messages between servers per operation")),
-                FLAGS.stream().map(flags -> row(scores, TEST, flags, "messages", ""))).toList();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("`maelstrom/maelstrom test -w g-counter --bin maelstrom/counter` and", "operations/s",
+                "add p50, ms", "add p99, ms", "messages between servers per operation", "rounds"));
+        FLAGS.forEach(flags -> rows.add(row(scores, TEST, flags, "messages")));
+        return rows;
     }
 
     static List<List<String>> daemonRows(List<Score> scores) {
         return List.of(List.of("`maelstrom/maelstrom load`, the store in memory, and", "operations/s, a third adds",
-                "add p50 / p99", "CPU of `counterd` per operation, start included"),
-                row(scores, LOAD, LOAD_FLAGS, AuxCounter.CPU, " µs"));
+                "add p50, ms", "add p99, ms", "CPU of `counterd`, µs per operation, start included", "rounds"),
+                row(scores, LOAD, LOAD_FLAGS, AuxCounter.CPU));
     }
 
-    private static List<String> row(List<Score> scores, String benchmark, String flags, String last, String unit) {
-        return scores.stream()
-                .filter(score -> score.key().benchmark().equals(benchmark) && score.param("flags").equals(flags))
-                .filter(score -> Stream.of(Description.SCORE, "p50", "p99", last).allMatch(score::has)).findFirst()
-                .map(score -> List.of("`" + flags + "`", score.values(Description.SCORE).toString(),
-                        score.values("p50") + " / " + score.values("p99") + " ms", score.values(last) + unit))
-                .orElse(List.of("`" + flags + "`", "", "", ""));
+    /** Returns the range of each figure over the rounds. The cell of a missing figure is empty. */
+    private static List<String> row(List<Score> scores, String benchmark, String flags, String last) {
+        Optional<Score> score = scores.stream()
+                .filter(one -> one.key().benchmark().equals(benchmark) && one.param("flags").equals(flags))
+                .findFirst();
+        List<String> row = new ArrayList<>(List.of("`" + flags + "`"));
+        for (String figure : List.of(Description.SCORE, "p50", "p99", last)) {
+            row.add(score.filter(one -> one.has(figure)).map(one -> one.values(figure).range()).orElse(""));
+        }
+        row.add(score.map(one -> Integer.toString(one.rounds())).orElse(""));
+        return row;
     }
 
     public Results tests(String command) throws IOException, InterruptedException {
-        List<Score> scores = new ArrayList<>();
-        for (String flags : FLAGS) {
-            workbench(List.of("test", "-w", "g-counter", "--bin", home.resolve("maelstrom/counter").toString()), flags,
-                    TESTS);
-            JsonNode results = JSON.readTree(directory.resolve("store/latest/results.json").toFile());
-            scores.add(score(TEST, flags, results, "messages", number(results, "/net/servers/msgs-per-op")));
+        Map<String, Score> byFlags = new LinkedHashMap<>();
+        for (int round = 0; round < StoppingRule.RELIABLE_ROUNDS; round++) {
+            for (String flags : FLAGS) {
+                byFlags.merge(flags, test(flags), Score::pooledWith);
+            }
         }
-        return write(scores, TESTS, command);
+        return write(List.copyOf(byFlags.values()), TESTS, command);
+    }
+
+    private Score test(String flags) throws IOException, InterruptedException {
+        String node = home.resolve("maelstrom/counter").toString();
+        workbench(List.of("test", "-w", "g-counter", "--bin", node), flags, TESTS);
+        JsonNode results = JSON.readTree(directory.resolve("store/latest/results.json").toFile());
+        return score(TEST, flags, results, "messages", number(results, "/net/servers/msgs-per-op"));
     }
 
     public Results daemon(String command) throws IOException, InterruptedException {
         String launcher = home.resolve("maelstrom/counterd").toString();
         // In a clone, the first start builds the daemon. The load would not wait for that.
         start(DAEMON + "-build", List.of(launcher, "--version")).waitFor();
+        Score score = load(launcher);
+        while (score.rounds() < StoppingRule.RELIABLE_ROUNDS) {
+            score = score.pooledWith(load(launcher));
+        }
+        return write(List.of(score), DAEMON, command); // a running daemon would count as another program
+    }
+
+    /** Starts a daemon, puts a load on it, and ends it. */
+    private Score load(String launcher) throws IOException, InterruptedException {
         String address = "127.0.0.1:" + freePort();
         Process daemon = start(DAEMON, List.of(launcher, "--listen", address));
-        Score score;
         try {
             String output = workbench(List.of("load", "--connect", "n0=" + address), LOAD_FLAGS, DAEMON + "-load");
             String json = output.substring(output.indexOf("\n{"), output.lastIndexOf("\n}") + 2);
             JsonNode results = JSON.readTree(json);
             double cpu = daemon.toHandle().info().totalCpuDuration().orElseThrow().toNanos() / NANOS_PER_MICRO;
-            score = score(LOAD, LOAD_FLAGS, results, AuxCounter.CPU, cpu / number(results, "/stats/ok-count"));
+            return score(LOAD, LOAD_FLAGS, results, AuxCounter.CPU, cpu / number(results, "/stats/ok-count"));
         } finally {
             daemon.destroy();
             if (!daemon.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
                 daemon.destroyForcibly();
             }
         }
-        return write(List.of(score), DAEMON, command); // a running daemon would count as another program
     }
 
     private static int freePort() throws IOException {

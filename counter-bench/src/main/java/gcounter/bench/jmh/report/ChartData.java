@@ -1,5 +1,6 @@
 package gcounter.bench.jmh.report;
 
+import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Question;
 import gcounter.bench.jmh.catalog.Questions;
 import gcounter.bench.jmh.catalog.ResultKey;
@@ -141,6 +142,17 @@ public final class ChartData {
         }
         ranked.addAll(cases());
         return ranked.stream().filter(name -> !comparisons(name).isEmpty()).findFirst().orElse(ranked.get(0));
+    }
+
+    /** The cases that the README's picture shows of this benchmark, or else the headline. */
+    public List<String> mainCases() {
+        List<String> pictured = cases().stream().filter(this::isPictured).toList();
+        boolean casesAreFigures = question.figures().size() > 1;
+        return pictured.isEmpty() || casesAreFigures ? List.of(headline()) : pictured;
+    }
+
+    private boolean isPictured(String caseName) {
+        return cells.get(caseName).measurements().stream().map(Score::key).anyMatch(PictureRow::isSide);
     }
 
     /** Null if this was not measured. */

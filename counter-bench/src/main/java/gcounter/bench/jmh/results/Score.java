@@ -61,7 +61,7 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
      *
      * @throws IllegalArgumentException if a unit can't be converted
      */
-    Score pooledWith(Score later) {
+    public Score pooledWith(Score later) {
         Map<String, Figure> pooled = new TreeMap<>(later.figures);
         pooled.putAll(figures);
         pooled.replaceAll((name, first) -> {

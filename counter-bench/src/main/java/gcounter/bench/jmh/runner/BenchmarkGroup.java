@@ -3,7 +3,6 @@ package gcounter.bench.jmh.runner;
 import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Question;
 import gcounter.bench.jmh.catalog.Questions;
-import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.Axes;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Score;
@@ -105,9 +104,7 @@ final class BenchmarkGroup implements Group<Trial> {
 
     @Override
     public int reservedRounds(Trial one, StoppingRule rule) {
-        ResultKey key = one.resultKey();
-        boolean isPictured = PictureRow.ALL.stream().anyMatch(row -> row.needs(key));
-        return rule.isForMany() && isPictured ? PictureRow.ROUNDS : 0;
+        return rule.isForMany() && PictureRow.isSide(one.resultKey()) ? PictureRow.ROUNDS : 0;
     }
 
     /** Rounds end when the ratios that the report leads with are precise, and the gate has its verdicts. */

@@ -156,11 +156,16 @@ public final class ForkValues {
         return new DescriptiveStatistics(known().map(Math::log).toArray());
     }
 
-    /** The range of the forks, such as {@code 55.7 to 106 †}. */
-    @Override
-    public String toString() {
+    /** The range of the forks, such as {@code 55.7 to 106}. */
+    public String range() {
         String min = Numbers.brief(min());
         String max = Numbers.brief(max());
-        return min.equals(max) ? min : min + " to " + max + (isWide() ? " †" : "");
+        return min.equals(max) ? min : min + " to " + max;
+    }
+
+    /** The range, with the mark of the {@link #FOOTNOTE} if it is wide. */
+    @Override
+    public String toString() {
+        return isWide() ? range() + " †" : range();
     }
 }
