@@ -10,7 +10,7 @@ import java.util.Map;
  * @param params the case of the question
  */
 public record PictureRow(Step step, String label, Question question, Map<String, String> params) {
-    /** {@code bench full} gives each row this many rounds. From seven on, a disturbed round is trimmed. */
+    /** Each row gets at least this many rounds. From seven on, a disturbed round is trimmed. */
     public static final int ROUNDS = 7;
 
     private static final Step GROUP_COMMIT =

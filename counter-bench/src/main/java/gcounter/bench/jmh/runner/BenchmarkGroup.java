@@ -12,7 +12,6 @@ import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Pair;
 import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.experiment.Group;
-import gcounter.lab.experiment.Rounds;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.Holm;
 import gcounter.lab.stats.StoppingRule;
@@ -163,7 +162,7 @@ final class BenchmarkGroup implements Group<Trial> {
     private double earlySpeed(Trial one) {
         Score score = score(one).orElseGet(() -> Score.unmeasured(one.resultKey()));
         String figure = figures(score).get(0);
-        double mean = score.values(figure).resized(Rounds.FIRST_ROUNDS).mean();
+        double mean = score.values(figure).resized(StoppingRule.RELIABLE_ROUNDS).mean();
         if (Double.isNaN(mean)) {
             return 0;
         }

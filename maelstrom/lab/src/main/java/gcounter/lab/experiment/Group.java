@@ -30,7 +30,7 @@ public interface Group<V> {
         return 0;
     }
 
-    /** Returns whether the report begins with this group, which then gets its rounds before others. */
+    /** Returns whether the report begins with this group, which then gets further rounds before others. */
     default boolean isHeadline() {
         return true;
     }

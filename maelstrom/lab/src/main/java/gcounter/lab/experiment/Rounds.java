@@ -14,13 +14,12 @@ import java.util.function.Supplier;
  *
  * <p>Variants take turns, because the speed of a machine drifts. A variant drops out when all comparisons that it takes
  * part in are decided, which leaves the time to the others. Every group gets one round first. Then come the reserved
- * rounds, and a few for every group. Then the headline groups go on until they are decided, and then the rest. Main
- * thread.
+ * rounds, and three for every group, or six under the rule for many comparisons. Then the headline groups go on until
+ * they are decided, and then the rest. Main thread.
  */
 public final class Rounds {
     /** This many rounds give an interval, though a wide one. */
-    public static final int FIRST_ROUNDS = 3;
-
+    private static final int FIRST_ROUNDS = 3;
     private static final int FIRST_PRIORITY = Integer.MAX_VALUE;
     private static final RoundOrder ORDER = new RoundOrder(1);
 
