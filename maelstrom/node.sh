@@ -41,7 +41,7 @@ memory="-XX:+UseSerialGC -Xms16m -Xmx128m -XX:+ExitOnOutOfMemoryError -XX:-UsePe
 # The quick compiler starts ten times earlier than by default, because interpreting costs a cold node more than
 # compiling. The optimising compiler starts about twenty times later, after tens of thousands of requests: it would
 # take half of a short-lived node's CPU time. It finishes after two million requests and a hundred thousand commits,
-# which is a few seconds of a flood. The first of its thresholds includes the 13,000 requests of the rehearsal.
+# which is a few seconds of a flood. The first of its thresholds includes the 12,500 requests of the rehearsal.
 compilers="-XX:Tier3InvocationThreshold=20 -XX:Tier3MinInvocationThreshold=10
     -XX:Tier3CompileThreshold=200 -XX:Tier3BackEdgeThreshold=6000
     -XX:Tier4InvocationThreshold=114000 -XX:Tier4MinInvocationThreshold=60000
