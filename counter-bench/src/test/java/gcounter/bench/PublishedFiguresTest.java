@@ -1,0 +1,45 @@
+package gcounter.bench;
+
+import static gcounter.lab.stats.StoppingRule.RELIABLE_ROUNDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.bench.jmh.readme.Readmes;
+import gcounter.bench.jmh.results.Results;
+import gcounter.testkit.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The figures that {@code bench} has written into the repository rest on enough rounds. */
+class PublishedFiguresTest {
+    private static final Pattern FIGURES = Pattern.compile("(?s)\n<!-- figures: .*?<!-- end -->");
+    /** The lower end of the rounds: in the last column of a table, or in the picture's caption. */
+    private static final Pattern ROUNDS =
+            Pattern.compile("(?m)(?:\\||Each row has) (\\d+)(?: to \\d+)? (?:\\|$|rounds)");
+
+    @Test
+    void eachResultOfTheReportHasSixRounds() throws IOException {
+        Results committed = Results.read(Repository.path(Readmes.RESULTS));
+
+        assertThat(committed.scores()).isNotEmpty().allSatisfy(score ->
+                assertThat(score.rounds()).as("the rounds of %s", score.key()).isGreaterThanOrEqualTo(RELIABLE_ROUNDS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "counter-bench/doc/figures.md", "counter-bench/doc/calibration.md",
+        "maelstrom/doc/limits.md", "maelstrom/daemon/doc/limits.md"})
+    void eachRowOfAPageHasSixRounds(String page) throws IOException {
+        List<String> tables = FIGURES.matcher(Files.readString(Repository.path(page))).results()
+                .map(table -> table.group()).toList();
+
+        assertThat(tables).isNotEmpty().allSatisfy(table -> {
+            assertThat(table).contains(" rounds");
+            assertThat(ROUNDS.matcher(table).results().map(rounds -> Integer.parseInt(rounds.group(1))))
+                    .as("the rounds in %s", table).isNotEmpty().allMatch(rounds -> rounds >= RELIABLE_ROUNDS);
+        });
+    }
+}
