@@ -8,7 +8,10 @@ import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +28,8 @@ class HalfClosedIT {
             + "{\"delta\":1}";
     private static final String LINE = "{\"src\":\"c\",\"dest\":\"n0\",\"body\":{\"type\":\"add\",\"delta\":1,"
             + "\"msg_id\":1}}\n";
+    /** A request in the README, and the line below it. */
+    private static final Pattern NETCAT = Pattern.compile("echo '(.*)' \\| nc -N .*\n(.*\n)");
 
     private final Daemons daemons = new Daemons(1).idle(3600);
     private final boolean usesTls;
@@ -64,6 +69,14 @@ class HalfClosedIT {
         String keyed = LINE.replace("\"delta\"", "\"key\":\"k\",\"delta\"");
         assertThat(exchange(daemons.address("n0"), LINE.repeat(1500) + keyed).lines())
                 .hasSize(1501).allMatch(line -> line.contains("add_ok"));
+    }
+
+    @Test
+    void repliesToNetcatAsTheReadmeShows() throws IOException {
+        String readme = Files.readString(Path.of("README.md"));
+        MatchResult example = NETCAT.matcher(readme).results().findFirst().orElseThrow();
+
+        assertThat(exchange(daemons.address("n0"), example.group(1) + "\n")).isEqualTo(example.group(2));
     }
 
     private String exchange(HostAndPort address, String requests) throws IOException {
