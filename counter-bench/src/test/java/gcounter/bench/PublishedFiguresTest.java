@@ -9,6 +9,7 @@ import gcounter.testkit.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,9 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The figures that {@code bench} has written into the repository rest on enough rounds. */
 class PublishedFiguresTest {
     private static final Pattern FIGURES = Pattern.compile("(?s)\n<!-- figures: .*?<!-- end -->");
-    /** The lower end of the rounds: in the last column of a table, or in the picture's caption. */
-    private static final Pattern ROUNDS =
-            Pattern.compile("(?m)(?:\\||Each row has) (\\d+)(?: to \\d+)? (?:\\|$|rounds)");
+    /** The last cell of a table's row, or the end of the picture's caption. */
+    private static final Pattern ROUNDS = Pattern.compile("(?m)(?:\\||Each row has) ([^|\\n]*) (?:\\||rounds\\.)$");
 
     @Test
     void eachResultOfTheReportHasSixRounds() throws IOException {
@@ -34,12 +34,18 @@ class PublishedFiguresTest {
         "maelstrom/doc/limits.md", "maelstrom/daemon/doc/limits.md"})
     void eachRowOfAPageHasSixRounds(String page) throws IOException {
         List<String> tables = FIGURES.matcher(Files.readString(Repository.path(page))).results()
-                .map(table -> table.group()).toList();
+                .map(MatchResult::group).toList();
 
-        assertThat(tables).isNotEmpty().allSatisfy(table -> {
-            assertThat(table).contains(" rounds");
-            assertThat(ROUNDS.matcher(table).results().map(rounds -> Integer.parseInt(rounds.group(1))))
-                    .as("the rounds in %s", table).isNotEmpty().allMatch(rounds -> rounds >= RELIABLE_ROUNDS);
-        });
+        assertThat(tables).isNotEmpty().allSatisfy(table -> assertThat(fewestRounds(table))
+                .as("the rounds in %s", table).isNotEmpty().allMatch(rounds -> rounds >= RELIABLE_ROUNDS));
+    }
+
+    /** Returns the lower end of the rounds of each row, and fails if a row has none. */
+    private static List<Integer> fewestRounds(String table) {
+        String rows = table.replaceFirst("(?s).* rounds \\|\\n[^\\n]*", ""); // without the head
+        List<String> cells = ROUNDS.matcher(rows).results().map(cell -> cell.group(1)).toList();
+
+        assertThat(cells).as("the rounds in %s", table).allMatch(cell -> cell.matches("\\d+( to \\d+)?"));
+        return cells.stream().map(cell -> Integer.parseInt(cell.replaceFirst(" .*", ""))).toList();
     }
 }

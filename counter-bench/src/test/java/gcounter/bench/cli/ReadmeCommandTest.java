@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,7 @@ class ReadmeCommandTest {
 
     /** Adds the figures of the picture, for these nodes and all add paths. */
     private void speed(String... nodes) {
+        Map<ResultKey, Map<String, Figure>> sides = new LinkedHashMap<>(); // rows share sides
         for (PictureRow row : PictureRow.ALL) {
             Question question = row.question();
             String param = question.baselines().param();
@@ -82,10 +84,10 @@ class ReadmeCommandTest {
                 ResultKey key = new ResultKey(benchmark, "thrpt", threads, params);
                 double value = FIGURES.getOrDefault(variant, 2.0);
                 Figure figure = new Figure("ops/s", new ForkValues(value, value, value));
-                scores.removeIf(score -> score.key().equals(key)); // rows share sides
-                scores.add(new Score(key, Conditions.NONE, Map.of(question.figures().get(0), figure)));
+                sides.computeIfAbsent(key, unseen -> new HashMap<>()).put(question.figures().get(0), figure);
             }
         }
+        sides.forEach((key, figures) -> scores.add(new Score(key, Conditions.NONE, figures)));
     }
 
     private void add(String benchmark, double score, Map<String, String> params, Map<String, Double> others) {
@@ -112,7 +114,8 @@ class ReadmeCommandTest {
                 .containsSubsequence("Group commit", "5.00× better", "Further slots", "3.00× better",
                         "locked-node against mutex-node", "4.00× better", "Flat combining", "6.00× better",
                         "our node against locked-node", "8.00× worse",
-                        "the best mutex", "1 handler, bursts of 64", "2.00× worse", "All together", "2.00× worse")
+                        "the best mutex", "1 handler, bursts of 64", "2.00× worse", "All together", "2.00× worse",
+                        "CPU time in a flood", "2.00× better")
                 .doesNotContain("floor-node");
         assertThat(other).content().isEqualTo("No figures.\n");
     }

@@ -42,6 +42,8 @@ public record PictureRow(Step step, String label, Question question, Map<String,
             addPath("4 handlers, one add at a time", Questions.ADD_PATH, 4),
             flood(ALL_TOGETHER, "Flood, all cores", "all"),
             flood(ALL_TOGETHER, "Flood, one core", "one"),
+            new PictureRow(ALL_TOGETHER, "CPU time in a flood, all cores", Questions.FLOOD_CPU,
+                    Map.of("mix", "mixed", "cores", "all")),
             new PictureRow(ALL_TOGETHER, "CPU time of the first requests", Questions.COLD, Map.of()));
 
     /**

@@ -30,6 +30,8 @@ public final class Questions {
     /** The rate of a whole node in a flood. */
     public static final Question FLOOD = new Question("flood", "A flood through a whole node", "Rate in a flood: %s",
             Catalog.FLOOD, SCORE, "ops/s", FLOODS);
+    static final Question FLOOD_CPU = new Question("flood-cpu", "The node's CPU time in a flood", "CPU in a flood: %s",
+            Catalog.FLOOD, NODE_CPU, "", FLOODS);
     static final Question NODE = new Question("node", "Requests through a whole node", "Rate: %s",
             Catalog.NODE, SCORE, "ops/s", WINDOWS);
     static final Question STORE = new Question("group-commit", "128 adds in flight, by the store's round trip",
@@ -47,8 +49,7 @@ public final class Questions {
             ADD_PATH,
             BURSTS,
             FLOOD,
-            new Question("flood-cpu", "The node's CPU time in a flood", "CPU in a flood: %s",
-                    Catalog.FLOOD, NODE_CPU, "", FLOODS),
+            FLOOD_CPU,
             NODE,
             new Question("node-cpu", "The node's CPU time for a request", "CPU: %s",
                     Catalog.NODE, NODE_CPU, "", WINDOWS),
