@@ -18,6 +18,8 @@ public final class Stdin extends InputStream implements DutyCycle.Input {
     private final InputStream in;
     /** The bytes that {@link #peek} has taken; null once they are read. */
     private ByteArrayInputStream peeked;
+    /** A terminal reports its end once, for Ctrl-D, and lets the next read wait again. */
+    private boolean ended;
     private volatile boolean reading;
     private volatile boolean closed;
 
@@ -71,7 +73,9 @@ public final class Stdin extends InputStream implements DutyCycle.Input {
         }
         reading = true;
         try {
-            return in.read(bytes, offset, length);
+            int read = ended ? -1 : in.read(bytes, offset, length);
+            ended = read < 0;
+            return read;
         } finally {
             reading = false;
         }

@@ -15,6 +15,8 @@ import java.util.Collections;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StdinTest {
     @Test
@@ -30,6 +32,14 @@ class StdinTest {
         Stdin stdin = arriving(line);
         assertThat(stdin.peek()).hasSize(8_192);
         assertThat(stdin.readAllBytes()).asString(UTF_8).isEqualTo(line);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "half a line"})
+    void endsAtTheFirstCtrlD(String typed) throws IOException {
+        Stdin stdin = new Stdin(new Terminal(typed));
+        assertThat(stdin.peek()).asString(UTF_8).isEqualTo(typed);
+        assertThat(stdin.readAllBytes()).asString(UTF_8).isEqualTo(typed);
     }
 
     @Test
@@ -51,5 +61,22 @@ class StdinTest {
     private static Stdin arriving(String... parts) {
         Stream<InputStream> streams = Stream.of(parts).map(part -> new ByteArrayInputStream(part.getBytes(UTF_8)));
         return new Stdin(new SequenceInputStream(Collections.enumeration(streams.toList())));
+    }
+
+    /** Reports its end once. A real terminal would let the next read wait. */
+    private static final class Terminal extends ByteArrayInputStream {
+        private boolean ended;
+
+        Terminal(String typed) {
+            super(typed.getBytes(UTF_8));
+        }
+
+        @Override
+        public synchronized int read(byte[] bytes, int offset, int length) {
+            assertThat(ended).as("a read after Ctrl-D").isFalse();
+            int read = super.read(bytes, offset, length);
+            ended = read < 0;
+            return read;
+        }
     }
 }
