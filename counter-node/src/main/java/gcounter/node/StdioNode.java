@@ -59,6 +59,7 @@ final class StdioNode {
     /** Ends the node in an orderly way, and returns whether every request got its reply. If not, it says so. */
     private boolean end(DutyCycle.End how) {
         boolean isWritten = node.end(how);
+        node.warnings.flush();
         if (!isWritten) { // the blocked write may have delivered a part of its replies
             stdin.close();
             say("stdout was not read to its end within 5 s; up to " + lost());
@@ -89,6 +90,7 @@ final class StdioNode {
         @Override
         public void accept(String reason) {
             stdin.close();
+            node.warnings.flush();
             fail(EXIT_FAILED, node.unanswered() == 0 ? reason : reason + "; up to " + lost());
         }
 

@@ -35,10 +35,10 @@ final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Si
     private final ClientTable clients = new ClientTable(null);
     private final RequestScanner scanner = new RequestScanner(clients);
     private final Intake parsed = new Intake(1, 2);
+    private final Warnings warnings = new Warnings(System.err, CLOCK);
     // Nobody lowers the gate's flag, so adds arrive as events and are in no local delta.
-    private final RequestHandler handler = new RequestHandler(
-            new Submitter(parsed, parsed.lane(0), CLOCK, Integer.MAX_VALUE),
-            new Warnings(System.err, CLOCK));
+    private final RequestHandler handler =
+            new RequestHandler(new Submitter(parsed, parsed.lane(0), CLOCK, Integer.MAX_VALUE), warnings);
     private boolean initialised;
 
     RequestLines(InputStream in, Sink sink) {
@@ -48,7 +48,11 @@ final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Si
 
     /** Waits for a line; false at the end of the stream. */
     boolean await() throws IOException {
-        return framer.next();
+        boolean hasLine = framer.next();
+        if (!hasLine) {
+            warnings.flush();
+        }
+        return hasLine;
     }
 
     /** Passes on the current line, and all lines that arrived with it. */

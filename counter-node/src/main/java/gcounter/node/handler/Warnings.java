@@ -1,10 +1,14 @@
 package gcounter.node.handler;
 
 import java.io.PrintStream;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Prints warnings on stderr, at most ten lines a second. Any thread; not on the hot path. */
+/**
+ * Prints warnings on stderr, at most ten a second. It counts the others, and prints their number a second after the
+ * first of them. Any thread; not on the hot path.
+ */
 public final class Warnings {
     private static final int LINES_A_SECOND = 10;
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -25,18 +29,22 @@ public final class Warnings {
     public synchronized void warn(String text) {
         long now = clock.getAsLong();
         if (now - windowStart >= SECOND) {
-            if (suppressed > 0) {
-                err.println("counter: " + suppressed + " further lines like these were left out");
-            }
             windowStart = now;
             printed = 0;
-            suppressed = 0;
         }
         if (printed < LINES_A_SECOND) {
             printed++;
             err.println("counter: " + text.replaceAll("\\p{Cntrl}", "?"));
-        } else {
-            suppressed++;
+        } else if (++suppressed == 1) {
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run).execute(this::flush);
+        }
+    }
+
+    /** Prints the number of the warnings that were left out, if any. Call it before the process ends. */
+    public synchronized void flush() {
+        if (suppressed > 0) {
+            err.println("counter: " + suppressed + " further lines like these were left out");
+            suppressed = 0;
         }
     }
 }

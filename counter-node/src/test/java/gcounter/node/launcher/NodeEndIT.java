@@ -52,6 +52,21 @@ class NodeEndIT {
         }
     }
 
+    @Test
+    void accountsForEveryBadLineBeforeItEnds() throws Exception {
+        try (LaunchedNode node = launch()) {
+            node.send(Collections.nCopies(50, "nonsense").toArray(String[]::new));
+            node.closeStdin();
+            assertThat(Await.exit(node.process)).isZero();
+            assertThat(node.stderr().lines().mapToInt(NodeEndIT::badLines).sum()).isEqualTo(50);
+        }
+    }
+
+    /** How many bad lines this line on stderr stands for. */
+    private static int badLines(String warning) {
+        return warning.endsWith("left out") ? Integer.parseInt(warning.replaceAll("\\D", "")) : 1;
+    }
+
     /** Node and {@code cat} share one position in the file, so the rest shows how much the node has read. */
     @Test
     void answersAllThatItHasReadOnSigterm() throws Exception {
