@@ -75,8 +75,11 @@ public final class CounterNode {
             NodeInstance instance = new NodeInstance(options, intake, lane, out, clock, silent,
                     reason -> StdioNode.say("the rehearsal has failed: " + reason));
             instance.start();
-            instance.serve(in);
-            instance.end(DutyCycle.End.NO_INPUT);
+            try {
+                instance.serve(in);
+            } finally {
+                instance.end(DutyCycle.End.NO_INPUT);
+            }
         }
     }
 

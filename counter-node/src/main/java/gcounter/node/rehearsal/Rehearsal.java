@@ -21,6 +21,7 @@ import java.util.function.LongSupplier;
  * }</pre>
  *
  * <p><b>It ends</b> with the script, at the time limit, or when another message arrives, because then somebody waits.
+ * An exception on any of its threads ends it too, with a warning: the real instance can serve without it.
  *
  * <p><b>It is skipped</b> if the cluster has more than four nodes for each processor. The nodes of a test share one
  * machine, and would only take the processors from each other.
@@ -58,11 +59,12 @@ public final class Rehearsal {
             return;
         }
         Script script = new Script();
-        Thread thread = new Thread(() -> play(script, node), "rehearsal");
+        Thread thread = new Thread(new Threads(script), () -> play(script, node), "rehearsal");
         thread.setDaemon(true);
         thread.start();
         try {
-            while (thread.isAlive() && System.nanoTime() - deadline < 0 && !isAwaited(stdin, arrived.length)) {
+            while (thread.isAlive() && !script.isClosed() && System.nanoTime() - deadline < 0
+                    && !isAwaited(stdin, arrived.length)) {
                 TimeUnit.NANOSECONDS.timedJoin(thread, Math.min(POLL_NANOS, deadline - System.nanoTime()));
             }
         } catch (InterruptedException e) {
@@ -92,6 +94,22 @@ public final class Rehearsal {
             node.serve(new Stdin(script), script.output(), script::now);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The private instance's threads inherit this group, which keeps their exceptions from the process's handler. */
+    private static final class Threads extends ThreadGroup {
+        private final Script script;
+
+        Threads(Script script) {
+            super("rehearsal");
+            this.script = script;
+        }
+
+        @Override
+        public void uncaughtException(Thread thread, Throwable bug) {
+            System.err.println("counter: the rehearsal has failed, so the node warms up under load: " + bug);
+            script.close();
         }
     }
 }

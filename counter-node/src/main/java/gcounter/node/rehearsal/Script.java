@@ -91,6 +91,10 @@ final class Script extends InputStream {
         closed = true;
     }
 
+    boolean isClosed() {
+        return closed;
+    }
+
     @SuppressWarnings("NonAtomicVolatileUpdate") // only the handler advances the clock
     private byte[] nextBatch() throws IOException {
         int scene = batches / BATCHES_PER_SCENE;
