@@ -4,6 +4,7 @@ import gcounter.node.crdt.GCounter;
 import gcounter.node.intake.Event;
 import gcounter.node.intake.Gate;
 import gcounter.node.intake.HandOver;
+import gcounter.node.reply.Replies;
 import gcounter.node.reply.WaitingEvents;
 import gcounter.node.wire.ErrorCode;
 
@@ -19,22 +20,22 @@ import gcounter.node.wire.ErrorCode;
 public final class Admission {
     private static final long NEAR_THE_END = 1L << 62;
 
-    private final Replica replica;
     private final GroupCommit groupCommit;
     private final HandOver intake;
+    private final Replies replies;
     private final WaitingEvents<Event.DeferredAdd> early;
     /** The room that the extension has taken for adds that the counter does not hold yet. */
     private long reserved;
 
-    Admission(Replica replica, GroupCommit groupCommit, HandOver intake) {
-        this.replica = replica;
+    Admission(GroupCommit groupCommit, HandOver intake, Replies replies) {
         this.groupCommit = groupCommit;
         this.intake = intake;
-        this.early = new WaitingEvents<>(replica.replies(), ErrorCode.TEMPORARILY_UNAVAILABLE, Startup.SILENCE);
+        this.replies = replies;
+        this.early = new WaitingEvents<>(replies, ErrorCode.TEMPORARILY_UNAVAILABLE, Startup.SILENCE);
     }
 
     void onDeferred(Event.DeferredAdd add) {
-        if (replica.isReady()) {
+        if (groupCommit.isReady()) {
             decide(add);
             watch(groupCommit.total());
         } else {
@@ -90,18 +91,17 @@ public final class Admission {
 
     /** Rejects an add for which there is no room. */
     public void reject(Event.Request add, long delta) {
-        replica.replies().error(add, ErrorCode.MALFORMED_REQUEST,
+        replies.error(add, ErrorCode.MALFORMED_REQUEST,
                 "adding " + delta + " would take the counter past " + Long.MAX_VALUE + "; nothing was added");
     }
 
     /** Raises the gate's flag if the counter, with this total of the node, is near the end of its range. */
     void watch(long total) {
-        boolean isFar = (replica.counter().value() | total | reserved) < NEAR_THE_END / 4; // saves the exact sum
-        intake.gate().flusherDecides(!isFar && used(total) >= NEAR_THE_END);
+        intake.gate().flusherDecides(used(total) >= NEAR_THE_END);
     }
 
     private long used(long total) {
-        return GCounter.saturatedSum(replica.valueWith(total), reserved);
+        return GCounter.saturatedSum(groupCommit.valueWith(total), reserved);
     }
 
     int waiting() {

@@ -91,7 +91,7 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
     private int followUp(int drained, long now) {
         plan.checkWithin(now, replica.gossip.untilNextRound(now));
         boolean checksTimers = drained == 0 || plan.isCheckDue(now);
-        int work = drained + (checksTimers ? replies.expire() : 0) + replica.startCalls(now);
+        int work = drained + (checksTimers ? replies.expire() : 0) + replica.startCalls();
         if (checksTimers) {
             work += replica.gossip.tick(now) + replica.lookups.tick(now) + kv.resendLate();
             plan.checked(now, untilNextTimer());
@@ -134,7 +134,7 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         outbox.initOk(init.client(), init.messageId());
         if (replica == null) {
             replica = new Replica(init, parts, settings);
-            new Startup(replica, settings.listsSlots()).run();
+            replica.start(settings.listsSlots());
         }
     }
 
@@ -161,17 +161,17 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
 
     /** Whether this process has claimed the slots and no other process has claimed them since. */
     public boolean isReady() {
-        return replica != null && replica.isReady() && failure() == null;
+        return replica != null && replica.groupCommit.isReady() && failure() == null;
     }
 
     /** Whether every request has its reply and every total is committed. */
     public boolean isSettled() {
-        return intake.isEmpty() && !replies.areOwed() && (replica == null || replica.isSettled());
+        return intake.isEmpty() && !replies.areOwed() && (replica == null || replica.groupCommit.isSettled());
     }
 
     /** The answer that a view read would get. */
     public long value() {
-        return replica == null ? 0 : replica.value();
+        return replica == null ? 0 : replica.groupCommit.value();
     }
 
     /** All entries of the counter, those of the cluster's nodes first. */

@@ -1,6 +1,9 @@
 package gcounter.node.flusher;
 
+import gcounter.node.crdt.GCounter;
+import gcounter.node.crdt.Gossip;
 import gcounter.node.intake.HandOver;
+import gcounter.node.reply.Replies;
 import gcounter.node.reply.WaitingRequests;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.store.FurtherSlots;
@@ -9,6 +12,7 @@ import gcounter.node.store.Slot;
 import gcounter.node.store.SlotValue;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
+import java.util.function.LongSupplier;
 
 /**
  * Commits adds in groups. Adds gather while a commit is in flight, and the next commit carries them all. Once a total
@@ -17,9 +21,11 @@ import gcounter.node.wire.ErrorCode;
 final class GroupCommit implements Slot.Listener {
     final Slot main;
     final FurtherSlots further;
-    private final Replica replica;
     private final Owner owner;
+    private final GCounter counter;
+    private final Gossip gossip;
     private final HandOver intake;
+    private final LongSupplier clock;
     private final boolean ackLocal;
     private final WaitingRequests adds;
     /** The total that the slots held when they were claimed. All commits build on it. */
@@ -27,23 +33,33 @@ final class GroupCommit implements Slot.Listener {
     /** The largest total that one of the slots is known to hold. */
     private long committed;
     private long commits;
+    private boolean ready;
 
-    GroupCommit(Replica replica, HandOver intake, FlusherSettings settings, long now) {
-        this.replica = replica;
-        this.owner = replica.owner();
+    GroupCommit(Owner owner, GCounter counter, Gossip gossip, HandOver intake, Replies replies, LongSupplier clock,
+            FlusherSettings settings) {
+        this.owner = owner;
+        this.counter = counter;
+        this.gossip = gossip;
         this.intake = intake;
+        this.clock = clock;
         this.ackLocal = settings.ackLocal();
-        this.adds = new WaitingRequests(replica.replies(), ErrorCode.TIMED_OUT,
+        this.adds = new WaitingRequests(replies, ErrorCode.TIMED_OUT,
                 "seq-kv has not confirmed the add for 4 s; it may still be counted");
         this.main = new Slot(owner, 0, this);
-        this.further = new FurtherSlots(owner, main, this, settings.slots(), settings.listsSlots(), now);
+        this.further = new FurtherSlots(owner, main, this, settings.slots(), settings.listsSlots(), clock.getAsLong());
     }
 
     /** Continues from the total in the slots, which are all claimed now. */
     void begin() {
         base = further.claimedTotal();
         committed = base;
-        replica.counter().merge(owner.node(), base);
+        counter.merge(owner.node(), base);
+        ready = true;
+    }
+
+    /** Whether the slots are claimed, so that the counter is known. */
+    boolean isReady() {
+        return ready;
     }
 
     /** Takes an add that the local delta covers. */
@@ -62,15 +78,22 @@ final class GroupCommit implements Slot.Listener {
         return base + intake.sum();
     }
 
+    /** The answer to a read: the committed totals, and with {@code ackLocal} also the adds of this node. */
+    long value() {
+        return ackLocal ? valueWith(total()) : counter.value();
+    }
+
+    /** The counter's value once this total of the node is committed. */
+    long valueWith(long total) {
+        return GCounter.saturatedSum(counter.value(), Math.max(0, total - counter.total(owner.node())));
+    }
+
     /** Starts to commit the {@link #total} if that is due, and returns how many commits it started. */
-    int start(long total, long now) {
+    int start(long total) {
         if (total == committed) {
             acknowledge(adds.ticket()); // adds of 0, or adds that a commit had covered before they were drained
         }
-        Slot slot = total > committed && main.isIdle() ? main : null;
-        if (further.areNeeded(adds.size())) {
-            slot = further.next(total, committed, adds.size(), intake.gate().isClosing(), now);
-        }
+        Slot slot = slotFor(total);
         if (slot == null) {
             return 0;
         }
@@ -79,11 +102,20 @@ final class GroupCommit implements Slot.Listener {
         return 1;
     }
 
+    /** The slot that commits the total now; null if none should. */
+    private Slot slotFor(long total) {
+        if (further.areNeeded(adds.size())) {
+            return further.next(total, committed, adds.size(), intake.gate().isClosing(), clock.getAsLong());
+        }
+        return total > committed && main.isIdle() ? main : null;
+    }
+
     @Override
     @Safeguard("a commit acknowledges its own adds")
     public void onCommitted(long total, long ticket) {
         committed = Math.max(committed, total);
-        replica.spread(owner.node(), total);
+        counter.merge(owner.node(), total);
+        gossip.onNews(clock.getAsLong());
         acknowledge(ticket);
     }
 
@@ -91,6 +123,11 @@ final class GroupCommit implements Slot.Listener {
         if (owner.failure() == null) {
             adds.acknowledge(ticket);
         }
+    }
+
+    /** Whether the main slot holds every accepted add. */
+    boolean isSettled() {
+        return !ready || further.isSettled(total());
     }
 
     /** How many adds wait for their reply. */

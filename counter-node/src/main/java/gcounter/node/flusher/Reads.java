@@ -2,6 +2,7 @@ package gcounter.node.flusher;
 
 import gcounter.node.reply.Replies;
 import gcounter.node.reply.WaitingRequests;
+import gcounter.node.store.SlotReader;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 
@@ -11,7 +12,8 @@ import gcounter.node.wire.ErrorCode;
  * were waiting when it started.
  */
 final class Reads {
-    private final Replica replica;
+    private final GroupCommit groupCommit;
+    private final SlotReader reader;
     private final Replies replies;
     private final FlusherSettings settings;
     /** View reads that arrived before the node was ready. */
@@ -20,9 +22,10 @@ final class Reads {
     private boolean roundInFlight;
     private long count;
 
-    Reads(Replica replica, FlusherSettings settings) {
-        this.replica = replica;
-        this.replies = replica.replies();
+    Reads(GroupCommit groupCommit, SlotReader reader, Replies replies, FlusherSettings settings) {
+        this.groupCommit = groupCommit;
+        this.reader = reader;
+        this.replies = replies;
         this.settings = settings;
         this.early = new WaitingRequests(replies, ErrorCode.TEMPORARILY_UNAVAILABLE, Startup.SILENCE);
         this.fresh = new WaitingRequests(replies, ErrorCode.TIMED_OUT,
@@ -32,12 +35,12 @@ final class Reads {
     /** Takes a read, and returns whether it was answered from the view. */
     boolean read(Client client, long messageId, long readAt, boolean asksForFresh) {
         boolean isFresh = asksForFresh || settings.readFresh();
-        if (isFresh || !replica.isReady()) {
+        if (isFresh || !groupCommit.isReady()) {
             keep(isFresh ? fresh : early, client, messageId, readAt);
             return false;
         }
         count++;
-        replies.readOk(client, messageId, readAt, replica.value());
+        replies.readOk(client, messageId, readAt, groupCommit.value());
         return true;
     }
 
@@ -52,7 +55,7 @@ final class Reads {
     }
 
     void onReady() {
-        early.answer(early.ticket(), replica.value());
+        early.answer(early.ticket(), groupCommit.value());
     }
 
     /** Starts a round if fresh reads wait and none is in flight; returns how many it started. */
@@ -62,9 +65,9 @@ final class Reads {
         }
         long ticket = fresh.ticket();
         roundInFlight = true;
-        replica.reader().readAll(() -> {
+        reader.readAll(() -> {
             roundInFlight = false;
-            fresh.answer(ticket, replica.value());
+            fresh.answer(ticket, groupCommit.value());
         });
         return 1;
     }

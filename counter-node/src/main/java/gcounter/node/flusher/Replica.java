@@ -26,16 +26,14 @@ public final class Replica {
     final Reads reads;
     final Gossip gossip;
     final Lookups lookups;
-    /** Null if there is none. */
-    final Extension extension;
     private final Owner owner;
     private final Replies replies;
     private final GCounter counter;
     private final Admission admission;
     private final SlotReader reader;
     private final LongSupplier clock;
-    private final boolean ackLocal;
-    private boolean ready;
+    /** Null if there is none. */
+    private final Extension extension;
 
     /** The parts that exist before init. */
     record Parts(HandOver intake, Outbox outbox, Replies replies, SeqKv kv, LongSupplier clock, Random random,
@@ -44,34 +42,33 @@ public final class Replica {
     Replica(Event.Init init, Parts parts, FlusherSettings settings) {
         @Safeguard("departed nodes count")
         boolean countsAll = settings.listsSlots();
-        long now = parts.clock.getAsLong();
         clock = parts.clock;
         replies = parts.replies;
         extension = parts.extension;
-        ackLocal = settings.ackLocal();
         owner = new Owner(parts.kv, init.nodeId(), parts.random);
         counter = new GCounter(init.nodeIds(), countsAll);
-        groupCommit = new GroupCommit(this, parts.intake, settings, now);
-        admission = new Admission(this, groupCommit, parts.intake);
-        reads = new Reads(this, settings);
-        if (extension != null) {
-            extension.attach(this);
-        }
-        gossip = new Gossip(counter, init.nodeId(), parts.outbox, parts.random, settings.gossipNanos(), now);
+        gossip = new Gossip(counter, owner.node(), parts.outbox, parts.random, settings.gossipNanos(),
+                clock.getAsLong());
+        groupCommit = new GroupCommit(owner, counter, gossip, parts.intake, replies, clock, settings);
         reader = settings.listsSlots() ? new SlotListing(owner, counter, groupCommit.further)
                 : new Survey(owner, counter, groupCommit.main, parts.random);
+        admission = new Admission(groupCommit, parts.intake, replies);
+        reads = new Reads(groupCommit, reader, replies, settings);
         lookups = new Lookups(reader, gossip, settings.lookupNanos(), clock);
     }
 
+    /** Attaches the extension, and starts to claim the slots. */
+    void start(boolean listsSlots) {
+        if (extension != null) {
+            extension.attach(this);
+        }
+        new Startup(this, groupCommit.main, groupCommit.further, extension, listsSlots).claimMainSlot();
+    }
+
     void onReady() {
-        ready = true;
         groupCommit.begin();
         admission.onReady();
         reads.onReady();
-    }
-
-    boolean isReady() {
-        return ready;
     }
 
     /** Takes an event that needs the counter. */
@@ -88,13 +85,13 @@ public final class Replica {
     }
 
     /** Starts the calls that the drained requests need, and returns how many commits and rounds those are. */
-    int startCalls(long now) {
-        if (!ready) {
+    int startCalls() {
+        if (!groupCommit.isReady()) {
             return 0;
         }
         long total = groupCommit.total();
         admission.watch(total);
-        return groupCommit.start(total, now) + reads.start() + (extension == null ? 0 : extension.start());
+        return groupCommit.start(total) + reads.start() + (extension == null ? 0 : extension.start());
     }
 
     long untilNextTimer(long now) {
@@ -109,24 +106,9 @@ public final class Replica {
         gossip.onNews(clock.getAsLong());
     }
 
-    /** The answer to a read: the committed totals, and with {@code ackLocal} also the adds of this node. */
-    long value() {
-        return ackLocal ? valueWith(groupCommit.total()) : counter.value();
-    }
-
-    /** The counter's value once this total of the node is committed. */
-    long valueWith(long total) {
-        return GCounter.saturatedSum(counter.value(), Math.max(0, total - counter.total(owner.node())));
-    }
-
     /** How many drained adds wait for their reply. */
     int waitingAdds() {
-        return (ready ? groupCommit.waiting() : admission.waiting()) + (extension == null ? 0 : extension.waiting());
-    }
-
-    /** Whether the main slot holds every accepted add. */
-    boolean isSettled() {
-        return !ready || groupCommit.further.isSettled(groupCommit.total());
+        return groupCommit.waiting() + admission.waiting() + (extension == null ? 0 : extension.waiting());
     }
 
     FlusherStats stats() {

@@ -4,41 +4,41 @@ import gcounter.node.safeguard.Safeguard;
 import gcounter.node.store.FurtherSlots;
 import gcounter.node.store.Slot;
 
-/** Takes a process from init to its first answer. Each step calls {@link #run} when it is done. */
-final class Startup implements Runnable {
+/** Takes a process from init to its first answer, in four steps. Each starts when the store has answered the last. */
+final class Startup {
     /** The error text for a request that expires before the node is ready. */
     static final String SILENCE = "seq-kv has not answered since this node started; nothing was done";
 
     private final Replica replica;
     private final Slot main;
     private final FurtherSlots further;
+    /** Null if there is none. */
+    private final Extension extension;
     private final boolean listsSlots;
-    private int step;
 
-    Startup(Replica replica, boolean listsSlots) {
+    Startup(Replica replica, Slot main, FurtherSlots further, Extension extension, boolean listsSlots) {
         this.replica = replica;
-        this.main = replica.groupCommit.main;
-        this.further = replica.groupCommit.further;
+        this.main = main;
+        this.further = further;
+        this.extension = extension;
         this.listsSlots = listsSlots;
     }
 
-    @Override
-    public void run() {
-        switch (++step) {
-            case 1 -> main.claim(further.announcement(main), this);
-            case 2 -> further.claimAnnounced(this);
-            case 3 -> claimForExtension();
-            case 4 -> catchUp();
-            default -> replica.onReady();
-        }
+    void claimMainSlot() {
+        main.claim(further.announcement(main), new Runnable() { // a lambda would delay init_ok
+            @Override
+            public void run() {
+                claimFurtherSlots();
+            }
+        });
     }
 
-    private void claimForExtension() {
-        if (replica.extension == null) {
-            run();
-        } else {
-            replica.extension.claim(() -> main.confirm(total -> run())); // as for a further slot
-        }
+    private void claimFurtherSlots() {
+        further.claimAnnounced(extension == null ? this::catchUp : this::claimExtensionsSlot);
+    }
+
+    private void claimExtensionsSlot() {
+        extension.claim(() -> main.confirm(total -> catchUp())); // as for a further slot
     }
 
     /** Reads the other slots if an earlier process, under any name, may have answered reads with their totals. */
@@ -46,9 +46,9 @@ final class Startup implements Runnable {
         @Safeguard("no read falls below a predecessor's")
         boolean mayHavePredecessor = main.isInherited() || listsSlots;
         if (mayHavePredecessor) {
-            replica.reader().readOthers(this);
+            replica.reader().readOthers(replica::onReady);
         } else {
-            run();
+            replica.onReady();
         }
     }
 }

@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.crdt.GCounter;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.Outbox;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 
@@ -19,22 +20,24 @@ public final class Survey implements SlotReader {
     private final Owner owner;
     private final GCounter counter;
     private final Slot main;
-    /** The other entries of the counter, in the random order of their look-ups. */
-    private final List<String> peers;
     /** How many slots each peer announced when last read. */
-    private final int[] slots;
+    private final Map<String, Integer> announced = new HashMap<>();
     private long rounds;
-    private int nextLookUp;
+    /** The position of the latest look-up among the peers. It starts at random, so that nodes ask for other slots. */
+    private int lookedUp;
 
     public Survey(Owner owner, GCounter counter, Slot main, Random random) {
-        @Safeguard("every other entry is read")
-        List<String> others = counter.entriesBesides(owner.node());
-        Collections.shuffle(others, random);
         this.owner = owner;
         this.counter = counter;
         this.main = main;
-        this.peers = others;
-        this.slots = new int[peers.size()];
+        this.lookedUp = random.nextInt(Short.MAX_VALUE);
+    }
+
+    /** The other entries of the counter. An extension adds its own after this survey is made. */
+    private List<String> peers() {
+        @Safeguard("every other entry is read")
+        List<String> others = counter.entriesBesides(owner.node());
+        return others;
     }
 
     @Override
@@ -64,9 +67,10 @@ public final class Survey implements SlotReader {
     /** {@inheritDoc} It reads one main slot, because each takes its node's newest total before long. */
     @Override
     public void lookUp(Consumer<Boolean> onAnswer) {
+        List<String> peers = peers();
         if (!peers.isEmpty()) {
-            String peer = peers.get(nextLookUp);
-            nextLookUp = (nextLookUp + 1) % peers.size();
+            lookedUp = (lookedUp + 1) % peers.size();
+            String peer = peers.get(lookedUp);
             owner.kv().read(SlotKeys.key(peer, 0),
                     answer -> onAnswer.accept(counter.merge(peer, SlotValue.totalOf(answer.value()))));
         }
@@ -82,34 +86,34 @@ public final class Survey implements SlotReader {
         }
 
         void readPeers() {
-            for (int peer = 0; peer < peers.size(); peer++) {
-                int known = Math.max(1, slots[peer]);
+            for (String peer : peers()) {
+                int known = Math.max(1, announced.getOrDefault(peer, 0));
                 readMain(peer, known);
                 readFurther(peer, 1, known);
             }
         }
 
         /** @param known how many slots of the peer are being read already */
-        private void readMain(int peer, int known) {
+        private void readMain(String peer, int known) {
             read(peer, 0, value -> {
-                slots[peer] = SlotValue.slotsOf(value);
-                readFurther(peer, known, slots[peer]);
+                int slots = SlotValue.slotsOf(value);
+                announced.put(peer, slots);
+                readFurther(peer, known, slots);
             });
         }
 
         @Safeguard("announced slots are read")
-        private void readFurther(int peer, int from, int to) {
+        private void readFurther(String peer, int from, int to) {
             for (int slot = from; slot < to; slot++) {
                 read(peer, slot, value -> { });
             }
         }
 
-        private void read(int peer, int slot, Consumer<JsonNode> then) {
+        private void read(String peer, int slot, Consumer<JsonNode> then) {
             missing++;
-            String node = peers.get(peer);
-            owner.kv().read(SlotKeys.key(node, slot), answer -> {
+            owner.kv().read(SlotKeys.key(peer, slot), answer -> {
                 then.accept(answer.value());
-                onRead(node, SlotValue.totalOf(answer.value()));
+                onRead(peer, SlotValue.totalOf(answer.value()));
             });
         }
 
