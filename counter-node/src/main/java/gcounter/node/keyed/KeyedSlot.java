@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import gcounter.node.intake.Event;
 import gcounter.node.safeguard.Safeguard;
+import gcounter.node.store.Backoff;
 import gcounter.node.store.Call;
 import gcounter.node.store.Claim;
 import gcounter.node.store.ClaimedSlot;
@@ -58,6 +59,7 @@ final class KeyedSlot implements ClaimedSlot {
     private final String name;
     private final String key;
     private final Listener listener;
+    private final Backoff backoff = new Backoff();
     /** The last value that this process is known to have written. */
     private Value held;
     /** The value that the CAS operations of this commit start from: {@code held}, unless the store went back. */
@@ -112,6 +114,7 @@ final class KeyedSlot implements ClaimedSlot {
         keys = member(deltas);
         target = new Value(held.total + sum, sum == 0 ? held.fence + 1 : held.fence);
         cancelled = false;
+        backoff.reset();
         stored = held;
         send(text(stored));
     }
@@ -157,7 +160,7 @@ final class KeyedSlot implements ClaimedSlot {
 
     @Safeguard("keys and total are one transaction")
     private Call callWithKeys(String bodyStart) {
-        return owner.kv().call(bodyStart + keys, this::onAnswer);
+        return owner.kv().call(bodyStart + keys, backoff, this::onAnswer);
     }
 
     private void onAnswer(Event.Answer answer) {
@@ -177,7 +180,7 @@ final class KeyedSlot implements ClaimedSlot {
 
     @Safeguard("a read follows a failed CAS with keys")
     private void findOut() {
-        owner.read(this, this::recreate, found -> {
+        owner.read(this, backoff, this::recreate, found -> {
             if (Value.of(found).equals(target)) {
                 finish();
             } else {
@@ -192,11 +195,12 @@ final class KeyedSlot implements ClaimedSlot {
     private void raiseFence(JsonNode known) {
         @Safeguard("no value recurs")
         Value raised = new Value(held.total, target.fence + 1);
-        owner.kv().call(SeqKv.cas(key, text(stored), text(raised), true), answer -> {
+        owner.kv().call(SeqKv.cas(key, text(stored), text(raised), true), backoff, answer -> {
             if (answer.succeeded()) {
                 refuse(raised, known);
             } else {
-                owner.read(this, () -> raiseFence(known), found -> onFenceFailed(Value.of(found), raised, known));
+                owner.read(this, backoff, () -> raiseFence(known),
+                        found -> onFenceFailed(Value.of(found), raised, known));
             }
         });
     }

@@ -1,32 +1,44 @@
 package gcounter.node.store;
 
 /**
- * The failures of a loop that retries, such as a CAS, a read and the CAS again. A few failures are normal, because
- * seq-kv answers from old states. After those, the pause before each round doubles. Immutable; times are nanoseconds.
- *
- * @param failures how many calls have failed since the loop last changed the store
- * @param since    when the first of them failed
+ * The failures of a loop that retries, such as a CAS, a read and the CAS again. The loop passes it with each of its
+ * calls to {@link SeqKv}. A few failures are normal, because seq-kv answers from old states. After those, the pause
+ * after each failure doubles. Times are nanoseconds.
  */
-record Backoff(int failures, long since) {
+public final class Backoff {
     private static final int NORMAL_FAILURES = 8;
     private static final long FIRST_PAUSE = 8_000_000;
     /** The longest pause is about half a second. */
     private static final int MAX_DOUBLINGS = 6;
 
-    /** @param before null for a loop's first failure */
-    static Backoff afterFailure(Backoff before, long now) {
-        if (before == null) {
-            return new Backoff(1, now);
+    private int failures;
+    /** When the first of them happened. */
+    private long since;
+    private boolean hasJustFailed;
+
+    /** Forgets the failures, because the loop has reached its goal. */
+    public void reset() {
+        failures = 0;
+    }
+
+    void onAnswer(boolean succeeded, long now) {
+        hasJustFailed = !succeeded;
+        if (hasJustFailed && ++failures == 1) {
+            since = now;
         }
-        return new Backoff(before.failures + 1, before.since);
+    }
+
+    long since() {
+        return since;
     }
 
     boolean isStuck() {
         return failures > NORMAL_FAILURES;
     }
 
+    /** How long the next call waits. No pause follows a read that succeeded, because a CAS needs a fresh value. */
     long pause() {
-        if (!isStuck()) {
+        if (!isStuck() || !hasJustFailed) {
             return 0;
         }
         int doublings = Math.min(failures - NORMAL_FAILURES - 1, MAX_DOUBLINGS);

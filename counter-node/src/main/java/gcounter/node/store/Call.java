@@ -13,7 +13,7 @@ public final class Call {
     final Consumer<Event.Answer> onAnswer;
     /** When its first transmission is due. */
     final long calledAt;
-    /** The failures that have led to this call; null for none. */
+    /** The failures that have led to this call. */
     final Backoff backoff;
     int transmissions;
     /** A ring with the message id and the time of each transmission. Most calls need one place. */

@@ -18,6 +18,7 @@ public final class Claim implements Consumer<Event.Answer> {
     private final String key;
     private final int leastSlots;
     private final Listener listener;
+    private final Backoff backoff = new Backoff();
     /** The new value of the CAS in flight. */
     private SlotValue target;
     /** The largest total that another process was found to hold there. */
@@ -44,7 +45,7 @@ public final class Claim implements Consumer<Event.Answer> {
 
     private void cas(String from, SlotValue to) {
         target = to;
-        owner.kv().call(SeqKv.cas(key, from, to.text(owner), from.equals(NOTHING)), this);
+        owner.kv().call(SeqKv.cas(key, from, to.text(owner), from.equals(NOTHING)), backoff, this);
     }
 
     /** Takes the answer to the CAS in flight. */
@@ -59,7 +60,7 @@ public final class Claim implements Consumer<Event.Answer> {
 
     @Safeguard("a read follows a failed claim")
     private void read() {
-        owner.kv().read(key, this::onRead);
+        owner.kv().read(key, backoff, this::onRead);
     }
 
     private void onRead(Event.Answer answer) {

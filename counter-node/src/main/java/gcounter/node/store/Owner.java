@@ -1,6 +1,7 @@
 package gcounter.node.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.node.intake.Event;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
@@ -104,7 +105,12 @@ public final class Owner {
      * @param onOurs gets the value, unless it shows that this process is fenced
      */
     public void read(ClaimedSlot slot, Runnable onLost, Consumer<JsonNode> onOurs) {
-        read(Outbox.quote(slot.name()), slot.name(), slot.committedTotal(), onLost, onOurs);
+        read(slot, new Backoff(), onLost, onOurs);
+    }
+
+    /** Does the same in a loop that retries. */
+    public void read(ClaimedSlot slot, Backoff backoff, Runnable onLost, Consumer<JsonNode> onOurs) {
+        kv.read(Outbox.quote(slot.name()), backoff, check(slot.name(), slot.committedTotal(), onLost, onOurs));
     }
 
     /**
@@ -114,16 +120,16 @@ public final class Owner {
      */
     public void read(String key, Runnable onLost, Consumer<JsonNode> onOurs) {
         String name = key.substring(1, key.length() - 1);
-        read(key, name, 0, onLost, onOurs);
+        kv.read(key, check(name, 0, onLost, onOurs));
     }
 
-    private void read(String key, String name, long committed, Runnable onLost, Consumer<JsonNode> onOurs) {
-        kv.read(key, answer -> {
+    private Consumer<Event.Answer> check(String name, long committed, Runnable onLost, Consumer<JsonNode> onOurs) {
+        return answer -> {
             if (answer.error() == ErrorCode.KEY_DOES_NOT_EXIST) {
                 onLost.run();
             } else if (stillOwns(name, committed, answer.value())) {
                 onOurs.accept(answer.value());
             }
-        });
+        };
     }
 }

@@ -14,8 +14,7 @@ import java.util.random.RandomGenerator;
  * operation may be executed twice, or late, and callers must only ask for operations that tolerate this. Keys and
  * values are JSON text; times are nanoseconds.
  *
- * <p>A call that starts while an answer is passed on inherits the {@link Backoff} of the answered call. So every loop
- * that retries slows down by itself, and shows in {@link #stuck}.
+ * <p>A loop that retries passes its {@link Backoff} with each call. Then it slows down, and shows in {@link #stuck}.
  */
 public final class SeqKv {
     public static final String SERVICE = "seq-kv";
@@ -36,9 +35,6 @@ public final class SeqKv {
     private long sent;
     private long resent;
     private long errors;
-    /** For the calls that follow from the answer that is being passed on; null and 0 at other times. */
-    private Backoff backoff;
-    private long pause;
     private Rollback rollback;
 
     public SeqKv(Outbox outbox, LongSupplier clock, RandomGenerator random) {
@@ -50,7 +46,11 @@ public final class SeqKv {
     }
 
     public void read(String key, Consumer<Event.Answer> onAnswer) {
-        call("{\"type\":\"read\",\"key\":" + key, onAnswer);
+        read(key, new Backoff(), onAnswer);
+    }
+
+    void read(String key, Backoff backoff, Consumer<Event.Answer> onAnswer) {
+        call("{\"type\":\"read\",\"key\":" + key, backoff, onAnswer);
     }
 
     public void write(String key, String value, Consumer<Event.Answer> onAnswer) {
@@ -65,10 +65,16 @@ public final class SeqKv {
 
     /** Starts a call. The start of its body lacks the message id and the closing brace. */
     public Call call(String bodyStart, Consumer<Event.Answer> onAnswer) {
-        return call(ByteBuilder.utf8(bodyStart), onAnswer);
+        return call(bodyStart, new Backoff(), onAnswer);
     }
 
-    Call call(byte[] bodyStart, Consumer<Event.Answer> onAnswer) {
+    /** Starts a call of a loop that retries, after the pause that its back-off asks for. */
+    public Call call(String bodyStart, Backoff backoff, Consumer<Event.Answer> onAnswer) {
+        return call(ByteBuilder.utf8(bodyStart), backoff, onAnswer);
+    }
+
+    Call call(byte[] bodyStart, Backoff backoff, Consumer<Event.Answer> onAnswer) {
+        long pause = backoff.pause();
         Call call = new Call(bodyStart, onAnswer, clock.getAsLong() + pause, backoff);
         if (inFlight == calls.length) {
             calls = Arrays.copyOf(calls, 2 * inFlight);
@@ -82,7 +88,7 @@ public final class SeqKv {
         return call;
     }
 
-    /** Gives each transmission an id of its own, so that an answer yields its exact round trip (Karn's algorithm). */
+    /** Gives each transmission an id of its own, so that an answer yields its exact round trip. */
     private void transmit(Call call) {
         call.onSent(nextId, clock.getAsLong());
         outbox.call(call.bodyStart, nextId++);
@@ -96,25 +102,13 @@ public final class SeqKv {
             if (transmission > 0 && answer.isConclusive()) {
                 timer.sample(clock.getAsLong() - call.sentAt(transmission), transmission, call.transmissions);
                 forget(call);
-                passOn(call, answer);
+                call.backoff.onAnswer(answer.succeeded(), clock.getAsLong());
+                call.onAnswer.accept(answer);
                 return;
             } else if (transmission > 0) {
                 errors++; // the call is repeated when it is late
             }
         }
-    }
-
-    /** The pause follows a failure and never a read, because a CAS needs a fresh value. A write ends the back-off. */
-    private void passOn(Call call, Event.Answer answer) {
-        if (!answer.succeeded()) {
-            backoff = Backoff.afterFailure(call.backoff, clock.getAsLong());
-            pause = backoff.pause();
-        } else if (call.backoff != null && !answer.value().isMissingNode()) {
-            backoff = call.backoff;
-        }
-        call.onAnswer.accept(answer);
-        backoff = null;
-        pause = 0;
     }
 
     /** Stops repeating a call, and ignores answers to it. The store may still execute it. */
@@ -205,7 +199,7 @@ public final class SeqKv {
         long longest = 0;
         for (int i = 0; i < inFlight; i++) {
             Backoff loop = calls[i].backoff;
-            if (loop != null && loop.isStuck()) {
+            if (loop.isStuck()) {
                 longest = Math.max(longest, clock.getAsLong() - loop.since());
             }
         }

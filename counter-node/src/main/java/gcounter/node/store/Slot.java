@@ -30,6 +30,7 @@ public final class Slot implements ClaimedSlot, Consumer<Event.Answer> {
     private final String key;
     private final Listener listener;
     private final CommitEncoder encoder;
+    private final Backoff backoff = new Backoff();
     /** The value that the next CAS starts from: the last known one, or one in doubt. Null before the claim. */
     private SlotValue held;
     /** The value of the commit in flight; null when there is none. */
@@ -78,7 +79,7 @@ public final class Slot implements ClaimedSlot, Consumer<Event.Answer> {
             findOut();
         } else {
             target = value;
-            owner.kv().call(encoder.cas(held, target), this);
+            owner.kv().call(encoder.cas(held, target), backoff, this);
         }
     }
 
@@ -106,7 +107,7 @@ public final class Slot implements ClaimedSlot, Consumer<Event.Answer> {
 
     @Safeguard("a read ends the doubt")
     private void findOut() {
-        owner.read(this, this::recreate, value -> onFound(SlotValue.of(value)));
+        owner.read(this, backoff, this::recreate, value -> onFound(SlotValue.of(value)));
     }
 
     @Safeguard("totals are absolute")
@@ -115,7 +116,7 @@ public final class Slot implements ClaimedSlot, Consumer<Event.Answer> {
             finish();
         } else {
             held = found;
-            owner.kv().call(encoder.cas(held, target), this); // still in doubt: a read follows its failure
+            owner.kv().call(encoder.cas(held, target), backoff, this); // still in doubt: a read follows its failure
         }
     }
 
@@ -123,7 +124,7 @@ public final class Slot implements ClaimedSlot, Consumer<Event.Answer> {
     private void recreate() {
         owner.checkRollback(name, committed, MissingNode.getInstance());
         inDoubt = true;
-        owner.kv().call(SeqKv.cas(key, Claim.NOTHING, target.text(owner), true), this);
+        owner.kv().call(SeqKv.cas(key, Claim.NOTHING, target.text(owner), true), backoff, this);
     }
 
     private void finish() {
@@ -137,6 +138,7 @@ public final class Slot implements ClaimedSlot, Consumer<Event.Answer> {
         announced = value.slots();
         target = null;
         inDoubt = false;
+        backoff.reset();
     }
 
     /** Reads the slot, and passes on its total if this process still owns it; -1 if the store has lost the slot. */
