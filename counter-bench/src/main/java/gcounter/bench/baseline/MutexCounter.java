@@ -2,9 +2,10 @@ package gcounter.bench.baseline;
 
 import gcounter.node.crdt.GCounter;
 import gcounter.node.crdt.Gossip;
-import gcounter.node.flusher.TurnPlan;
+import gcounter.node.flusher.Deadlines;
 import gcounter.node.intake.Event;
 import gcounter.node.reply.WaitingRequests;
+import gcounter.node.store.FurtherSlots;
 import gcounter.node.store.Lookups;
 import gcounter.node.store.Owner;
 import gcounter.node.store.Slot;
@@ -24,12 +25,11 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
 
     private final WaitingRequests pending = new WaitingRequests(replies, ErrorCode.TIMED_OUT,
             "seq-kv has not confirmed the add for 4 s; it may still be counted");
-    private final TurnPlan plan = new TurnPlan(kv, LOOKUP_INTERVAL);
+    private final Deadlines deadlines = new Deadlines(replies, kv, clock);
     private String self;
     private Owner owner;
     private GCounter counter;
     private Gossip gossip;
-    private Lookups lookups;
     private Survey survey;
     private Slot slot;
     private boolean ready;
@@ -43,6 +43,7 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
 
     @Override
     void turn() throws IOException {
+        replies.expire();
         if (ready && slot.isIdle()) {
             if (total == committed) {
                 pending.acknowledge(pending.ticket()); // only adds of 0
@@ -50,25 +51,14 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
                 slot.commit(new SlotValue(total, 0), pending.ticket());
             }
         }
-        if (slot != null && plan.isCheckDue(now)) {
-            replies.expire();
-            gossip.tick(now);
-            lookups.tick(now);
-            kv.resendLate();
-            plan.checked(now, untilDue());
-        }
+        deadlines.runDue();
+        deadlines.planNextTurn(true);
         outbox.flush();
-        plan.planTurn(now, true, Long.MAX_VALUE);
     }
 
     @Override
     long untilNextTimer() {
-        return slot == null ? Long.MAX_VALUE : plan.nextTurn() - now;
-    }
-
-    private long untilDue() {
-        long messages = Math.min(Math.min(gossip.untilNextRound(now), lookups.untilNext(now)), kv.untilLate());
-        return Math.min(replies.untilExpiry(), messages);
+        return slot == null ? Long.MAX_VALUE : deadlines.nextTurn() - now;
     }
 
     @Override
@@ -131,7 +121,8 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
             gossip = new Gossip(counter, self, outbox, random, GOSSIP_INTERVAL, now);
             slot = new Slot(owner, 0, this);
             survey = new Survey(owner, counter, slot, random);
-            lookups = new Lookups(survey, gossip, LOOKUP_INTERVAL, clock);
+            FurtherSlots none = new FurtherSlots(owner, slot, this, 1, false, now);
+            deadlines.watch(gossip, new Lookups(survey, gossip, LOOKUP_INTERVAL, clock), none);
             slot.claim(0, this::onClaimed);
         }
     }
@@ -152,7 +143,6 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
         committed = newTotal;
         counter.merge(self, committed);
         gossip.onNews(now);
-        plan.checkWithin(now, gossip.untilNextRound(now));
         pending.acknowledge(ticket);
     }
 }

@@ -48,7 +48,6 @@ public final class DutyCycle implements Runnable {
     private final Doorbell doorbell;
     private final boolean combining;
     private final IdleStrategy strategy;
-    private final StatsLine statsLine;
     private final Consumer<String> onFailure;
     private final BooleanSupplier staysAwake = new BooleanSupplier() {
         @Override
@@ -82,8 +81,8 @@ public final class DutyCycle implements Runnable {
         this.doorbell = intake.doorbell();
         this.combining = combining;
         this.strategy = strategy;
-        this.statsLine = statsLine;
         this.onFailure = onFailure;
+        flusher.printStats(statsLine);
     }
 
     /** Sees to it that the flusher takes a turn for a published batch. Handler. */
@@ -105,6 +104,9 @@ public final class DutyCycle implements Runnable {
         } catch (IOException | RuntimeException | Error e) {
             thrown = e;
             return true;
+        }
+        if (flusher.failure() != null) {
+            end(End.FINISH);
         }
         taken.set(0);
         return isDueEarlier() || !intake.isEmpty();
@@ -153,7 +155,6 @@ public final class DutyCycle implements Runnable {
             return true;
         }
         int work = flusher.doWork();
-        statsLine.tick(flusher);
         boolean sound = flusher.failure() == null;
         settled = ending && flusher.isSettled();
         taken.set(0);
@@ -172,7 +173,7 @@ public final class DutyCycle implements Runnable {
         long wait;
         do {
             long now = flusher.now();
-            wait = Math.min(flusher.nextTurn() - now, statsLine.untilNext());
+            wait = flusher.nextTurn() - now;
             sleepsUntil = now + wait;
             if (wait > 0) {
                 doorbell.sleep(wait, staysAwake);

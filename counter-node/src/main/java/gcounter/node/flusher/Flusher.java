@@ -16,9 +16,8 @@ import java.util.function.LongSupplier;
 import org.jctools.queues.MessagePassingQueue;
 
 /**
- * The single consumer of the handlers' requests, and the only writer of the {@link Replica} and the output. In each
- * turn it drains the intake, starts a commit if one is due, checks its timers, and writes its output.
- * One thread at a time runs it: {@link DutyCycle} sees to that. Init has to come before the first request.
+ * The single consumer of the handlers' requests, and the only writer of the {@link Replica} and the output. It works in
+ * turns. One thread at a time runs them, and {@link DutyCycle} decides which. Init has to precede the first request.
  */
 public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.Sink {
     private final HandOver intake;
@@ -28,12 +27,10 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
     private final TurnClock turnClock = new TurnClock();
     private final Replies replies;
     private final SeqKv kv;
-    private final TurnPlan plan;
+    private final Deadlines deadlines;
     private final Replica.Parts parts;
     /** Null before init. */
     private Replica replica;
-    /** How many reads this turn has answered from the view. */
-    private int viewReads;
 
     /** @param extension null for a node that takes no adds with keys */
     public Flusher(HandOver intake, Outbox outbox, LongSupplier clock, Random random, FlusherSettings settings,
@@ -44,7 +41,7 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         this.settings = settings;
         this.replies = new Replies(outbox, turnClock);
         this.kv = new SeqKv(outbox, turnClock, random);
-        this.plan = new TurnPlan(kv, settings.lookupNanos());
+        this.deadlines = new Deadlines(replies, kv, turnClock);
         this.parts = new Replica.Parts(intake, outbox, replies, kv, turnClock, random, extension);
         outbox.afterEarlyWrite(new Runnable() {
             @Override
@@ -69,36 +66,28 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
     private int turn(int drainLimit) throws IOException {
         turnClock.set(now());
         int work = intake.drain(this, this, drainLimit);
-        long now = turnClock.getAsLong();
-        if (replica == null) {
-            plan.checked(now, Long.MAX_VALUE);
-            plan.planTurn(now, false, Long.MAX_VALUE);
-        } else if (work == 0 || work > viewReads || plan.isTurnDue(now)) { // view reads start no call and no timer
-            work = followUp(work, now);
-        }
-        viewReads = 0;
-        intake.release(); // first, or a drained add would count twice as waiting for as long as the write blocks
+        work += replies.expire(); // before the commit, so that no call starts for a request that has expired
+        work += commit();
+        work += deadlines.runDue();
+        deadlines.planNextTurn(work > 0);
+        intake.release(); // before the write, or a drained add would count twice as waiting while the write blocks
         outbox.flush();
         return work;
+    }
+
+    /** Starts the calls that the drained requests need, and shows the handlers how many adds wait. */
+    private int commit() {
+        if (replica == null) {
+            return 0;
+        }
+        int started = replica.startCalls();
+        intake.gate().waiting(replica.waitingAdds());
+        return started;
     }
 
     /** Reads the node's clock. Any thread. */
     long now() {
         return clock.getAsLong();
-    }
-
-    /** Does what is due after the drain, and plans the next turn. */
-    private int followUp(int drained, long now) {
-        plan.checkWithin(now, replica.gossip.untilNextRound(now));
-        boolean checksTimers = drained == 0 || plan.isCheckDue(now);
-        int work = drained + (checksTimers ? replies.expire() : 0) + replica.startCalls();
-        if (checksTimers) {
-            work += replica.gossip.tick(now) + replica.lookups.tick(now) + kv.resendLate();
-            plan.checked(now, untilNextTimer());
-        }
-        plan.planTurn(now, work > 0, failure() == null ? replica.groupCommit.further.untilNext(now) : 0);
-        intake.gate().waiting(replica.waitingAdds());
-        return work;
     }
 
     /** Takes a request from a lane. If it is an add, the local delta covers it. */
@@ -108,8 +97,8 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
             replica.groupCommit.add(client, messageId, readAt);
         } else if (delta == Lane.DONE) {
             kv.onAnswer(Event.Answer.done(client.name(), messageId));
-        } else if (replica.reads.read(client, messageId, readAt, delta == Lane.FRESH_READ)) {
-            viewReads++;
+        } else {
+            replica.reads.read(client, messageId, readAt, delta == Lane.FRESH_READ);
         }
     }
 
@@ -134,18 +123,24 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         outbox.initOk(init.client(), init.messageId());
         if (replica == null) {
             replica = new Replica(init, parts, settings);
-            replica.start(settings.listsSlots());
+            replica.start(deadlines, settings.listsSlots());
         }
+    }
+
+    /** Has the turns print this line of figures. Before the first turn. */
+    void printStats(StatsLine line) {
+        line.describe(this);
+        deadlines.watch(line);
     }
 
     /** When the next turn is needed if nothing arrives, by the node's clock, or somewhat earlier. Any thread. */
     public long nextTurn() {
-        return plan.nextTurn();
+        return deadlines.nextTurn();
     }
 
     /** Nanoseconds from the last turn until a timer is due. */
     public long untilNextTimer() {
-        return replica == null ? Long.MAX_VALUE : replica.untilNextTimer(turnClock.getAsLong());
+        return deadlines.untilNext();
     }
 
     /** Answers all drained requests that still wait with an error, as the last act of the node. */

@@ -32,16 +32,15 @@ final class Reads {
                 "seq-kv has not answered the fresh read for 4 s");
     }
 
-    /** Takes a read, and returns whether it was answered from the view. */
-    boolean read(Client client, long messageId, long readAt, boolean asksForFresh) {
-        boolean isFresh = asksForFresh || settings.readFresh();
-        if (isFresh || !groupCommit.isReady()) {
-            keep(isFresh ? fresh : early, client, messageId, readAt);
-            return false;
+    void read(Client client, long messageId, long readAt, boolean asksForFresh) {
+        if (asksForFresh || settings.readFresh()) {
+            keep(fresh, client, messageId, readAt);
+        } else if (groupCommit.isReady()) {
+            count++;
+            replies.readOk(client, messageId, readAt, groupCommit.value());
+        } else {
+            keep(early, client, messageId, readAt);
         }
-        count++;
-        replies.readOk(client, messageId, readAt, groupCommit.value());
-        return true;
     }
 
     private void keep(WaitingRequests backlog, Client client, long messageId, long readAt) {

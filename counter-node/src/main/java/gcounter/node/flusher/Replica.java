@@ -24,8 +24,8 @@ import java.util.function.LongSupplier;
 public final class Replica {
     final GroupCommit groupCommit;
     final Reads reads;
-    final Gossip gossip;
-    final Lookups lookups;
+    private final Gossip gossip;
+    private final Lookups lookups;
     private final Owner owner;
     private final Replies replies;
     private final GCounter counter;
@@ -57,8 +57,9 @@ public final class Replica {
         lookups = new Lookups(reader, gossip, settings.lookupNanos(), clock);
     }
 
-    /** Attaches the extension, and starts to claim the slots. */
-    void start(boolean listsSlots) {
+    /** Starts the timers, attaches the extension, and starts to claim the slots. */
+    void start(Deadlines deadlines, boolean listsSlots) {
+        deadlines.watch(gossip, lookups, groupCommit.further);
         if (extension != null) {
             extension.attach(this);
         }
@@ -92,12 +93,6 @@ public final class Replica {
         long total = groupCommit.total();
         admission.watch(total);
         return groupCommit.start(total) + reads.start() + (extension == null ? 0 : extension.start());
-    }
-
-    long untilNextTimer(long now) {
-        long spreading = Math.min(gossip.untilNextRound(now), lookups.untilNext(now));
-        long calls = Math.min(owner.kv().untilLate(), groupCommit.further.untilNext(now));
-        return Math.min(replies.untilExpiry(), Math.min(spreading, calls));
     }
 
     /** Merges a total that this process has committed, and has it gossiped. */

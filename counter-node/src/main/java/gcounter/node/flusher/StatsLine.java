@@ -10,6 +10,7 @@ public final class StatsLine {
     private final LongSupplier clock;
     private final long interval;
     private long next;
+    private Flusher flusher;
 
     /** @param seconds the interval; 0 for never */
     public StatsLine(PrintStream err, int seconds, LongSupplier clock) {
@@ -19,7 +20,11 @@ public final class StatsLine {
         this.next = clock.getAsLong() + interval;
     }
 
-    void tick(Flusher flusher) {
+    void describe(Flusher source) {
+        flusher = source;
+    }
+
+    void tick() {
         if (untilNext() <= 0) {
             err.println("counter: " + flusher.stats());
             next += interval;

@@ -4,8 +4,7 @@ import gcounter.node.intake.Event;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -20,7 +19,8 @@ public final class Replies {
 
     private final Outbox outbox;
     private final LongSupplier clock;
-    private final List<Backlog> backlogs = new ArrayList<>();
+    /** An array, because each turn walks through it, and the quick compiler allocates every iterator. */
+    private Backlog[] backlogs = {};
 
     public Replies(Outbox outbox, LongSupplier clock) {
         this.outbox = outbox;
@@ -55,7 +55,8 @@ public final class Replies {
     }
 
     void watch(Backlog backlog) {
-        backlogs.add(backlog);
+        backlogs = Arrays.copyOf(backlogs, backlogs.length + 1);
+        backlogs[backlogs.length - 1] = backlog;
     }
 
     /** Answers the requests that have expired with an error, and returns how many those were. */

@@ -128,6 +128,9 @@ public final class SeqKv {
 
     /** Sends the calls whose answers are late or whose pauses have ended, and returns how many there were. */
     public int resendLate() {
+        if (!isLate(clock.getAsLong())) {
+            return 0;
+        }
         int late = 0;
         lateAt = NEVER;
         for (int i = 0; i < inFlight; i++) {

@@ -178,15 +178,26 @@ class WaitingTest extends ProtocolTest {
     }
 
     @Test
-    void plansATurnForTimersThatWorkMayHaveStarted() {
+    void plansTheTurnOfAnIdleNodeForItsNextTimer() {
         claim();
         node.turn();
         assertThat(node.untilNextTurn()).isEqualTo(node.flusher().untilNextTimer());
-        for (int i = 0; i < 1_000; i++) {
+    }
+
+    /** Each time that the next turn moves forward, a handler has to wake the flusher's thread. */
+    @Test
+    void seldomMovesTheNextTurnForwardWhileItCommits() {
+        claim();
+        int wakeUps = 0;
+        for (int i = 0; i < 900; i++) { // until just before the first look-up
             clock.advanceMillis(1);
-            add(1 + i, 5);
-            assertThat(node.untilNextTurn()).isBetween(millis(2), millis(252));
+            long before = node.untilNextTurn();
+            JsonNode commit = call(add(1 + i, 5));
+            assertThat(node.untilNextTurn()).isBetween(1L, millis(250));
+            reply(commit, ok());
+            wakeUps += node.untilNextTurn() < before ? 1 : 0;
         }
+        assertThat(wakeUps).as("for the first commit, and for each round of gossip").isLessThanOrEqualTo(4);
     }
 
     @Test

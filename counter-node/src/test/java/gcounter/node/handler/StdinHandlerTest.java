@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.DutyCycle;
+import gcounter.node.flusher.StatsLine;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.wire.ByteBuilder;
 import java.io.ByteArrayInputStream;
@@ -50,7 +51,8 @@ class StdinHandlerTest {
     void leavesTheTurnToTheFlushersThreadAfterALargeRead(int secondRead, int replies) throws IOException {
         FakeClock clock = new FakeClock();
         NodeRig node = new NodeRig(clock, 1, NodeRig.DURABLE);
-        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), true, IdleStrategy.park, null, null);
+        StatsLine silent = new StatsLine(System.err, 0, System::nanoTime);
+        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), true, IdleStrategy.park, silent, null);
         String request = NodeRig.line("c1", "{\"type\":\"read\",\"msg_id\":1}") + "\n";
         int firstRead = 8192;
         byte[] input = ByteBuilder.utf8(" ".repeat(firstRead + secondRead - request.length()) + request);

@@ -1,0 +1,93 @@
+package gcounter.node.flusher;
+
+import gcounter.node.crdt.Gossip;
+import gcounter.node.reply.Replies;
+import gcounter.node.store.FurtherSlots;
+import gcounter.node.store.Lookups;
+import gcounter.node.store.SeqKv;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The flusher's timers: it runs those that are due, and works out when the next turn is needed. Every turn checks every
+ * timer. Used by the flusher. All times are nanoseconds of the node's clock.
+ */
+public final class Deadlines {
+    private static final long COARSE_TICK = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long LONGEST_WAIT = TimeUnit.MINUTES.toNanos(1);
+
+    private final Replies replies;
+    private final SeqKv kv;
+    private final LongSupplier clock;
+    private StatsLine statsLine;
+    /** These three are null before init. */
+    private Gossip gossip;
+    private Lookups lookups;
+    private FurtherSlots further;
+    private volatile long nextTurn;
+
+    public Deadlines(Replies replies, SeqKv kv, LongSupplier clock) {
+        this.replies = replies;
+        this.kv = kv;
+        this.clock = clock;
+        this.statsLine = new StatsLine(System.err, 0, clock);
+    }
+
+    /** Adds the timers that start at init. */
+    public void watch(Gossip gossip, Lookups lookups, FurtherSlots further) {
+        this.gossip = gossip;
+        this.lookups = lookups;
+        this.further = further;
+    }
+
+    void watch(StatsLine line) {
+        statsLine = line;
+    }
+
+    /** Gossips, looks up a peer and repeats late calls, as far as that is due. Returns how many messages it sent. */
+    public int runDue() {
+        statsLine.tick();
+        long now = clock.getAsLong();
+        return gossip == null ? 0 : gossip.tick(now) + lookups.tick(now) + kv.resendLate();
+    }
+
+    /** Sets {@link #nextTurn} at the end of a turn. A busy turn is one that had work. */
+    public void planNextTurn(boolean busy) {
+        long now = clock.getAsLong();
+        long untilResend = busy ? untilResendWhileBusy(now) : kv.untilLate();
+        long wait = Math.min(untilTimer(now), untilResend);
+        nextTurn = now + Math.min(wait, LONGEST_WAIT);
+    }
+
+    /**
+     * A handler wakes the flusher's thread whenever the next turn moves forward, and each commit's timeout would do
+     * that. So a busy node plans as if a call were always in flight. While the store is reliable, it even leaves late
+     * calls to the handlers' turns and to a coarse tick, which saves a twentieth of its CPU time at a low rate.
+     */
+    private long untilResendWhileBusy(long now) {
+        if (kv.isReliable() && !kv.isPausing()) {
+            return COARSE_TICK - Math.floorMod(now, COARSE_TICK);
+        }
+        return kv.untilNextIsLate();
+    }
+
+    /** The time until anything is due. */
+    long untilNext() {
+        return Math.min(untilTimer(clock.getAsLong()), kv.untilLate());
+    }
+
+    private long untilTimer(long now) {
+        long wait = Math.min(replies.untilExpiry(), statsLine.untilNext());
+        if (gossip != null) {
+            wait = Math.min(wait, gossip.untilNextRound(now));
+            wait = Math.min(wait, lookups.untilNext(now));
+            wait = Math.min(wait, further.untilNext(now));
+        }
+        return wait;
+    }
+
+    /** When the next turn is needed if nothing arrives, or somewhat earlier. Any thread. */
+    public long nextTurn() {
+        return nextTurn;
+    }
+}
