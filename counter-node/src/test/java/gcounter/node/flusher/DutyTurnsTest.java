@@ -232,6 +232,17 @@ class DutyTurnsTest {
         assertThat(intake.gate().isClosing()).isTrue();
     }
 
+    /** Otherwise a handler whose writes block could keep the flusher from its thread for ever. */
+    @Test
+    void leavesAllTurnsToTheFlushersThreadOnceItEnds() {
+        dutyCycle.end(DutyCycle.End.FINISH);
+        read(1);
+        dutyCycle.serve();
+        assertThat(out.text()).isEmpty();
+        dutyCycle.run();
+        assertThat(out.text()).contains("\"in_reply_to\":1");
+    }
+
     @Test
     void runsNoTurnAfterTheEnd() {
         dutyCycle.end(DutyCycle.End.FINISH);
