@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.testkit.Repository;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** A node's process, for which a test plays clients and store. */
 final class LaunchedNode implements AutoCloseable {
@@ -21,6 +24,8 @@ final class LaunchedNode implements AutoCloseable {
 
     final Process process;
     final BufferedReader out;
+    /** The calls that were answered, without their ids. */
+    private final Set<JsonNode> answered = new HashSet<>();
 
     LaunchedNode(ProcessBuilder command) throws IOException {
         process = command.start();
@@ -49,6 +54,7 @@ final class LaunchedNode implements AutoCloseable {
 
     /** Answers a call of the node, as the store. */
     void answer(JsonNode call, String body) throws IOException {
+        answered.add(withoutId(call));
         send(message("seq-kv", body + ",\"in_reply_to\":" + call.get("msg_id")));
     }
 
@@ -59,16 +65,24 @@ final class LaunchedNode implements AutoCloseable {
 
     /** The body of the node's next message. */
     JsonNode next() throws IOException {
-        return JSON.readTree(out.readLine()).get("body");
+        String line = out.readLine();
+        if (line == null) {
+            throw new AssertionError("the node has ended: " + stderr());
+        }
+        return JSON.readTree(line).get("body");
     }
 
-    /** The body of its next message of this type. */
+    /** The body of its next message of this type. On a busy machine a node repeats calls: those are skipped. */
     JsonNode next(String type) throws IOException {
         JsonNode body = next();
-        while (!body.get("type").textValue().equals(type)) {
+        while (!body.get("type").textValue().equals(type) || answered.contains(withoutId(body))) {
             body = next();
         }
         return body;
+    }
+
+    private static JsonNode withoutId(JsonNode body) {
+        return body.<ObjectNode>deepCopy().without("msg_id");
     }
 
     void closeStdin() throws IOException {
