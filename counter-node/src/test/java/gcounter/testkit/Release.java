@@ -14,7 +14,8 @@ public enum Release {
     CA01803("ca01803", "g-counter/20261224T231057.810Z"),
     R20E1B48("20e1b48", "g-counter/20261225T112342.170Z"),
     E353EC9("e353ec9", "g-counter/20261225T234504.896Z"),
-    E64FC9B("e64fc9b", "g-counter/20261226T051632.115Z");
+    E64FC9B("e64fc9b", "g-counter/20261226T051632.115Z"),
+    FD948D07("fd948d07", "g-counter/20261227T002902.955Z");
 
     /** The directory of its stored test, below the store. */
     public final String test;

@@ -42,7 +42,10 @@ class ReleasedTest {
         "calibrate --same 20 --slower 10 --percent 5 --budget 90s --out dir", "calibrate --explained 1",
         "calibrate --bursts 2", "compare --out dir old.json new.json",
         "compare --fail-on alloc,parts old.json new.json", "report --by impl results.json",
-        "report --threshold 5 results.json", "report --fail-on alloc,parts results.json"})
+        "report --threshold 5 results.json", "report --fail-on alloc,parts results.json",
+        "compare --less-is-better failures old.json new.json", "compare --more-is-better hits old.json new.json",
+        "report --less-is-better failures results.json", "report --more-is-better hits results.json",
+        "report --all results.json", "report --by impl=old results.json", "resume --budget 90s dir"})
     void takesEachFlag(String line) {
         assertThat(bench(line.replaceFirst(" |$", " --unknown ").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("Unknown option: '--unknown'");
@@ -50,14 +53,15 @@ class ReleasedTest {
 
     /** {@code run} leaves the flags that it does not know to JMH, which names the first. */
     @ParameterizedTest
-    @ValueSource(strings = {"--by impl", "--threshold 5", "--fail-on alloc,parts"})
+    @ValueSource(strings = {"--by impl", "--threshold 5", "--fail-on alloc,parts", "--by impl=old", "--all",
+        "--less-is-better failures", "--more-is-better hits"})
     void runTakesEachFlag(String flag) {
         assertThat(bench(("run " + flag + " --unknown").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("unknown is not a recognized option");
     }
 
     @ParameterizedTest
-    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2", "e353ec9,2", "e64fc9b,2"})
+    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2", "e353ec9,2", "e64fc9b,2", "fd948d07,2"})
     void comparesResults(String release, int slower) {
         assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
                 directory.toString())).isEqualTo(1);
@@ -66,7 +70,7 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9", "e64fc9b"})
+    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9", "e64fc9b", "fd948d07"})
     void reportsOnResults(String release) {
         assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(text.toString())
                 .isZero();
@@ -74,7 +78,7 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20e1b48,57", "e353ec9,69", "e64fc9b,65"})
+    @CsvSource({"20e1b48,57", "e353ec9,69", "e64fc9b,65", "fd948d07,57"})
     void reportsOnAnExperiment(String release, int percent) {
         int status = bench("report", "--out", directory.toString(), results(release, "experiment"));
 
@@ -85,7 +89,7 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"e64fc9b,before", "e64fc9b,experiment"})
+    @CsvSource({"e64fc9b,before", "e64fc9b,experiment", "fd948d07,before", "fd948d07,experiment"})
     void verdictsHaveEachKey(String release, String run) throws IOException {
         String results = results(release, run);
         assertThat(bench("report", "--out", directory.toString(), results)).as(text.toString()).isZero();

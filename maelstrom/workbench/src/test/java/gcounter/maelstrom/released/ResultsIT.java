@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,12 @@ class ResultsIT {
                 fields(at + "/" + field.getKey(), field.getValue())));
     }
 
+    /** Only a Linux that counts the turns of a thread reports its waits for a processor. */
+    private static boolean reportsWaits() throws IOException {
+        Path schedstat = Path.of("/proc/thread-self/schedstat");
+        return Files.exists(schedstat) && !Files.readString(schedstat).strip().endsWith(" 0");
+    }
+
     private static void assertEachFileIsInTheManual(Path test) throws IOException {
         String page = Files.readString(Path.of("../doc/files.md"));
         try (Stream<Path> files = Files.list(test)) {
@@ -50,10 +57,12 @@ class ResultsIT {
         assertThat(status).as(out.toString()).isBetween(0, 2);
         assertEachFileIsInTheManual(directory.resolve("store/latest"));
         JsonNode today = new ObjectMapper().readTree(directory.resolve("store/latest/results.json").toFile());
+        // This test's node is in no repository, so it has no commit.
+        Set<String> absent = reportsWaits() ? Set.of("/conditions/commit")
+                : Set.of("/conditions/commit", "/latency/workbench/processor-share");
         for (Release release : Release.values()) {
             JsonNode released = release.json("store/" + release.test + "/results.json");
-            // This test's node is in no repository, so it has no commit.
-            Stream<String> expected = fields("", released).filter(field -> !field.equals("/conditions/commit"));
+            Stream<String> expected = fields("", released).filter(field -> !absent.contains(field));
             assertThat(fields("", today)).as(release.name()).containsAll(expected.toList());
         }
     }

@@ -24,8 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A failed test and a load of each release from e353ec9 on still open. That one was the first to store a cause. */
 @ParameterizedClass
-@CsvSource({"E353EC9,g-counter/20261225T234511.720Z,load/20261225T234524.436Z,32,34,7,15.5",
-    "E64FC9B,g-counter/20261226T051639.294Z,load/20261226T051828.103Z,35,22,10,17"})
+@CsvSource({"E353EC9,g-counter/20261225T234511.720Z,load/20261225T234524.436Z,32,c3 at n1,34,7,34,15.5",
+    "E64FC9B,g-counter/20261226T051639.294Z,load/20261226T051828.103Z,35,c3 at n1,22,10,22,17",
+    "FD948D07,g-counter/20261227T002912.110Z,load/20261227T003235.734Z,8,c2 at n0,5,5,16,14"})
 class StoredFailureTest {
     @Parameter(0)
     private Release release;
@@ -36,10 +37,14 @@ class StoredFailureTest {
     @Parameter(3)
     private int wrongRead;
     @Parameter(4)
-    private String newest;
+    private String reader;
     @Parameter(5)
-    private int staleAnswers;
+    private String newest;
     @Parameter(6)
+    private int staleAnswers;
+    @Parameter(7)
+    private String lastNewest;
+    @Parameter(8)
     private String rate;
 
     @TempDir
@@ -73,14 +78,14 @@ class StoredFailureTest {
     void lamportDrawsTheWrongReadWithItsEvidence() {
         run("lamport", store.resolve(failed), "--operation", wrongRead);
         assertThat(store.resolve(failed).resolve("lamport.svg")).content()
-                .contains("Operation " + wrongRead + ": read by c3 at n1, ok", "the write it missed");
+                .contains("Operation " + wrongRead + ": read by " + reader + ", ok", "the write it missed");
     }
 
     @Test
     void staleAnswersKeepTheNewestValue() throws IOException {
         List<TimedMessage> messages = MessageFile.read(store.resolve(failed).resolve("messages.jsonl"));
         assertThat(messages).extracting(TimedMessage::newest).filteredOn(Objects::nonNull).hasSize(staleAnswers)
-                .last().hasToString(newest);
+                .last().hasToString(lastNewest);
     }
 
     @Test
