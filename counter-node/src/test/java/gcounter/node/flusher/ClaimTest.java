@@ -3,6 +3,7 @@ package gcounter.node.flusher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,22 @@ class ClaimTest extends ProtocolTest {
         JsonNode read = call(reply(claim, error(22)));
         assertThat(reply(read, found(claim.get("to")))).as("reads of the peers' slots").isEmpty();
         assertThat(call(add(1, 5)).get("from")).isEqualTo(claim.get("to"));
+    }
+
+    /** A process that shared its token with another would take that one's value for its own, and go on beside it. */
+    @Test
+    void stopsForEachOfSeveralSuccessors() {
+        for (long successor = 2; successor <= 5; successor++) {
+            node = new NodeRig(clock, successor, NodeRig.DURABLE);
+            JsonNode claimed = call(init()).get("to");
+            for (long earlier = 1; earlier < successor; earlier++) {
+                node = new NodeRig(clock, earlier, NodeRig.DURABLE);
+                claim();
+                reply(call(reply(call(add(1, 5)), error(22))), found(claimed));
+                assertThat(node.flusher().failure()).as("process %d after the claim of %d", earlier, successor)
+                        .contains("another process has claimed");
+            }
+        }
     }
 
     @Test

@@ -5,17 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When a node commits to more than its main slot, and how it comes back to it. */
+/** When a node commits to more than its main slot, how it comes back to it, and how it reads those of a peer. */
 class SlotsTest extends ProtocolTest {
     private static final int ROUND_TRIP = 24;
     private static final int SLOTS = 2;
     private static final int APART = 14;
     private static final String MAIN = "g-counter/n0";
     private static final String OTHER = "g-counter/n0/1";
+    private static final String PEER = "g-counter/n1";
 
     @BeforeEach
     void allowSlots() {
@@ -64,6 +68,23 @@ class SlotsTest extends ProtocolTest {
         node.intake().gate().close();
         reply(call(MAIN, reply(main, ok())), ok());
         assertThat(node.flusher().isSettled()).isTrue();
+    }
+
+    /** The commit in flight may have happened. Then no reader and no successor would look at a further slot. */
+    @Test
+    void usesNoFurtherSlotOnceItHasSentTheEndOfTheAnnouncement() {
+        JsonNode main = mainUnderWay();
+        reply(call(OTHER, claimedOther(main)), ok());
+        reply(main, ok());
+        clock.advanceMillis(8 * ROUND_TRIP);
+        JsonNode withdrawal = call(MAIN, node.turn());
+        add(7, 1);
+        add(8, 1);
+        clock.advanceMillis(APART);
+        assertThat(allTo("seq-kv", add(9, 1))).isEmpty();
+        JsonNode next = call(MAIN, reply(withdrawal, ok()));
+        assertThat(acknowledged(reply(next, ok()))).containsExactly(7L, 8L, 9L);
+        assertThat(value()).isEqualTo(9);
     }
 
     /** An earlier version can take over from this value, whatever happens to the node from here on. */
@@ -117,6 +138,38 @@ class SlotsTest extends ProtocolTest {
         assertThat(announcesWhenAddsWait("{\"owner\":\"a\",\"total\":7}")).isFalse();
         node = new NodeRig(clock, 1, NodeRig.LISTING.withSlots(SLOTS));
         assertThat(announcesWhenAddsWait("{\"owner\":\"a\",\"total\":7,\"slots\":1}")).isTrue();
+    }
+
+    @Test
+    void includesNewlyAnnouncedSlotsOfAPeerInAFreshRead() {
+        claim();
+        assertThat(freshValue(Map.of(PEER, announcing(2), PEER + "/1", found("p", 9)))).isEqualTo(9);
+        assertThat(freshValue(Map.of(PEER, announcing(4), PEER + "/1", found("p", 9), PEER + "/3", found("p", 12))))
+                .isEqualTo(12);
+    }
+
+    @Test
+    void includesKnownSlotsOfAPeerInEveryFreshRead() {
+        claim();
+        freshValue(Map.of(PEER, announcing(2), PEER + "/1", found("p", 9)));
+        assertThat(freshValue(Map.of(PEER, announcing(2), PEER + "/1", found("p", 12)))).isEqualTo(12);
+    }
+
+    /** The answer to a read of a main slot that holds 5 and announces so many slots. */
+    private static String announcing(int slots) {
+        return found("{\"owner\":\"p\",\"atLeast\":5,\"slots\":" + slots + "}");
+    }
+
+    /** The value of a fresh read when seq-kv has these answers for these keys, and no other keys. */
+    private Long freshValue(Map<String, String> answers) {
+        List<JsonNode> output = reply(call(freshRead(1)), "\"type\":\"write_ok\"");
+        Deque<JsonNode> reads = new ArrayDeque<>(allTo("seq-kv", output));
+        while (value(output) == null && !reads.isEmpty()) {
+            JsonNode read = reads.remove();
+            output = reply(read, answers.getOrDefault(read.get("key").textValue(), error(20)));
+            reads.addAll(allTo("seq-kv", output));
+        }
+        return value(output);
     }
 
     /** Answers a request for seq-kv after a round trip, and returns the messages that follow. */

@@ -162,6 +162,20 @@ class KeyedAddsTest extends ProtocolTest {
         assertThat(value()).isEqualTo(3);
     }
 
+    /** A late copy of a refused commit would succeed on such a value once its key has expired, and count twice. */
+    @Test
+    void neverReturnsToAValueThatARefusedCommitStartsFrom() {
+        claim();
+        JsonNode first = call(addOnce(1, 3, "a"));
+        JsonNode fence = call(reply(first, known("\"a\":3")));
+        assertThat(acknowledged(surveyed(reply(fence, ok()), 3))).containsExactly(1L);
+        JsonNode second = call(addOnce(2, 4, "b"));
+        fence = call(reply(second, known("\"b\":4")));
+        assertThat(fence.get("to")).isNotEqualTo(first.get("from")).isNotEqualTo(second.get("from"));
+        assertThat(acknowledged(surveyed(reply(fence, ok()), 7))).containsExactly(2L);
+        assertThat(value()).isEqualTo(7);
+    }
+
     @Test
     void repeatsAFailedCommitWithTheSameKeys() {
         claim();
