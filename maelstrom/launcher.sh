@@ -92,8 +92,9 @@ is_replaced() {
             InitialHeapSize,MaxHeapSize=*) [ "$bytes" -lt "$our_bytes" ] ;;
             MaxHeapSize,InitialHeapSize=* | MaxHeapSize,*M??HeapSize=*) [ "$bytes" -gt "$our_bytes" ] ;;
             *HeapSize,NewSize=* | MaxHeapSize,MaxNewSize=*) [ "$bytes" -ge "$our_bytes" ] ;;
-            # Without the quick compiler, our late thresholds would keep a node in the interpreter.
-            Tier4*,TieredCompilation=- | Tier4*,CompilationMode=high-only*) true ;;
+            # These choose the compilers or tune the optimising one, and would have no effect beside our limit.
+            TieredStopAtLevel,TieredCompilation=* | TieredStopAtLevel,CompilationMode=*) true ;;
+            TieredStopAtLevel,Tier4* | TieredStopAtLevel,UseJVMCICompiler=+ | TieredStopAtLevel,UseGraalJIT=+) true ;;
             SharedArchiveFile,AOTCache* | SharedArchiveFile,AOTMode=* | SharedArchiveFile,-Xshare:dump=) true ;;
             # These change the layout of objects, so only one of the JDK's own archives fits.
             SharedArchiveFile,UseZGC=+ | SharedArchiveFile,UseCompressed*=-) true ;;

@@ -38,19 +38,9 @@ find_archive() {
 # because some of its threads may have died.
 memory="-XX:+UseSerialGC -Xms16m -Xmx128m -XX:+ExitOnOutOfMemoryError -XX:-UsePerfData"
 
-# The quick compiler starts ten times earlier than by default, because interpreting costs a cold node more than
-# compiling. The optimising compiler starts about twenty times later, after tens of thousands of requests: it would
-# take half of a short-lived node's CPU time. It finishes after two million requests and a hundred thousand commits,
-# which is a few seconds of a flood. The first of its thresholds includes the 12,500 requests of the rehearsal.
-compilers="-XX:Tier3InvocationThreshold=20 -XX:Tier3MinInvocationThreshold=10
-    -XX:Tier3CompileThreshold=200 -XX:Tier3BackEdgeThreshold=6000
-    -XX:Tier4InvocationThreshold=114000 -XX:Tier4MinInvocationThreshold=60000
-    -XX:Tier4CompileThreshold=1500000 -XX:Tier4BackEdgeThreshold=1600000"
-
-# With such late thresholds, compiled code can report its counters to the JVM 16 times less often. Two fixed compiler
-# threads are enough for so little code, and spare the JVM a look at the free memory after each compilation.
-compilers="$compilers -XX:Tier3InvokeNotifyFreqLog=14 -XX:Tier3BackedgeNotifyFreqLog=17
-    -XX:CICompilerCount=2 -XX:-UseDynamicNumberOfCompilerThreads"
+# Only the quick compiler, C1, runs. The optimising compiler, C2, pays only in a flood of millions of requests a second.
+# At the rates of a test it costs more CPU time than it saves, and it lengthens the tail while it compiles.
+compiler=-XX:TieredStopAtLevel=1
 
 # Stdout is reserved for messages. Unlike -Xlog:disable, this keeps the logs that the user directs elsewhere.
 output="-Xlog:all=off:stdout -Xlog:jfr*=error:stderr -XX:+DisplayVMOutputToStderr"
@@ -67,6 +57,6 @@ run_node() {
     read_user_options "$options"
     is_replaced -XX:SharedArchiveFile= || find_archive $program
     # With -cp, a node starts 8 ms sooner than with -jar.
-    run_java "$memory $compilers $output" "$options" ${archive:+"-XX:SharedArchiveFile=$archive"} \
+    run_java "$memory $compiler $output" "$options" ${archive:+"-XX:SharedArchiveFile=$archive"} \
         -cp "$jar" $program "$@"
 }

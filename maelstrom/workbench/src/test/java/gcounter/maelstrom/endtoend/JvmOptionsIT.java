@@ -79,10 +79,22 @@ class JvmOptionsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"-XX:-TieredCompilation, -XX:Tier4", "-XX:+UseZGC, -XX:SharedArchiveFile"})
+    @CsvSource({
+        "-XX:TieredStopAtLevel=4,           -XX:TieredStopAtLevel=1",
+        "-XX:-TieredCompilation,            -XX:TieredStopAtLevel",
+        "-XX:CompilationMode=high-only,     -XX:TieredStopAtLevel",
+        "-XX:Tier4InvocationThreshold=1000, -XX:TieredStopAtLevel",
+        "-XX:+UseZGC,                       -XX:SharedArchiveFile",
+    })
     void aNodeDropsTuningThatNoLongerFits(String option, String dropped) throws Exception {
         assertThat(options("counter", "COUNTER_JAVA_OPTS", option)).contains(option)
                 .noneMatch(kept -> kept.startsWith(dropped));
+    }
+
+    @Test
+    void aNodeHasTheQuickCompilerAloneAndTheDaemonBoth() throws Exception {
+        assertThat(options("counter", "COUNTER_JAVA_OPTS", "")).contains("-XX:TieredStopAtLevel=1");
+        assertThat(options("counterd", "COUNTERD_JAVA_OPTS", "")).noneMatch(option -> option.contains("Tier"));
     }
 
     @Test
