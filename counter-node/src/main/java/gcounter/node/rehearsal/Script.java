@@ -20,7 +20,8 @@ import java.util.concurrent.TimeUnit;
  * <p>The private instance's handler reads it. Any thread may read the clock or close the script.
  */
 final class Script extends InputStream {
-    private static final int SCENES = 50;
+    /** The fewest that keep the tail of a fast test short. With half as many, its p99 is a quarter higher. */
+    private static final int SCENES = 10;
     private static final int BATCHES_PER_SCENE = 60;
     private static final int SCENES_PER_FLOOD = 5;
     /** Enough requests for further slots. */

@@ -19,7 +19,7 @@ import java.util.Map;
  */
 final class ScriptedStore {
     private static final String ADDRESS = "\"dest\":\"" + SeqKv.SERVICE + "\"";
-    private static final int CALLS_PER_LOSS = 150;
+    private static final int CALLS_PER_LOSS = 30;
 
     private final JsonTree json = new JsonTree();
     /** The values as JSON, by their keys. */
