@@ -9,12 +9,5 @@ final class FlusherCursor extends PaddedCount {
     long others;
     /** How many of the released requests were adds. The handler reads it. */
     volatile long adds;
-    private long z1;
-    private long z2;
-    private long z3;
-    private long z4;
-    private long z5;
-    private long z6;
-    private long z7;
-    private long z8;
+    private long z1, z2, z3, z4, z5, z6, z7, z8;
 }

@@ -13,12 +13,5 @@ final class HandlerCursor extends PaddedCount {
     long batchSum;
     /** How many of all requests were not adds. */
     long others;
-    private long z1;
-    private long z2;
-    private long z3;
-    private long z4;
-    private long z5;
-    private long z6;
-    private long z7;
-    private long z8;
+    private long z1, z2, z3, z4, z5, z6, z7, z8;
 }

@@ -12,23 +12,9 @@ abstract class PaddedCount {
     private static final AtomicLongFieldUpdater<PaddedCount> COUNT =
             AtomicLongFieldUpdater.newUpdater(PaddedCount.class, "count");
 
-    private long a1;
-    private long a2;
-    private long a3;
-    private long a4;
-    private long a5;
-    private long a6;
-    private long a7;
-    private long a8;
+    private long a1, a2, a3, a4, a5, a6, a7, a8;
     private volatile long count;
-    private long b1;
-    private long b2;
-    private long b3;
-    private long b4;
-    private long b5;
-    private long b6;
-    private long b7;
-    private long b8;
+    private long b1, b2, b3, b4, b5, b6, b7, b8;
 
     final long get() {
         return count;
