@@ -54,34 +54,24 @@ public final class StdinHandler {
         await(in);
     }
 
-    /**
-     * Handles the current line and all lines that arrived with it. This loop has a method of its own, because HotSpot
-     * compiles a hot loop together with the method around it. In {@link #serve}, that would include the whole flusher,
-     * some 40 KiB of machine code.
-     */
+    /** Handles the current line and all lines that arrived with it. */
     private void batch(LineFramer framer) throws IOException {
         do {
             if (framer.skippedLength() == 0) {
                 handler.line(framer.buffer(), framer.offset(), framer.length());
             } else {
-                warnOfSkipped(framer.skippedLength());
+                warnings.warn("skipped a line of " + framer.skippedLength() + " bytes: a line may have "
+                        + LineFramer.MAX_LINE);
             }
             handler.knownShapes(framer);
         } while (framer.hasBufferedLine() && framer.next());
     }
 
-    private void warnOfSkipped(long length) {
-        warnings.warn("skipped a line of " + length + " bytes: a line may have " + LineFramer.MAX_LINE);
-    }
-
     /** Polls for input, for a bounded time. Returns at once with {@link IdleStrategy#park}, which sleeps in a read. */
     void await(InputStream in) throws IOException {
-        if (idle != IdleStrategy.park) {
-            poll(in);
+        if (idle == IdleStrategy.park) {
+            return;
         }
-    }
-
-    private void poll(InputStream in) throws IOException {
         long start = clock.getAsLong();
         while (in.available() == 0 && clock.getAsLong() - start < LONGEST_POLL) {
             idle.pause();
