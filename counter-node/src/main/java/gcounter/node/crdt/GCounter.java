@@ -11,7 +11,7 @@ import java.util.Map;
 /**
  * A grow-only counter as a state-based CRDT: one total for each node, merged by taking the larger of each pair
  * (Shapiro, Preguiça, Baquero, Zawirski, "A comprehensive study of convergent and commutative replicated data types",
- * 2011, specification 6). The value is the sum. Owned by the flusher thread.
+ * 2011, specification 6). The value is the sum. Used by the flusher.
  */
 public final class GCounter {
     private final List<String> nodes;

@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
  *
  * <p><b>Repetition repairs losses.</b> Each node also repeats its totals, ever more rarely, to a random peer, or first
  * to one whose gossip has shown that it lacks something. An idle cluster is nearly silent. Lost, duplicate and
- * overtaken messages do no harm. Owned by the flusher thread; times are nanoseconds.
+ * overtaken messages do no harm. Used by the flusher; times are nanoseconds.
  */
 public final class Gossip {
     /** How many intervals pass without news before a node first repeats its totals, and at most between repetitions. */

@@ -2,7 +2,7 @@ package gcounter.node.intake;
 
 /** How handler and flusher wait for work. The constants are spelled as on the command line. */
 public enum IdleStrategy {
-    /** Both sleep at once. This takes the least CPU time, and with two cores it is also the fastest. */
+    /** Both sleep at once. This takes the least CPU time. */
     park,
     /** The flusher polls all the time, the handler for some milliseconds. Both let other threads run. */
     yield,

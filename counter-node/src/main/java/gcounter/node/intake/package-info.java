@@ -1,7 +1,5 @@
 /**
  * Where handlers and flusher meet: the queue, the lanes, the local delta, and the doorbell that wakes the flusher.
- * A handler is whoever feeds the flusher: the thread that reads stdin, or an event loop of the daemon.
- * Threads share state only here. Every method says which side may call it.
- * Knows neither the protocol nor the store.
+ * The package {@link gcounter.node} explains the threads, and which write pairs with which read.
  */
 package gcounter.node.intake;

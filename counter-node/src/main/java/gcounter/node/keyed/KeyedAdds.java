@@ -21,7 +21,7 @@ public final class KeyedAdds implements Extension {
 
     /** A client's origin that distinguishes the reply to a repeat from the reply to a first add. */
     public interface RepeatListener {
-        /** Called just before the outbox gets the {@code add_ok} of a repeat. Flusher thread. */
+        /** Called just before the outbox gets the {@code add_ok} of a repeat. Flusher. */
         void onRepeat();
     }
 

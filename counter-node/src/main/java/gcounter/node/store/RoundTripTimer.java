@@ -9,7 +9,7 @@ import java.util.Arrays;
  *
  * <p>Without loss, the wait is so long that hardly a call is sent twice. While messages are being lost it is shorter.
  * It is shortest for a call that has been repeated already: few calls get there, which bounds the cost (Dean and
- * Barroso, "The Tail at Scale", 2013, on hedged requests). Owned by the flusher thread; times are nanoseconds.
+ * Barroso, "The Tail at Scale", 2013, on hedged requests). Used by the flusher; times are nanoseconds.
  */
 final class RoundTripTimer {
     private static final long MAX = 500_000_000L;

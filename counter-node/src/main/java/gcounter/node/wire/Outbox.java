@@ -3,7 +3,7 @@ package gcounter.node.wire;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.IOException;
 
-/** Takes the messages of a node: replies to clients, calls to seq-kv, gossip. Flusher thread. */
+/** Takes the messages of a node: replies to clients, calls to seq-kv, gossip. Flusher. */
 public interface Outbox {
     /** Sets the sender of all further messages. */
     void identify(String nodeId);

@@ -7,7 +7,7 @@ import java.io.OutputStream;
 
 /**
  * Encodes messages into one buffer, which {@link #flush()} writes with a single call. Near 64 KiB it writes earlier.
- * While nobody reads a full pipe, the write blocks: that is the back-pressure. Used by the flusher thread alone.
+ * While nobody reads a full pipe, the write blocks: that is the back-pressure. Used by the flusher.
  */
 public final class StreamOutbox implements Outbox {
     private static final int INITIAL_BUFFER = 1 << 16;

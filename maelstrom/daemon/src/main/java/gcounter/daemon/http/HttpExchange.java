@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 /**
  * Turns the flusher's replies into responses, and passes them to an {@link HttpRequestHandler}. The core refers to it
- * long after the connection has closed, so it lets go of the handler then. Flusher thread.
+ * long after the connection has closed, so it lets go of the handler then. Flusher.
  */
 final class HttpExchange implements Exchange, KeyedAdds.RepeatListener {
     private volatile HttpRequestHandler handler;

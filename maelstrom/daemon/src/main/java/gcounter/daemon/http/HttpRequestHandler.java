@@ -120,7 +120,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpRequest> 
         }));
     }
 
-    /** Schedules the response on the event loop. Flusher thread. */
+    /** Schedules the response on the event loop. Flusher. */
     void respondLater(Function<PendingRequest, Response> response) {
         context.executor().execute(() -> {
             try {

@@ -33,7 +33,7 @@ public record Figures(String node, String store, boolean draining, boolean open,
                       long storeErrors, StoreSize storeSize, Map<String, Long> totals, FlusherStats flusher,
                       long repeatedAdds, Map<String, Long> lineOutcomes, int clients, long memoryUsed, long memoryLimit,
                       Map<String, Boolean> peers) {
-    /** Flusher thread. */
+    /** Flusher. */
     public static Figures of(DaemonOptions options, Flusher flusher, KeyedAdds keyedAdds, NetworkOutbox outbox,
                       StoreLink store, boolean draining, ClientLimits limits, Map<String, PeerLink> peers) {
         Map<String, Long> totals = new TreeMap<>();

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 
 /**
  * Collects the replies of one turn of the flusher for a {@link LineConnection}, and schedules them on its event loop.
- * The core refers to it long after the connection has closed, so it lets go of the connection then. Flusher thread.
+ * The core refers to it long after the connection has closed, so it lets go of the connection then. Flusher.
  */
 final class LineReplies {
     /** The JDK copies a whole buffer to direct memory for each write, so buffers stay small. */

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * Routes the flusher's output: replies to their connections, gossip to the peers, and calls to the store. The event
- * loops do the writing, so the flusher never waits. Flusher thread.
+ * loops do the writing, so the flusher never waits. Flusher.
  */
 public final class NetworkOutbox implements Outbox {
     private final StoreLink store;

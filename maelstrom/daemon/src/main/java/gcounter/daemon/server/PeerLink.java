@@ -57,7 +57,7 @@ public final class PeerLink extends NodeLink {
         return channel != null;
     }
 
-    /** Sends a message, or drops it. Flusher thread. */
+    /** Sends a message, or drops it. Flusher. */
     void send(String body) {
         Channel to = channel;
         if (to != null && to.isWritable()) {

@@ -3,7 +3,7 @@ package gcounter.daemon.server;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** Counts the adds that have succeeded in the last seconds, and the requests that have timed out. Flusher thread. */
+/** Counts the adds that have succeeded in the last seconds, and the requests that have timed out. Flusher. */
 final class RecentAdds {
     static final int SECONDS = 5;
     /** Fewer time-outs say nothing about the next add. */
