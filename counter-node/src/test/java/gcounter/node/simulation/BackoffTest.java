@@ -2,38 +2,81 @@ package gcounter.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.NodeRig;
+import gcounter.node.keyed.KeyedAdds;
+import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that gets its turns only when it asks for them, and a store that loses nothing but fails every CAS. */
 class BackoffTest {
-    private final LoneNode lone = new LoneNode(1, NodeRig.DURABLE, NodeRig.MAX_WAITING);
+    private final LoneNode lone =
+            new LoneNode(1, clock -> new NodeRig(clock, clock, 1, NodeRig.DURABLE, new KeyedAdds()));
+    /** The milliseconds from one failed CAS to the next, unless that followed at once. */
     private final List<Long> pauses = new ArrayList<>();
     private long failedAt;
 
-    @Test
-    void wakesUpWhenAPauseEnds() {
+    BackoffTest() {
         lone.latency = random -> 1;
+    }
+
+    private ObjectNode failEachCas(StaleStore store, JsonNode call) {
+        if (!call.get("type").textValue().equals("cas")) {
+            return store.handle("n0", call);
+        }
+        long now = lone.clock.getAsLong();
+        if (failedAt != 0 && now - failedAt >= LoneNode.MILLI) {
+            pauses.add((now - failedAt) / LoneNode.MILLI);
+        }
+        failedAt = now;
+        return JsonNodeFactory.instance.objectNode().put("type", "error")
+                .put("code", ErrorCode.PRECONDITION_FAILED).put("in_reply_to", call.get("msg_id").longValue());
+    }
+
+    @Test
+    void aClaimSlowsDown() {
+        lone.service = this::failEachCas;
         lone.start();
-        lone.service = (store, call) -> {
-            long now = lone.clock.getAsLong();
-            if (failedAt != 0) {
-                pauses.add((now - failedAt) / LoneNode.MILLI);
-                failedAt = 0;
-            }
-            if (!call.get("type").textValue().equals("cas")) {
-                return store.handle("n0", call);
-            }
-            failedAt = now;
-            return JsonNodeFactory.instance.objectNode().put("type", "error")
-                    .put("code", ErrorCode.PRECONDITION_FAILED).put("in_reply_to", call.get("msg_id").longValue());
-        };
-        lone.node.read(NodeRig.line("c1", "{\"type\":\"add\",\"delta\":1,\"msg_id\":2}"));
-        lone.pass(2_000);
-        assertThat(pauses).filteredOn(pause -> pause > 0).startsWith(8L, 16L, 32L, 64L, 128L, 256L, 512L, 512L);
+        lone.pass(1_000);
+
+        assertThat(pauses).as("the read between them fails too").startsWith(8L + 16, 32L + 64, 128L + 256, 512L + 512);
+    }
+
+    @ParameterizedTest(name = "with a key: {0}")
+    @ValueSource(booleans = {false, true})
+    void eachCommitThatFailsSlowsDownFromTheStart(boolean hasKey) {
+        lone.start();
+        for (int messageId = 2; messageId <= 3; messageId++) {
+            pauses.clear();
+            failedAt = 0;
+            lone.service = this::failEachCas;
+            add(messageId, hasKey);
+            lone.pass(2_000);
+
+            assertThat(pauses).startsWith(8L, 16L, 32L, 64L, 128L, 256L, 512L, 512L);
+            assertThat(lone.node.flusher().store().stuck()).isGreaterThan(1_000 * LoneNode.MILLI);
+
+            lone.service = LoneNode.SOUND;
+            lone.pass(1_000);
+
+            assertThat(lone.node.flusher().store().stuck()).isZero();
+        }
+        assertThat(lone.node.flusher().value()).isEqualTo(2);
+    }
+
+    private void add(long messageId, boolean hasKey) {
+        Client client = new Client("c1");
+        if (hasKey) {
+            lone.node.submit(submitter -> submitter.addOnce(client, messageId, 1, "key" + messageId));
+        } else {
+            lone.node.submit(submitter -> submitter.add(client, messageId, 1));
+        }
     }
 }

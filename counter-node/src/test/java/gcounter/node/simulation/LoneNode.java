@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -51,9 +52,13 @@ final class LoneNode {
     private record Delivery(long at, String line) {}
 
     LoneNode(long seed, FlusherSettings settings, int maxHeldAdds) {
+        this(seed, clock -> new NodeRig(clock, seed, settings, maxHeldAdds));
+    }
+
+    LoneNode(long seed, Function<FakeClock, NodeRig> nodeOn) {
         random = new Random(seed);
         store = new StaleStore(random);
-        node = new NodeRig(clock, seed, settings, maxHeldAdds);
+        node = nodeOn.apply(clock);
     }
 
     static ToLongFunction<Random> constant(double millis) {
