@@ -85,7 +85,8 @@ public final class Admission {
     }
 
     private boolean fits(long delta, int handlersWithCredit) {
-        long room = Long.MAX_VALUE - used(groupCommit.total()) - handlersWithCredit * Gate.UNSEEN;
+        long used = GCounter.saturatedSum(groupCommit.valueWith(groupCommit.total()), reserved);
+        long room = Long.MAX_VALUE - used - handlersWithCredit * Gate.UNSEEN;
         return delta <= Math.max(0, room);
     }
 
@@ -97,11 +98,8 @@ public final class Admission {
 
     /** Raises the gate's flag if the counter, with this total of the node, is near the end of its range. */
     void watch(long total) {
-        intake.gate().flusherDecides(used(total) >= NEAR_THE_END);
-    }
-
-    private long used(long total) {
-        return GCounter.saturatedSum(groupCommit.valueWith(total), reserved);
+        long used = GCounter.saturatedSum(groupCommit.valueAtMost(total), reserved);
+        intake.gate().flusherDecides(used >= NEAR_THE_END);
     }
 
     int waiting() {

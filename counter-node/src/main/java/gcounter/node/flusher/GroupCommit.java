@@ -88,6 +88,11 @@ final class GroupCommit implements Slot.Listener {
         return GCounter.saturatedSum(counter.value(), Math.max(0, total - counter.total(owner.node())));
     }
 
+    /** At least {@link #valueWith}, and cheap enough for every turn. It may count a commit in flight twice. */
+    long valueAtMost(long total) {
+        return GCounter.saturatedSum(counter.value(), total - committed);
+    }
+
     /** Starts to commit the {@link #total} if that is due, and returns how many commits it started. */
     int start(long total) {
         if (total == committed) {
@@ -114,9 +119,14 @@ final class GroupCommit implements Slot.Listener {
     @Safeguard("a commit acknowledges its own adds")
     public void onCommitted(long total, long ticket) {
         committed = Math.max(committed, total);
-        counter.merge(owner.node(), total);
-        gossip.onNews(clock.getAsLong());
+        spread(owner.node(), total);
         acknowledge(ticket);
+    }
+
+    /** Merges a total that this process has committed, and has it gossiped. */
+    void spread(String entry, long total) {
+        counter.merge(entry, total);
+        gossip.onNews(clock.getAsLong());
     }
 
     private void acknowledge(long ticket) {

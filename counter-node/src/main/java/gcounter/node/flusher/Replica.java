@@ -97,8 +97,7 @@ public final class Replica {
 
     /** Merges a total that this process has committed, and has it gossiped. */
     public void spread(String entry, long total) {
-        counter.merge(entry, total);
-        gossip.onNews(clock.getAsLong());
+        groupCommit.spread(entry, total);
     }
 
     /** How many drained adds wait for their reply. */
