@@ -54,7 +54,10 @@ public final class StdinHandler {
         await(in);
     }
 
-    /** Handles the current line and all lines that arrived with it. */
+    /**
+     * Handles the current line and all lines that arrived with it. The optimising compiler compiles a hot loop together
+     * with the method around it. In {@link #serve}, that would include the whole flusher.
+     */
     private void batch(LineFramer framer) throws IOException {
         do {
             if (framer.skippedLength() == 0) {
