@@ -54,15 +54,16 @@ public final class Deadlines {
     /** Sets {@link #nextTurn} at the end of a turn. A busy turn is one that had work. */
     public void planNextTurn(boolean busy) {
         long now = clock.getAsLong();
-        long untilResend = busy ? untilResendWhileBusy(now) : kv.untilLate();
+        boolean awaitsStore = kv.untilLate() != Long.MAX_VALUE;
+        long untilResend = busy && awaitsStore ? untilResendWhileBusy(now) : kv.untilLate();
         long wait = Math.min(untilTimer(now), untilResend);
         nextTurn = now + Math.min(wait, LONGEST_WAIT);
     }
 
     /**
-     * A handler wakes the flusher's thread whenever the next turn moves forward, and each commit's timeout would do
-     * that. So a busy node plans as if a call were always in flight. While the store is reliable, it even leaves late
-     * calls to the handlers' turns and to a coarse tick, which saves a twentieth of its CPU time at a low rate.
+     * A handler wakes the flusher's thread whenever the next turn moves earlier, and each commit's timeout would do
+     * that. So while the store is reliable, a busy node leaves late calls to the handlers' turns and to a coarse tick.
+     * That saves a twentieth of its CPU time at a low rate.
      */
     private long untilResendWhileBusy(long now) {
         if (kv.isReliable() && !kv.isPausing()) {

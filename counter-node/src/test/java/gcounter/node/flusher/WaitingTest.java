@@ -186,18 +186,33 @@ class WaitingTest extends ProtocolTest {
 
     /** Each time that the next turn moves forward, a handler has to wake the flusher's thread. */
     @Test
-    void seldomMovesTheNextTurnForwardWhileItCommits() {
+    void seldomWakesItsThreadWhileItCommits() {
         claim();
+        long sleepsUntil = node.flusher().nextTurn();
         int wakeUps = 0;
         for (int i = 0; i < 900; i++) { // until just before the first look-up
             clock.advanceMillis(1);
-            long before = node.untilNextTurn();
             JsonNode commit = call(add(1 + i, 5));
             assertThat(node.untilNextTurn()).isBetween(1L, millis(250));
+            if (node.flusher().nextTurn() < sleepsUntil || sleepsUntil <= clock.getAsLong()) {
+                wakeUps++;
+                sleepsUntil = node.flusher().nextTurn();
+            }
             reply(commit, ok());
-            wakeUps += node.untilNextTurn() < before ? 1 : 0;
         }
-        assertThat(wakeUps).as("for the first commit, and for each round of gossip").isLessThanOrEqualTo(4);
+        assertThat(wakeUps).as("for each coarse tick, and for each round of gossip").isLessThanOrEqualTo(8);
+    }
+
+    @Test
+    void plansNoTurnForAViewReadAlthoughAMessageWasLost() {
+        claim();
+        add(1, 5);
+        clock.advanceMillis(20);
+        reply(allTo("seq-kv", node.turn()).get(0), ok());
+        node.turn();
+        long whileIdle = node.flusher().nextTurn();
+        node.exchange(request("read", 2, ""));
+        assertThat(node.flusher().nextTurn()).isEqualTo(whileIdle);
     }
 
     @Test
