@@ -3,6 +3,7 @@ package gcounter.node.handler;
 import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,9 +16,9 @@ public final class Warnings {
 
     private final PrintStream err;
     private final LongSupplier clock;
+    private final AtomicLong suppressed = new AtomicLong();
     private long windowStart;
     private int printed;
-    private long suppressed;
 
     public Warnings(PrintStream err, LongSupplier clock) {
         this.err = err;
@@ -35,16 +36,33 @@ public final class Warnings {
         if (printed < LINES_A_SECOND) {
             printed++;
             err.println("counter: " + text.replaceAll("\\p{Cntrl}", "?"));
-        } else if (++suppressed == 1) {
-            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run).execute(this::flush);
+        } else if (suppressed.incrementAndGet() == 1) {
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Warnings::startDaemon)
+                    .execute(this::printSuppressed);
         }
     }
 
-    /** Prints the number of the warnings that were left out, if any. Call it before the process ends. */
-    public synchronized void flush() {
-        if (suppressed > 0) {
+    /**
+     * Prints the number of the warnings that were left out, if any. Call it before the process ends. It waits for a
+     * second at most, so a stderr that nobody reads does not prevent that end.
+     */
+    public void flush() {
+        if (suppressed.get() > 0) {
+            CompletableFuture.runAsync(this::printSuppressed, Warnings::startDaemon)
+                    .completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
+        }
+    }
+
+    private static void startDaemon(Runnable task) {
+        Thread thread = new Thread(task, "warnings");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private synchronized void printSuppressed() {
+        if (suppressed.get() > 0) {
             err.println("counter: " + suppressed + " further lines like these were left out");
-            suppressed = 0;
+            suppressed.set(0);
         }
     }
 }

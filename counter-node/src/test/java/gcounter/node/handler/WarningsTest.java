@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.node.FakeClock;
 import gcounter.testkit.Await;
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class WarningsTest {
     private static final String LEFT_OUT = "counter: 15 further lines like these were left out";
@@ -52,5 +56,26 @@ class WarningsTest {
 
     private List<String> lines() {
         return err.toString(UTF_8).lines().toList();
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aFlushEndsAlthoughNobodyReadsStderr() {
+        Semaphore room = new Semaphore(10);
+        PrintStream full = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8) {
+            @Override
+            public void println(String line) {
+                room.acquireUninterruptibly();
+            }
+        };
+        Warnings blocked = new Warnings(full, () -> 0);
+        for (int i = 0; i < 11; i++) {
+            blocked.warn("bad");
+        }
+
+        blocked.flush();
+
+        assertThat(room.availablePermits()).isZero();
+        room.release();
     }
 }
