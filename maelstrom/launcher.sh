@@ -94,6 +94,7 @@ is_replaced() {
             *HeapSize,NewSize=* | MaxHeapSize,MaxNewSize=*) [ "$bytes" -ge "$our_bytes" ] ;;
             # These choose the compilers or tune the optimising one, and would have no effect beside our limit.
             TieredStopAtLevel,TieredCompilation=* | TieredStopAtLevel,CompilationMode=*) true ;;
+            TieredStopAtLevel,*CodeHeapSize=*) true ;;
             TieredStopAtLevel,Tier4* | TieredStopAtLevel,UseJVMCICompiler=+ | TieredStopAtLevel,UseGraalJIT=+) true ;;
             SharedArchiveFile,AOTCache* | SharedArchiveFile,AOTMode=* | SharedArchiveFile,-Xshare:dump=) true ;;
             # These change the layout of objects, so only one of the JDK's own archives fits.

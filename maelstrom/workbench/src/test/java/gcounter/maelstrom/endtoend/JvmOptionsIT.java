@@ -84,6 +84,7 @@ class JvmOptionsIT {
         "-XX:-TieredCompilation,            -XX:TieredStopAtLevel",
         "-XX:CompilationMode=high-only,     -XX:TieredStopAtLevel",
         "-XX:Tier4InvocationThreshold=1000, -XX:TieredStopAtLevel",
+        "-XX:NonProfiledCodeHeapSize=64m,   -XX:TieredStopAtLevel",
         "-XX:+UseZGC,                       -XX:SharedArchiveFile",
     })
     void aNodeDropsTuningThatNoLongerFits(String option, String dropped) throws Exception {
