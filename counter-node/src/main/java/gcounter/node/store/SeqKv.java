@@ -49,7 +49,7 @@ public final class SeqKv {
         read(key, new Backoff(), onAnswer);
     }
 
-    void read(String key, Backoff backoff, Consumer<Event.Answer> onAnswer) {
+    public void read(String key, Backoff backoff, Consumer<Event.Answer> onAnswer) {
         call("{\"type\":\"read\",\"key\":" + key, backoff, onAnswer);
     }
 
