@@ -1,6 +1,8 @@
 package gcounter.bench.jmh.results;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.program.Conditions;
 import java.util.Map;
@@ -12,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads the conditions of a JMH result: JVM, JDK, options, iterations and processors. They have the names of JMH's
- * fields, of which older versions write fewer. Stateless.
+ * fields, of which older versions write fewer. Any thread.
  */
 public final class JmhConditions {
     /** Any other field is a condition, including those that a later JMH adds. */
@@ -23,6 +25,8 @@ public final class JmhConditions {
     private static final String PROCESSORS = "processors";
     /** These change the meaning of a figure. The others are things that people change to see their effect. */
     static final Set<String> ESSENTIAL = Set.of(PROCESSORS, "measurementBatchSize");
+    /** Most entries of a file have the same conditions, and these take more memory than their figures. */
+    private static final Interner<Conditions> SHARED = Interners.newWeakInterner();
 
     private JmhConditions() {}
 
@@ -43,7 +47,7 @@ public final class JmhConditions {
                 values.put(PROCESSORS, nodes > 1 ? "pinned" : "not pinned");
             }
         }
-        return new Conditions(values);
+        return SHARED.intern(new Conditions(values));
     }
 
     private static String text(JsonNode value) {

@@ -1,5 +1,7 @@
 package gcounter.lab.stats;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.math3.distribution.TDistribution;
 
 /**
@@ -8,6 +10,13 @@ import org.apache.commons.math3.distribution.TDistribution;
  * @param degreesOfFreedom meaningless if the interval is missing or has no width
  */
 public record Estimate(Ratio ratio, double degreesOfFreedom) {
+    private static final Map<Integer, Double> WHOLE_DEGREES = new ConcurrentHashMap<>();
+
+    /** Remembers each t, because it takes long to work out, and few numbers of forks occur. */
+    static double studentsT(int degreesOfFreedom) {
+        return WHOLE_DEGREES.computeIfAbsent(degreesOfFreedom, whole -> studentsT((double) whole));
+    }
+
     /** Returns Student's t: half the width of an interval, in standard errors. */
     static double studentsT(double degreesOfFreedom) {
         return new TDistribution(null, degreesOfFreedom).inverseCumulativeProbability((1 + Ratio.CONFIDENCE) / 2);
@@ -20,12 +29,18 @@ public record Estimate(Ratio ratio, double degreesOfFreedom) {
         return new Estimate(wider, degreesOfFreedom);
     }
 
+    /** Returns this estimate if it has an interval, and otherwise one whose interval is its value. */
+    public Estimate orExact() {
+        double value = ratio.value();
+        return ratio.hasInterval() ? this : new Estimate(new Ratio(value, value, value, ratio.rounds()), 1);
+    }
+
     /**
      * Returns the probability of so large a difference between equal sides. It follows from the interval, so a widened
      * interval raises it. It is given as 1 if the interval holds 1, and as NaN if there is none.
      */
     public double p() {
-        if (Double.isNaN(ratio.low())) {
+        if (!ratio.hasInterval()) {
             return Double.NaN;
         }
         if (ratio.holds(1)) {

@@ -3,8 +3,6 @@ package gcounter.lab.stats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
@@ -29,7 +27,6 @@ public final class PairedRounds {
     private static final double WIDENING = 1.5;
     private static final double SMALL_ERROR = 0.024;
     private static final double SMALL_SHARE = 0.4;
-    private static final Map<Integer, Double> QUANTILES = new ConcurrentHashMap<>();
 
     private PairedRounds() {}
 
@@ -107,7 +104,7 @@ public final class PairedRounds {
         Arrays.fill(logarithms, 0, trimmed, logarithms[trimmed]);
         Arrays.fill(logarithms, rounds - trimmed, rounds, logarithms[rounds - trimmed - 1]);
         double standardError = Math.sqrt(StatUtils.variance(logarithms) * (rounds - 1) / kept / (kept - 1));
-        double error = QUANTILES.computeIfAbsent(kept - 1, Estimate::studentsT) * standardError;
+        double error = Estimate.studentsT(kept - 1) * standardError;
         return new Estimate(Ratio.around(mean, error, rounds), kept - 1);
     }
 }

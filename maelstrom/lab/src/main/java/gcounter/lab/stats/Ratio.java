@@ -52,6 +52,10 @@ public record Ratio(double value, double low, double high, int rounds) {
         return low >= 1 / (1 + margin) && high <= 1 + margin;
     }
 
+    public boolean hasInterval() {
+        return !Double.isNaN(low);
+    }
+
     /** Returns whether a value lies in the interval. */
     public boolean holds(double other) {
         return low <= other && other <= high;
