@@ -2,8 +2,8 @@ package gcounter.bench.cli;
 
 import gcounter.bench.jmh.report.BenchReport;
 import gcounter.bench.jmh.results.ComparedResults;
+import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Results;
-import gcounter.lab.comparison.QualityGate;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -43,8 +43,10 @@ final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        QualityGate gate = flags.gateWithThreshold();
-        BenchReport report = new BenchReport(ComparedResults.of(Results.read(old), Results.read(now), gate), List.of());
+        Criteria criteria = new Criteria("", flags.excluded(), flags.gateWithThreshold());
+        Results before = criteria.select(Results.read(old));
+        Results after = criteria.select(Results.read(now));
+        BenchReport report = new BenchReport(ComparedResults.of(before, after, criteria), List.of());
         BenchContext.requireDistinct(old, directory.resolve(BenchReport.COMPARISON_JSON));
         BenchContext.requireDistinct(now, directory.resolve(BenchReport.COMPARISON_JSON));
         Path page = directory.resolve(BenchReport.COMPARISON_PAGE);

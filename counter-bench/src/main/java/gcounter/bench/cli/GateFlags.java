@@ -8,17 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The flags that decide what counts as slower, and how much of it a terminal shows. Main thread. */
+/** The flags that decide what is judged, what counts as slower, and how much of it a terminal shows. Main thread. */
 final class GateFlags {
     private static final double USUAL_PERCENT = 5;
 
     @Option(names = "--threshold", paramLabel = "PERCENT", converter = Percent.class,
-            description = "How much slower is too slow: a time may grow, and a rate may fall, by so many percent;"
-                + " 100 allows half the rate. Default: 5 in compare and with --fail-on, otherwise none")
+            description = "By how many percent the time for an operation may grow, also where JMH wrote a rate: 100"
+                + " allows half the rate. Default: 5 in compare and with --fail-on, otherwise none")
     private Double threshold;
 
     @Option(names = "--fail-on", paramLabel = "FIGURE", split = ",",
@@ -34,6 +36,11 @@ final class GateFlags {
             description = "Figures that should grow, such as a count of hits. Default: rates")
     private List<String> moreIsBetter = List.of();
 
+    @Option(names = "--exclude", paramLabel = "REGEX", split = ",", hideParamSyntax = true, converter = Regex.class,
+            description = "Leave out benchmarks, as JMH's -e does, or a parameter's value: 'Map.put impl=frozen'."
+                + " Default: none")
+    private List<Pattern> excluded = List.of();
+
     @Option(names = "--all", description = "List every benchmark, also those that are not slower or undecided.")
     private boolean listsAll;
 
@@ -47,6 +54,26 @@ final class GateFlags {
             }
             return percent;
         }
+    }
+
+    /** Compiles a pattern. */
+    static final class Regex implements ITypeConverter<Pattern> {
+        @Override
+        public Pattern convert(String text) {
+            if (text.isBlank()) {
+                throw new TypeConversionException("an empty pattern would leave out everything");
+            }
+            try {
+                return Pattern.compile(text.strip());
+            } catch (PatternSyntaxException e) {
+                throw new TypeConversionException("'" + text + "' is not a regular expression: " + e.getDescription()
+                        + ". A part of a name is enough");
+            }
+        }
+    }
+
+    List<Pattern> excluded() {
+        return excluded;
     }
 
     /** Returns whether the user wants the verdict as an exit status. */
@@ -67,6 +94,9 @@ final class GateFlags {
         if (lessIsBetter.isEmpty() && moreIsBetter.isEmpty()) {
             lessIsBetter = earlier.lessIsBetter;
             moreIsBetter = earlier.moreIsBetter;
+        }
+        if (excluded.isEmpty()) {
+            excluded = earlier.excluded;
         }
     }
 

@@ -42,7 +42,7 @@ final class ReportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         boolean isGate = flags.criteria().gate().hasThreshold();
         Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
-        Results stored = Results.read(results);
+        Results stored = flags.criteria().select(Results.read(results));
         Axes.check(stored.scores(), flags.criteria());
         flags.inherit(stored);
         Criteria criteria = flags.criteria();
@@ -62,7 +62,9 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     private static void requireVariants(List<Score> scores, Criteria criteria) {
-        if (Axes.cases(scores, criteria).stream().noneMatch(Case::hasVariants)) {
+        List<Case<Score>> cases = Axes.cases(scores, criteria);
+        Axes.checkReferences(cases);
+        if (cases.stream().noneMatch(Case::hasVariants)) {
             List<String> choices = Axes.choices(scores);
             throw new OptionRules.InvalidOptionException("--threshold and --fail-on need variants to compare; "
                     + (choices.isEmpty() ? "for two files, use bench compare."

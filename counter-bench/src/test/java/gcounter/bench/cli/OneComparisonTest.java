@@ -115,10 +115,62 @@ class OneComparisonTest {
     }
 
     @Test
-    void theFirstValueOfTheFileIsTheReferenceOfEachBenchmarkThatHasIt() throws IOException {
-        assertThat(report("--by impl --threshold 5", impl("old", 1, 10), impl("list", 1, 10),
-                time("a.Other.c", 20).param("impl", "new"), time("a.Other.c", 10).param("impl", "old"))).isOne();
-        assertThat(output()).contains("new has 2.00 times the time per operation of old").doesNotContain("Missing");
+    void aGateAsksForTheReferenceIfTheBenchmarksDisagree() throws IOException {
+        JmhJson[] entries = {impl("new", 1, 10), impl("old", 1, 10), time("a.Other.c", 10).param("impl", "old"),
+            time("a.Other.c", 20).param("impl", "new")};
+
+        assertThat(report("--by impl --threshold 5", entries)).isEqualTo(254);
+        assertThat(output()).contains("name it with --by impl=new or --by impl=old");
+        assertThat(report("--by impl=old --threshold 5", entries)).isOne();
+        assertThat(report("--by impl", entries)).isZero();
+        assertThat(output()).contains("Other.c: new has 2.00 times the time per operation of old");
+    }
+
+    /** With Holm's correction over both directions, the win would lend its share of the level to the loss. */
+    @Test
+    void aWinElsewhereFailsNoLoss() throws IOException {
+        JmhJson old = new JmhJson("a.B.c", new double[][] {{100}, {110}, {120}}).field("rounds", null);
+        JmhJson now = new JmhJson("a.B.c", new double[][] {{125}, {137.5}, {150}}).field("rounds", null);
+
+        assertThat(compare("", old, now)).isOne();
+        for (double nanos : new double[] {1, 10}) {
+            assertThat(bench(List.of("compare", file("old.json", List.of(old, time("a.B.d", 10))),
+                    file("new.json", List.of(now, time("a.B.d", nanos)))), "")).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void byNamesTheOnlyCoordinate() throws IOException {
+        assertThat(report("--by impl --threshold 5", impl("old", 1, 10), impl("new", 1, 9),
+                time("a.Other.c", 1).param("variant", "small"), time("a.Other.c", 9).param("variant", "large")))
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"Other|0|2", "Other.c$|0|2", "impl=c|0|2", "Other.*impl=c|0|3", "Nothing|2|4",
+        "Nothing,Other|0|2"})
+    void whatIsExcludedIsNotMissed(String pattern, int status, int comparisons) throws IOException {
+        assertThat(report("--by impl --threshold 5 --exclude " + pattern, impl("a", 1, 10), impl("b", 1, 10),
+                impl("c", 1, 10), time("a.Other.c", 10).param("impl", "a"), time("a.Other.c", 10).param("impl", "b")))
+                .as(this::output).isEqualTo(status);
+        assertThat(json("verdicts.json").get("comparisons")).hasSize(comparisons);
+        assertThat(output()).contains("Left out: " + pattern);
+    }
+
+    @Test
+    void aBenchmarkThatWasRemovedCanBeExcluded() throws IOException {
+        List<String> compare = List.of("compare", file("old.json", List.of(time("a.B.c", 1), time("a.B.gone", 1))),
+                file("new.json", List.of(time("a.B.c", 1))));
+
+        assertThat(bench(compare, "")).isEqualTo(2);
+        assertThat(output()).contains("leave it out with --exclude");
+        assertThat(bench(compare, "--exclude gone")).isZero();
+        assertThat(bench(compare, "--exclude B")).isEqualTo(254);
+        assertThat(output()).contains("--exclude B leaves nothing of");
+        assertThat(bench(compare, "--exclude *gone")).isEqualTo(254);
+        assertThat(output()).contains("'*gone' is not a regular expression");
+        assertThat(bench(List.of("run", "AddPath"), "--exclude handlers")).isEqualTo(255);
+        assertThat(output()).contains("--exclude handlers leaves nothing to run");
     }
 
     @Test
@@ -130,7 +182,7 @@ class OneComparisonTest {
     }
 
     private int reportBesideThreeVariants(String one, String other) throws IOException {
-        return report("--by impl --threshold 5", impl("a", 1, 10), impl("b", 1, 10), impl("c", 1, 10),
+        return report("--by impl=a --threshold 5", impl("a", 1, 10), impl("b", 1, 10), impl("c", 1, 10),
                 time("a.Other.c", 10).param("impl", one), time("a.Other.c", 10).param("impl", other));
     }
 
@@ -195,9 +247,9 @@ class OneComparisonTest {
         assertThat(report("", entries)).isZero();
         assertThat(output()).contains("Counters.locked 30 ns/op", "To compare them, add --by method");
         assertThat(report("--by method", entries)).isZero();
-        assertThat(output()).contains("Counters: locked has 3.00 times", "Queues: linked has 4.00 times")
+        assertThat(output()).contains("Counters: locked has 3.00 times", "Queues: plain has 0.25 times")
                 .doesNotContain("Missing");
-        assertThat(json("verdicts.json").at("/comparisons/0/benchmark").asText()).isEqualTo("a.Queues.linked");
+        assertThat(json("verdicts.json").at("/comparisons/0/benchmark").asText()).isEqualTo("a.Queues.plain");
     }
 
     @Test
@@ -222,6 +274,17 @@ class OneComparisonTest {
                 + " times the time per operation of quick at size=100 to 10000.");
         assertThat(directory.resolve("report.html")).content().containsOnlyOnce("Each pale point is a fork")
                 .contains("by size");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.8 1.9 1.10 1.11, 4", "1.10 1.11 1.8 1.9, 4", "1.1 1.10 1.100, 3", "0.1 0.5 0.9 2, 1"})
+    void versionsAreNames(String values, int sentences) throws IOException {
+        JmhJson[] entries = Stream.of(values.split(" "))
+                .flatMap(value -> Stream.of(impl("old", 1, 1).param("v", value), impl("new", 1, 3).param("v", value)))
+                .toArray(JmhJson[]::new);
+
+        assertThat(report("--by impl", entries)).isZero();
+        assertThat(output().lines().filter(line -> line.contains("3.00 times"))).hasSize(sentences);
     }
 
     static LongStream seeds() {

@@ -17,11 +17,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Files that invite a wrong answer, from the command line to the verdict. */
 class VerdictsTest {
+    private static final String ALLOC = "gc.alloc.rate.norm";
+
     @TempDir
     private Path directory;
 
@@ -162,16 +168,109 @@ class VerdictsTest {
         assertThat(report(old.field("rounds", null), now.field("rounds", null))).contains("Can't tell");
     }
 
-    private static List<JmhJson> sampled(int fast, int slow) {
-        int[][][] fork = {{{40, fast}, {80, slow}}};
+    /** Three equal forks with these times and counts. */
+    private static List<JmhJson> sampled(String unit, double[]... buckets) {
+        double[][][] fork = {buckets};
         return List.of(time("a.B.c", 1).field("mode", "sample").field("primaryMetric",
-                Map.of("scoreUnit", "ns/op", "rawDataHistogram", List.of(fork, fork, fork))));
+                Map.of("scoreUnit", unit, "rawDataHistogram", List.of(fork, fork, fork))));
+    }
+
+    private static double[] bucket(double time, int count) {
+        return new double[] {time, count};
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ns/op, 40, 80", "ns/op, 41, 83", "us/op, 0.1, 0.2"})
+    void oneTickOfTheTimerIsNoDifference(String unit, double fast, double slow) throws IOException {
+        assertThat(compare(sampled(unit, bucket(fast, 510), bucket(slow, 490)),
+                sampled(unit, bucket(fast, 490), bucket(slow, 510)))).isZero();
+        assertThat(output()).contains("one tick of the timer at most: B.c p50").doesNotContain("× slower");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ms/op, 10, 10.2, 19", "ns/op, 30, 33, 60", "ms/op, 10, 20, 30"})
+    void aGapBetweenSamplesIsNoTick(String unit, double usual, double tail, double longerTail) throws IOException {
+        assertThat(compare(sampled(unit, bucket(usual, 980), bucket(tail, 20)),
+                sampled(unit, bucket(usual, 980), bucket(longerTail, 20)))).isOne();
+        assertThat(output()).containsPattern("B.c p99 [\\d.]+× slower").doesNotContain("tick");
+    }
+
+    private static JmhJson oneFork(String benchmark, double nanos) {
+        return new JmhJson(benchmark, new double[][] {{nanos}}).field("rounds", null);
     }
 
     @Test
-    void oneTickOfTheTimerGivesNoVerdict() throws IOException {
-        assertThat(compare(sampled(510, 490), sampled(490, 510))).isZero();
-        assertThat(output()).contains("p50 differs by one tick").doesNotContain("× slower");
+    void oneForkGivesTheFactorsAndTheAdviceOnce() throws IOException {
+        List<JmhJson> entries = new ArrayList<>(List.of(oneFork("a.Set.hash", 1), oneFork("a.Set.tree", 3)));
+        for (int size = 10; size <= 1000; size *= 10) {
+            entries.add(oneFork("a.List.array", size).param("size", Integer.toString(size)));
+            entries.add(oneFork("a.List.linked", 40 * size).param("size", Integer.toString(size)));
+        }
+
+        assertThat(bench("report", file("results.json", entries), "--by", "method")).isZero();
+        assertThat(output()).containsOnlyOnce("more forks").doesNotContain("Welch").contains(
+                "Set: tree has 3.00 times the time per operation of hash (no interval).",
+                "List size=10 to 1000: linked has 40 times the time per operation of array (no interval).");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"24, 1024, 1", "0, 24, 1", "24, 24, 2", "0, 0, 2", "1024, 24, 2"})
+    void oneForkDecidesOnAllocationButNotOnTime(double old, double now, int status) throws IOException {
+        String before = file("old.json", List.of(oneFork("a.B.c", 1).secondary(ALLOC, "B/op", new double[][] {{old}})));
+        String after = file("new.json", List.of(oneFork("a.B.c", 9).secondary(ALLOC, "B/op", new double[][] {{now}})));
+
+        assertThat(bench("compare", before, after, "--fail-on", "alloc", "--out", directory.toString()))
+                .isEqualTo(status);
+        assertThat(output()).contains(" 1 can't tell.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({", 5000, 1", "shared, 5000, 1", ", 0.2, 2", "shared, 0.2, 2"})
+    void aCountThatIsSometimesZeroIsCompared(String rounds, double drops, int status) throws IOException {
+        String old = file("old.json", List.of(time("a.B.c", 1).field("rounds", rounds)
+                .secondary("drops", "#", new double[][] {{0}, {1}, {0}})));
+        String now = file("new.json", List.of(time("a.B.c", 1).field("rounds", rounds)
+                .secondary("drops", "#", forks(drops))));
+
+        assertThat(bench("compare", old, now, "--fail-on", "drops", "--out", directory.toString())).isEqualTo(status);
+    }
+
+    @Test
+    void thePageLeadsWithWhatDecidesTheStatus() throws IOException {
+        JmhJson noisy = new JmhJson("a.B.noisy", new double[][] {{60}, {100}, {190}}).field("rounds", null);
+        JmhJson noisier = new JmhJson("a.B.noisy", new double[][] {{90}, {150}, {280}}).field("rounds", null);
+
+        assertThat(compare(List.of(noisy, time("a.B.c", 100)), List.of(noisier, time("a.B.c", 120)))).isOne();
+        assertThat(firstParagraph()).startsWith("The largest slowdown is in B.c: 1.20× slower");
+        assertThat(compare(List.of(time("a.B.c", 100), noisy), List.of(time("a.B.c", 10), noisier))).isEqualTo(2);
+        assertThat(firstParagraph()).startsWith("There is no verdict on B.noisy");
+    }
+
+    private String firstParagraph() throws IOException {
+        return Files.readString(directory.resolve("comparison.html")).split("<p[ >][^>]*>", 2)[1];
+    }
+
+    @ParameterizedTest
+    @CsvSource({"avgt, ns/op, 250 200 160, true", "thrpt, ops/s, 160 200 250, true", "thrpt, ops/s, 250 200 160, false",
+        "avgt, ns/op, 105 102 100, false", "avgt, ns/op, 200 250 160, false", "ss, ns/op, 250 200 160, false"})
+    void timesThatStillFallGetARemark(String mode, String unit, String iterations, boolean isRemarked)
+            throws IOException {
+        double[] scores = Stream.of(iterations.split(" ")).mapToDouble(Double::parseDouble).toArray();
+
+        compare(List.of(time("a.B.c", 200, 200, 200).field("mode", mode).unit(unit)),
+                List.of(time("a.B.c", scores).field("mode", mode).unit(unit)));
+
+        assertThat(output().contains("measured: B.c run=new. Lengthen it")).as(this::output).isEqualTo(isRemarked);
+    }
+
+    @Test
+    void thePageOnManyResultsIsSmallerThanTheirFiles() throws IOException {
+        List<JmhJson> many = IntStream.range(0, 1500).mapToObj(i -> time("a.B" + i + ".c", 1, 1, 1, 1, 1)
+                .secondary("gc.time", "ms", forks(7, 7, 7, 7, 7))).toList();
+
+        assertThat(compare(many, many)).isZero();
+        assertThat(directory.resolve("comparison.html")).content().contains("B1499.c", "also has gc.time")
+                .hasSizeLessThan(2 * many.toString().length());
     }
 
     @Test

@@ -21,10 +21,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -49,6 +51,7 @@ public final class BenchReport {
     private final ScoreSection scores;
     private final MethodSection method;
     private final List<Block> blocks = new ArrayList<>();
+    private final Set<Block> footnotes = new HashSet<>();
     /** The pictures that also get files of their own, by name. */
     private final Map<String, Drawing> plots = new LinkedHashMap<>();
 
@@ -219,7 +222,7 @@ public final class BenchReport {
 
     /** Adds a block, but each footnote only once. */
     private void add(Block block) {
-        if (!(block instanceof Block.Footnote) || !blocks.contains(block)) {
+        if (!(block instanceof Block.Footnote) || footnotes.add(block)) {
             blocks.add(block);
         }
     }

@@ -9,6 +9,7 @@ import gcounter.lab.document.text.Numbers;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Quantity;
 import gcounter.lab.report.Block;
+import gcounter.lab.report.ComparisonReport;
 import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.ForkPlots;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class ScoreSection {
 
     private final List<Row> rows = new ArrayList<>();
     private final Set<String> onlyNamed = new TreeSet<>();
+    private final boolean isDetailed;
 
     /** @param label names the score */
     private record Row(String label, Score score, String name) {
@@ -41,13 +43,14 @@ final class ScoreSection {
         }
     }
 
-    /** For our benchmarks, it only names the figures that JMH and profilers add. */
+    /** For our benchmarks and for very many, it only names the figures that JMH and profilers add. */
     ScoreSection(ComparedResults compared, List<ChartData> charts) {
+        isDetailed = compared.scores().size() <= ComparisonReport.MAX_DETAILED;
         for (Case<Score> one : compared.cases()) {
             for (Score score : one.measurements()) {
                 for (String figure : remainingFigures(one, score, charts)) {
                     boolean isKnown = figure.equals(score.decisive()) || score.described().contains(figure);
-                    if (isKnown || score.key().description().isForeign()) {
+                    if (isKnown || (isDetailed && score.key().description().isForeign())) {
                         rows.add(new Row(compared.labels().of(one, score), score, figure));
                     } else {
                         onlyNamed.add(figure);
@@ -83,7 +86,7 @@ final class ScoreSection {
     Collection<DotPlot> plots() {
         Map<String, DotPlot> plots = new LinkedHashMap<>();
         for (Row row : rows) {
-            if (row.isMain() && row.figure().forks().forks() > 0) {
+            if (isDetailed && row.isMain() && row.figure().forks().forks() > 0) {
                 String label = row.label;
                 String owner = label.substring(0, Math.max(0, label.split(" ", 2)[0].lastIndexOf('.')));
                 Quantity quantity = row.score.quantity(row.name);

@@ -1,7 +1,10 @@
 package gcounter.bench.jmh.results;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.SetMultimap;
 import gcounter.bench.jmh.catalog.Baselines;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.comparison.Axis;
@@ -24,8 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the axis along which each score is compared. It takes the first that applies: the run, the coordinate of
- * {@code --by}, the variant, the node's options, and at last the baselines. One thread.
+ * Chooses the axis along which each score is compared. That is the run, or the coordinate of {@code --by}, or else the
+ * variant or the node's options. A score that has none of these is shown beside its baselines. One thread.
  */
 public final class Axes {
     static final String OLD = "old";
@@ -51,12 +54,13 @@ public final class Axes {
             return RUNS.cases(scores);
         }
         Axes axes = new Axes(scores);
-        if (!criteria.by().isEmpty()) {
+        if (criteria.by().isEmpty()) {
+            axes.take(parameter(ResultKey.BENCH_VARIANT), Optional.empty(), score -> true);
+            axes.take(parameter(ResultKey.VARIANT), Optional.empty(), score -> true);
+            axes.take(parameter(ResultKey.OPTIONS), Optional.empty(), axes.isBesideBaselineNodes().negate());
+        } else {
             axes.take(axis(criteria.coordinate(), scores), criteria.reference(), score -> true);
         }
-        axes.take(parameter(ResultKey.BENCH_VARIANT), Optional.empty(), score -> true);
-        axes.take(parameter(ResultKey.VARIANT), Optional.empty(), score -> true);
-        axes.take(parameter(ResultKey.OPTIONS), Optional.empty(), axes.isBesideBaselineNodes().negate());
         axes.takeBaselines();
         return axes.cases;
     }
@@ -84,11 +88,11 @@ public final class Axes {
                 .filter(score -> onTheAxis.contains(score.coordinates().without(axis.coordinates()))).toList();
         Collection<List<Score>> benchmarks = Multimaps.asMap(Multimaps.index(candidates,
                 score -> score.coordinates().only(ResultKey.NAME).without(axis.coordinates()))).values();
-        List<List<String>> valuesOfEach = benchmarks.stream().map(one -> values(axis, one)).distinct().toList();
+        List<Set<String>> valuesOfEach = benchmarks.stream().map(one -> values(axis, one)).distinct().toList();
         Set<Score> taken = new HashSet<>();
         for (List<Score> benchmark : benchmarks) {
-            List<String> expected = expected(values(axis, benchmark), valuesOfEach);
-            List<String> variants = Stream.concat(reference.stream(), expected.stream()).distinct().toList();
+            Stream<String> expected = expected(values(axis, benchmark), valuesOfEach);
+            List<String> variants = Stream.concat(reference.stream(), expected).distinct().toList();
             if (variants.size() > 1) {
                 cases.addAll(axis.comparing(variants, one -> reference.orElse(usualReference(axis, one, variants)))
                         .cases(benchmark));
@@ -98,15 +102,10 @@ public final class Axes {
         open = open.stream().filter(score -> !taken.contains(score)).toList();
     }
 
-    /**
-     * Returns the variants that each case of a benchmark should have, the file's first value first. If another
-     * benchmark has all of its values and more, the rest may have crashed, so it should have those too.
-     */
-    private static List<String> expected(List<String> own, List<List<String>> valuesOfEach) {
-        List<String> most = valuesOfEach.stream().filter(theirs -> theirs.containsAll(own))
-                .max(Comparator.comparingInt(List::size)).orElseThrow();
-        String firstOfFile = valuesOfEach.get(0).get(0);
-        return most.stream().sorted(Comparator.comparing(value -> !value.equals(firstOfFile))).toList();
+    /** Returns a benchmark's values, and those of any other that has them all. The rest of those may have crashed. */
+    private static Stream<String> expected(Set<String> own, List<Set<String>> valuesOfEach) {
+        Stream<String> ofOthers = valuesOfEach.stream().filter(theirs -> theirs.containsAll(own)).flatMap(Set::stream);
+        return Stream.concat(own.stream(), ofOthers);
     }
 
     /** The reference is the first variant. Among variants of the node, it may also be {@code now}. */
@@ -151,6 +150,26 @@ public final class Axes {
     }
 
     /**
+     * Rejects a gate for benchmarks that disagree on their reference. It would pass in one what it fails in another.
+     *
+     * @throws OptionRules.InvalidOptionException that asks for the reference
+     */
+    public static void checkReferences(List<Case<Score>> cases) {
+        SetMultimap<Coordinate, String> firsts = HashMultimap.create();
+        List<Axis> axes = cases.stream().filter(Case::hasVariants).map(Case::axis).toList();
+        axes.forEach(axis -> firsts.put(axis.coordinates().get(0), axis.firstReference()));
+        for (Axis axis : axes) {
+            Coordinate coordinate = axis.coordinates().get(0);
+            for (String variant : axis.references().keySet()) {
+                String by = "--by " + coordinate.name() + "=";
+                OptionRules.require(!firsts.containsEntry(coordinate, variant), "the reference is unclear, because "
+                        + variant + " comes first in one benchmark, and after " + axis.firstReference()
+                        + " in another; name it with " + by + axis.firstReference() + " or " + by + variant);
+            }
+        }
+    }
+
+    /**
      * Rejects a {@code --by} that finds no pair, or whose reference does not exist.
      *
      * @throws OptionRules.InvalidOptionException that names the choices
@@ -165,13 +184,13 @@ public final class Axes {
                 : "choose from " + String.join(", ", choices);
         OptionRules.require(choices.contains(name),
                 "--by " + name + " finds nothing to compare: no two results differ in it alone; " + advice);
-        List<String> values = values(axis(name, scores), scores);
+        Set<String> values = values(axis(name, scores), scores);
         criteria.reference().ifPresent(reference -> OptionRules.require(values.contains(reference), "--by " + name
                 + " has no value '" + reference + "'; choose from "
                 + ShortList.of(values.stream().filter(value -> !value.isEmpty()).toList())));
     }
 
-    private static List<String> values(Axis axis, List<Score> scores) {
-        return scores.stream().map(axis::valueOf).distinct().toList();
+    private static Set<String> values(Axis axis, List<Score> scores) {
+        return scores.stream().map(axis::valueOf).collect(ImmutableSet.toImmutableSet());
     }
 }

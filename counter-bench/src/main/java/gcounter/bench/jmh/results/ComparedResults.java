@@ -7,8 +7,8 @@ import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.Pair;
-import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.document.text.ShortList;
+import gcounter.lab.measurement.Coordinate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +32,10 @@ public final class ComparedResults {
         runs.forEach((name, run) -> run.scores().forEach(score -> scores.add(score.inRun(name))));
         this.cases = Axes.cases(scores, criteria);
         this.labels = new Labels(scores);
-        List<Pair> pairs = cases.stream().flatMap(one -> pairs(one).stream()).toList();
+        List<Pair> pairs = cases.stream().flatMap(one -> pairs(one, criteria).stream()).toList();
         Findings judged = criteria.gate().judge(pairs, labels::of);
-        this.findings = judged.withRemarks(contradictions()).withRemarks(unjudged(judged)).withRemarks(environments());
+        this.findings = judged.withRemarks(exclusions(criteria, judged)).withRemarks(contradictions())
+                .withRemarks(warmUps()).withRemarks(unjudged(judged)).withRemarks(environments());
     }
 
     /** Compares the variants of a run with their references, and the product with its baselines. */
@@ -43,14 +44,15 @@ public final class ComparedResults {
     }
 
     /** Compares a run with an earlier one. */
-    public static ComparedResults of(Results old, Results now, QualityGate gate) {
-        return new ComparedResults(ImmutableMap.of(Axes.OLD, old, Axes.NEW, now), new Criteria("", gate));
+    public static ComparedResults of(Results old, Results now, Criteria criteria) {
+        return new ComparedResults(ImmutableMap.of(Axes.OLD, old, Axes.NEW, now), criteria);
     }
 
     /** The product is shown against each baseline, but a loss to one fails no gate. */
-    private static List<Pair> pairs(Case<Score> one) {
+    private static List<Pair> pairs(Case<Score> one, Criteria criteria) {
         if (one.hasVariants()) {
-            return one.pairs();
+            Coordinate axis = one.axis().coordinates().get(0);
+            return one.pairs(variant -> !criteria.excludes(ResultKey.of(one.coordinates().with(axis, variant))));
         }
         String product = one.axis().valueOf(one.first());
         return one.measurements().stream().skip(1).map(baseline -> one.pair(product, one.axis().valueOf(baseline))
@@ -59,6 +61,25 @@ public final class ComparedResults {
 
     private Stream<Score> variants() {
         return cases.stream().filter(Case::hasVariants).flatMap(one -> one.measurements().stream());
+    }
+
+    /** Says what {@code --exclude} has left out, and offers it if a gap keeps a gate from passing. */
+    private static List<String> exclusions(Criteria criteria, Findings judged) {
+        List<String> remarks = new ArrayList<>();
+        if (!criteria.excluded().isEmpty()) {
+            remarks.add("Left out: " + criteria.exclusions() + ".");
+        }
+        if (judged.gate().hasThreshold() && judged.all().stream().anyMatch(one -> !one.pair().isComplete())) {
+            remarks.add("If a result is missing on purpose, leave it out with --exclude.");
+        }
+        return remarks;
+    }
+
+    private List<String> warmUps() {
+        List<String> names = scores.stream().filter(Score::isWarmingUp).map(score -> labels.of(score.coordinates()))
+                .toList();
+        return names.isEmpty() ? List.of() : List.of("The warm-up was too short, because each fork still got faster"
+                + " while it was measured: " + ShortList.of(names) + ". Lengthen it with -wi or -w.");
     }
 
     /** Returns a remark on each score whose unit contradicts its mode. */

@@ -1,16 +1,26 @@
 package gcounter.bench.jmh.results;
 
+import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.comparison.QualityGate;
+import gcounter.services.flags.OptionRules;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The user's choice of what is compared, and of what fails. Immutable.
  *
- * @param by the value of {@code --by}: a coordinate, perhaps with = and the reference; empty for the usual axes
+ * @param by       the value of {@code --by}: a coordinate, perhaps with = and the reference; empty for the usual axes
+ * @param excluded the values of {@code --exclude}
  */
-public record Criteria(String by, QualityGate gate) {
+public record Criteria(String by, List<Pattern> excluded, QualityGate gate) {
     public static final Criteria USUAL = new Criteria("", QualityGate.USUAL);
+
+    public Criteria(String by, QualityGate gate) {
+        this(by, List.of(), gate);
+    }
 
     /** Returns the name of the coordinate in {@link #by}. */
     public String coordinate() {
@@ -20,5 +30,29 @@ public record Criteria(String by, QualityGate gate) {
     /** Returns the reference, if {@link #by} names it. */
     Optional<String> reference() {
         return Stream.of(by.split("=", 2)).skip(1).map(String::strip).findFirst();
+    }
+
+    /** Returns whether a pattern occurs in a benchmark's name, or in that name followed by one of its parameters. */
+    public boolean excludes(ResultKey key) {
+        Stream<String> withParameter = key.params().entrySet().stream().map(param -> key.benchmark() + " " + param);
+        return Stream.concat(Stream.of(key.benchmark()), withParameter)
+                .anyMatch(name -> excluded.stream().anyMatch(pattern -> pattern.matcher(name).find()));
+    }
+
+    /**
+     * Returns the results without those that are excluded.
+     *
+     * @throws OptionRules.InvalidOptionException if none is left
+     */
+    public Results select(Results results) {
+        List<Score> left = results.scores().stream().filter(score -> !excludes(score.key())).toList();
+        OptionRules.require(!left.isEmpty(), "--exclude " + exclusions() + " leaves nothing of " + results.file()
+                + "; use a narrower pattern");
+        return new Results(left, results.environment(), results.file());
+    }
+
+    /** Returns the value of {@code --exclude}. */
+    public String exclusions() {
+        return excluded.stream().map(Pattern::pattern).collect(Collectors.joining(","));
     }
 }

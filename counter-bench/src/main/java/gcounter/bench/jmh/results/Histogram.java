@@ -3,7 +3,6 @@ package gcounter.bench.jmh.results;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.openjdk.jmh.util.MultisetStatistics;
@@ -11,8 +10,10 @@ import org.openjdk.jmh.util.Statistics;
 
 /** The sampled times of single operations: those of one iteration, or of several together. Immutable. */
 final class Histogram {
-    /** Readings this close to each other count as one, because a timer's ticks are rounded to nanoseconds. */
-    private static final double JITTER = 1.03;
+    /** The step of the coarsest timer in use, that of Windows, in nanoseconds. */
+    private static final double LONGEST_TICK = 100;
+    /** Readings are rounded to nanoseconds, so the same number of ticks may be read as two times this far apart. */
+    private static final double ROUNDING = 1.5;
 
     private final List<Bucket> buckets;
 
@@ -37,20 +38,19 @@ final class Histogram {
     }
 
     /**
-     * Returns the step of the timer beside a time: the gap to the next reading above or below it. A gap that is longer
-     * than the shortest reading can't be a single step, and counts as 0.
+     * Returns the step of the timer: the smallest one between the readings, and 100 ns at most.
+     *
+     * @param nanos the length of the unit of the readings and of the result
      */
-    double tickAt(double time) {
-        double[] times = buckets.stream().mapToDouble(Bucket::time).distinct().sorted().toArray();
-        double shortest = Arrays.stream(times).filter(each -> each > 0).findFirst().orElse(0);
-        double tick = 0;
-        for (int i = 1; i < times.length; i++) {
-            double gap = times[i] - times[i - 1];
-            boolean isBeside = times[i - 1] <= time * JITTER && time <= times[i] * JITTER;
-            if (isBeside && gap <= shortest * JITTER) {
-                tick = Math.max(tick, gap);
+    double tick(double nanos) {
+        double tick = LONGEST_TICK;
+        double previous = 0;
+        for (double time : buckets.stream().mapToDouble(bucket -> bucket.time * nanos).sorted().toArray()) {
+            if (time - previous > ROUNDING) {
+                tick = Math.min(tick, time - previous);
             }
+            previous = time;
         }
-        return tick;
+        return (tick + ROUNDING) / nanos;
     }
 }

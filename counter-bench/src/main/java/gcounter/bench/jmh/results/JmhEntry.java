@@ -10,6 +10,7 @@ import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Unit;
+import gcounter.lab.program.Conditions;
 import gcounter.lab.stats.ForkValues;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,9 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
         Map<String, Figure> figures = entry.figures(key);
         figures.replaceAll((name, figure) -> figure.with(
                 experiment.isEmpty() ? figure.forks().withoutRounds() : figure.forks().inRoundsOf(experiment)));
-        return new Score(key, JmhConditions.of(json, key, entry.primaryMetric.iterations()), figures);
+        Conditions conditions = JmhConditions.of(json, key, entry.primaryMetric.iterations());
+        boolean isMeantToBeCold = key.mode().equals("ss");
+        return new Score(key, conditions, figures, "", !isMeantToBeCold && entry.primaryMetric.isWarmingUp());
     }
 
     ResultKey key() {
@@ -91,7 +94,8 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
             figures.put(Description.SCORE, plain(primaryMetric, description));
         }
         if (description.hasScore() && key.isSampled()) {
-            PERCENTILES.forEach(name -> figures.put(name, percentile(name, description)));
+            double tick = primaryMetric.tick();
+            PERCENTILES.forEach(name -> figures.put(name, percentile(name, tick, description)));
         }
         secondaryMetrics.forEach((label, metric) -> {
             String name = label.replaceFirst("^·", ""); // older versions of JMH mark a profiler's figures
@@ -164,7 +168,7 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
         return DoubleUnaryOperator.identity();
     }
 
-    private Figure percentile(String name, Description description) {
+    private Figure percentile(String name, double tick, Description description) {
         double rank = Double.parseDouble(name.substring(1));
         double written = primaryMetric.scorePercentiles().getOrDefault(Double.toString(rank), Double.NaN);
         ForkValues forks;
@@ -176,8 +180,6 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
         } else {
             forks = primaryMetric.ofSampledForks(fork -> fork.merged().getPercentile(rank));
         }
-        // A whole node takes many ticks, so a gap between its samples is real.
-        double tick = description.isWholeNode() ? 0 : primaryMetric.histogram().tickAt(forks.mean());
         return figure(primaryMetric.scoreUnit(), forks.withTick(tick), written, Double.NaN, description);
     }
 }

@@ -2,12 +2,16 @@ package gcounter.bench.jmh.results;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.google.common.primitives.Doubles;
+import gcounter.lab.measurement.Unit;
 import gcounter.lab.stats.ForkValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.openjdk.jmh.util.ListStatistics;
 import org.openjdk.jmh.util.Statistics;
 
@@ -20,6 +24,9 @@ import org.openjdk.jmh.util.Statistics;
 @JsonIgnoreProperties(ignoreUnknown = true)
 record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, Double> scorePercentiles,
         List<Fork> rawData, List<SampledFork> rawDataHistogram) {
+    private static final int LEAST_FOR_A_TREND = 3;
+    private static final double WARMING = 1.1;
+
     /** The value of each iteration of a fork. */
     record Fork(List<Double> iterations) {
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -41,6 +48,10 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
 
         Statistics merged() {
             return Histogram.merge(iterations.stream()).statistics();
+        }
+
+        DoubleStream means() {
+            return iterations.stream().mapToDouble(one -> one.statistics().getMean());
         }
 
         double meanOfPercentiles(double rank) {
@@ -77,8 +88,28 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
         return new ForkValues(rawDataHistogram.stream().mapToDouble(value).toArray());
     }
 
+    /** Returns whether each fork's first iteration is its slowest, and takes a tenth longer than its last. */
+    boolean isWarmingUp() {
+        Stream<DoubleStream> scores = Stream.concat(
+                rawData.stream().map(fork -> fork.iterations.stream().mapToDouble(Double::doubleValue)),
+                rawDataHistogram.stream().map(SampledFork::means));
+        boolean isRate = Unit.parse(scoreUnit).filter(Unit::isRate).isPresent();
+        return iterations() > 0 && scores.map(fork -> fork.map(score -> isRate ? 1 / score : score).toArray())
+                .allMatch(JmhMetric::falls);
+    }
+
+    private static boolean falls(double[] times) {
+        return times.length >= LEAST_FOR_A_TREND && times[0] == Doubles.max(times)
+                && times[0] > WARMING * times[times.length - 1];
+    }
+
+    /** Returns the step of the timer that took the samples; 0 if their unit is unknown. */
+    double tick() {
+        return Unit.parse(scoreUnit).map(unit -> histogram().tick(unit.nanos())).orElse(0.0);
+    }
+
     /** Returns the samples of all forks together. */
-    Histogram histogram() {
+    private Histogram histogram() {
         return Histogram.merge(rawDataHistogram.stream().flatMap(fork -> fork.iterations.stream()));
     }
 

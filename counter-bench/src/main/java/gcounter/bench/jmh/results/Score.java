@@ -24,18 +24,19 @@ import java.util.regex.Pattern;
 /**
  * The result of one benchmark with one set of parameters, reduced to one value for each figure and fork. Immutable.
  *
- * @param figures by name: JMH's score, percentiles where single operations were sampled, and the secondary metrics
- * @param run     the name of its file, if two are compared; otherwise empty
+ * @param figures     by name: JMH's score, percentiles where single operations were sampled, and secondary metrics
+ * @param run         the name of its file, if two are compared; otherwise empty
+ * @param isWarmingUp whether it still got faster during each fork
  */
-public record Score(ResultKey key, Conditions conditions, Map<String, Figure> figures, String run)
-        implements Measurement {
+public record Score(ResultKey key, Conditions conditions, Map<String, Figure> figures, String run,
+        boolean isWarmingUp) implements Measurement {
     /** Bytes that an operation allocates. */
     public static final String ALLOCATION = "gc.alloc.rate.norm";
     /** The names under which JMH repeats percentiles among the secondary figures, such as {@code get:p0.99}. */
     private static final Pattern PERCENTILE = Pattern.compile("(.*\\W)?p\\d+(\\.\\d+)?");
 
     public Score(ResultKey key, Conditions conditions, Map<String, Figure> figures) {
-        this(key, conditions, figures, "");
+        this(key, conditions, figures, "", false);
     }
 
     /**
@@ -71,11 +72,11 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
             }
             return new Figure(first.unit(), values(name).followedBy(later.valuesIn(name, first.unit())));
         });
-        return new Score(key, conditions, pooled);
+        return new Score(key, conditions, pooled, run, isWarmingUp && later.isWarmingUp);
     }
 
     Score inRun(String name) {
-        return new Score(key, conditions, figures, name);
+        return new Score(key, conditions, figures, name, isWarmingUp);
     }
 
     @Override
@@ -194,7 +195,7 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
     @Override
     public Quantity quantity(String figure) {
         if (figure.equals(Description.SCORE)) {
-            return isRate() ? Quantity.SPEED : cost("time per operation");
+            return isRate() ? Quantity.SPEED : Quantity.TIME;
         }
         if (figure.equals(ALLOCATION)) {
             return Quantity.ALLOCATION;

@@ -66,6 +66,9 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
             ParameterCheck.check(one);
         }
         Axes.check(Trial.unmeasured(trials), criteria);
+        if (criteria.gate().hasThreshold()) {
+            Axes.checkReferences(Axes.cases(Trial.unmeasured(trials), criteria));
+        }
         JmhProfilers.check(jmh().getProfilers());
         if (jmh().getForkCount().hasValue() && rule != null) {
             console.accept("-f sets the number of rounds, so --budget has no effect");
@@ -110,6 +113,10 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         if (trials.isEmpty()) {
             throw new ExperimentException("no benchmark is called " + String.join(" or ", jmh().getIncludes())
                     + "; bench list shows all");
+        }
+        trials.removeIf(one -> criteria.excludes(one.resultKey()));
+        if (trials.isEmpty()) {
+            throw new ExperimentException("--exclude " + criteria.exclusions() + " leaves nothing to run");
         }
         return List.copyOf(trials);
     }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.ComparedResults;
+import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Sample;
 import gcounter.bench.jmh.results.Score;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.OverallVerdict;
-import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.stats.ForkValues;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TwoRunsTest {
-    private static final QualityGate THRESHOLD = Sample.FIVE_PERCENT;
+    private static final Criteria THRESHOLD = Sample.FIVE_PERCENT;
 
     @TempDir
     private Path directory;

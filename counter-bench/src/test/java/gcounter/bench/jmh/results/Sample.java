@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 /** Made-up results in JMH's format, with given scores and some noise from fork to fork. */
 public final class Sample {
     /** What {@code compare} uses by default. */
-    public static final QualityGate FIVE_PERCENT = new QualityGate(OptionalDouble.of(5), List.of(), Map.of());
+    public static final Criteria FIVE_PERCENT =
+            new Criteria("", new QualityGate(OptionalDouble.of(5), List.of(), Map.of()));
 
     private static final int FORKS = 5;
     private static final int ITERATIONS = 2;

@@ -38,6 +38,11 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
         return new Axis(coordinates, all, isOfRuns);
     }
 
+    /** Returns the reference of the first variant. Only for an axis that has variants. */
+    public String firstReference() {
+        return references.values().iterator().next();
+    }
+
     /** Returns the variant that a measurement belongs to. */
     public String valueOf(Measurement measurement) {
         return coordinates.stream().map(measurement.coordinates()::get).filter(value -> !value.isEmpty())

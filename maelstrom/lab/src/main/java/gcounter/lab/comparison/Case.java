@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Measurements that agree in all coordinates but the axis. They are the only ones that are compared with each other.
@@ -58,8 +59,14 @@ public final class Case<M extends Measurement> {
 
     /** Returns a pair for each variant of the axis, even if a side is missing. */
     public List<Pair> pairs() {
-        return axis.references().entrySet().stream().map(variant -> pair(variant.getKey(), variant.getValue()))
-                .toList();
+        return pairs(variant -> true);
+    }
+
+    /** Returns the pairs whose sides are both wanted. */
+    public List<Pair> pairs(Predicate<String> isWanted) {
+        return axis.references().entrySet().stream()
+                .filter(sides -> isWanted.test(sides.getKey()) && isWanted.test(sides.getValue()))
+                .map(sides -> pair(sides.getKey(), sides.getValue())).toList();
     }
 
     /** Pairs any two variants. The figures to judge are those of the reference, so a variant can't leave one out. */

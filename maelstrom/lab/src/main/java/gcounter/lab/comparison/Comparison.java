@@ -13,39 +13,72 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** One figure of a variant and of its reference: round by round, or as two runs if they share no round. Immutable. */
-public record Comparison(Quantity quantity, Phase phase, Side variant, Side reference, Standard standard) {
+public final class Comparison {
     /** Below this ratio, a sentence swaps the sides: "3,700 times" is easier to read than "0.00027 times". */
     private static final double TINY = 0.1;
 
-    /** A variant's name, and its figure in each round. */
-    public record Side(String name, ForkValues values) {
-        /** An idle node may take no CPU time at all, and 0 has no ratio to another figure. */
-        private boolean isZero() {
-            return values.forks() > 1 && values.max() == 0;
-        }
+    private final Quantity quantity;
+    private final Phase phase;
+    private final Side variant;
+    private final Side reference;
+    private final Standard standard;
+    private final Estimate estimate;
 
-        private boolean isPositive() {
-            return values.forks() > 1 && values.max() > 0;
-        }
-    }
+    /** A variant's name, and its figure in each round. */
+    public record Side(String name, ForkValues values) {}
 
     public Comparison(Quantity quantity, Phase phase, Side variant, Side reference) {
-        this(quantity, phase, variant, reference, Standard.USUAL);
+        Estimate ofForks = Samples.of(variant.values, reference.values).estimate();
+        this.quantity = quantity;
+        this.phase = phase;
+        this.variant = variant;
+        this.reference = reference;
+        this.standard = Standard.USUAL;
+        this.estimate = quantity.isExact() ? ofForks.orExact() : ofForks;
+    }
+
+    private Comparison(Comparison other, Quantity quantity, Phase phase, Standard standard) {
+        this.quantity = quantity;
+        this.phase = phase;
+        this.variant = other.variant;
+        this.reference = other.reference;
+        this.standard = standard;
+        this.estimate = other.estimate;
     }
 
     public Comparison judgedBy(Standard other) {
-        return new Comparison(quantity, phase, variant, reference, other);
+        return new Comparison(this, quantity, phase, other);
     }
 
     public Comparison in(Phase other) {
-        return new Comparison(quantity, other, variant, reference, standard);
+        return new Comparison(this, quantity, other, standard);
     }
 
     /** Returns the same comparison with the direction that the user has chosen. */
     Comparison inDirection(boolean moreIsBetter) {
         boolean isTheSame = moreIsBetter == quantity.moreIsBetter();
         Quantity directed = isTheSame ? quantity : Quantity.of(quantity.name(), "has", moreIsBetter);
-        return new Comparison(directed, phase, variant, reference, standard);
+        return new Comparison(this, directed, phase, standard);
+    }
+
+    public Quantity quantity() {
+        return quantity;
+    }
+
+    public Phase phase() {
+        return phase;
+    }
+
+    public Side variant() {
+        return variant;
+    }
+
+    public Side reference() {
+        return reference;
+    }
+
+    public Standard standard() {
+        return standard;
     }
 
     /** Returns the forks that are compared. */
@@ -55,43 +88,37 @@ public record Comparison(Quantity quantity, Phase phase, Side variant, Side refe
 
     /** Returns the variant's figure divided by that of its reference. */
     public Ratio ratio() {
-        return samples().estimate().ratio();
-    }
-
-    /** Returns the probability of so large a difference between equal sides; NaN without an interval. */
-    public double p() {
-        return isBelowResolution() ? 1 : estimateWithZeros().p();
-    }
-
-    /** Rounds in which a side is 0 have no ratio, but Welch's test handles a side that is always 0. */
-    private Estimate estimateWithZeros() {
-        Samples samples = samples();
-        boolean hasZero = variant.isZero() || reference.isZero();
-        return hasZero ? new Samples(samples.variant(), samples.reference(), false).estimate() : samples.estimate();
+        return estimate.ratio();
     }
 
     /** Returns the factor by which the variant is better. Above 1 wins, for rates and times alike. */
     public Ratio gain() {
-        Ratio ratio = ratio();
-        if (hasOneZero()) {
-            ratio = Ratio.withoutInterval(variant.values.mean() / reference.values.mean(), 0);
-        }
-        return asGain(ratio);
+        return quantity.moreIsBetter() ? ratio() : ratio().inverse();
     }
 
-    private Ratio asGain(Ratio ratio) {
-        return quantity.moreIsBetter() ? ratio : ratio.inverse();
+    /** Returns the variant's cost divided by that of its reference. The cost of a rate is the time per operation. */
+    private Ratio cost() {
+        return quantity.moreIsBetter() ? ratio().inverse() : ratio();
+    }
+
+    /** Returns what sentences and intervals speak of. With a threshold that is the cost, which the gate judges. */
+    public Quantity statedQuantity() {
+        return standard.threshold().isPresent() ? quantity.asCost() : quantity;
+    }
+
+    /** Returns the ratio of the {@link #statedQuantity()}. */
+    public Ratio statedRatio() {
+        return standard.threshold().isPresent() ? cost() : ratio();
+    }
+
+    /** Returns the probability of so large a difference between equal sides; NaN without an interval. */
+    public double p() {
+        return isBelowResolution() ? 1 : estimate.p();
     }
 
     /** Returns whether the variant is better, equal or worse. */
     public RatioVerdict verdict() {
-        if (isBelowResolution()) {
-            return RatioVerdict.EQUAL;
-        }
-        if (hasOneZero() && !samples().isOneTickApart()) {
-            return gain().value() > 1 ? RatioVerdict.BETTER : RatioVerdict.WORSE;
-        }
-        return RatioVerdict.of(direction(gain()));
+        return isBelowResolution() ? RatioVerdict.EQUAL : RatioVerdict.of(direction(gain()));
     }
 
     /** Among many comparisons, an interval can miss 1 and still not show a difference. */
@@ -107,19 +134,39 @@ public record Comparison(Quantity quantity, Phase phase, Side variant, Side refe
      * threshold, however wide it is.
      */
     public RatioVerdict againstThreshold() {
-        if (isBelowResolution()) {
-            return RatioVerdict.NOT_SLOWER;
+        if (differs()) {
+            return cost().value() > 1 ? RatioVerdict.SLOWER : RatioVerdict.FASTER;
         }
-        Ratio ratio = estimateWithZeros().ratio();
-        boolean isLarge = ratio.value() < standard.lowest() || ratio.value() > standard.highest();
-        boolean differs = standard.threshold().isPresent() ? p() <= standard.level() && isLarge
-                : verdict().isWin() || verdict().isLoss();
-        if (differs) {
-            return asGain(ratio).value() < 1 ? RatioVerdict.SLOWER : RatioVerdict.FASTER;
-        }
-        boolean rulesOutALoss = quantity.moreIsBetter() ? ratio.low() >= standard.lowest()
-                : ratio.high() <= standard.highest();
+        boolean rulesOutALoss = cost().high() <= standard.limit() || isAnyLossBelowResolution();
         return rulesOutALoss ? RatioVerdict.NOT_SLOWER : RatioVerdict.UNDECIDED;
+    }
+
+    private boolean differs() {
+        if (standard.threshold().isEmpty()) {
+            return verdict().isWin() || verdict().isLoss();
+        }
+        return p() <= standard.level() && cost().factor() > standard.limit();
+    }
+
+    private boolean isAnyLossBelowResolution() {
+        double base = samples().reference().mean();
+        double largestLoss = base > 0 ? base * (cost().high() - 1) : variant.values.max();
+        return hasResolution() && largestLoss <= resolution();
+    }
+
+    /** Returns whether the sides differ by no more than can be resolved, so that their ratio means nothing. */
+    public boolean isBelowResolution() {
+        return hasResolution() && Math.abs(growth()) <= resolution();
+    }
+
+    /** Without an interval, the resolution decides nothing either. */
+    private boolean hasResolution() {
+        return resolution() > 0 && ratio().hasInterval();
+    }
+
+    /** Returns the largest difference that does not count: a fraction of a byte, or one tick of the timer. */
+    private double resolution() {
+        return Math.max(quantity.resolution(), reference.values.tick());
     }
 
     /** Returns the variant's mean less that of its reference. */
@@ -128,39 +175,20 @@ public record Comparison(Quantity quantity, Phase phase, Side variant, Side refe
         return samples.variant().mean() - samples.reference().mean();
     }
 
-    /** Returns whether the sides differ by less than the quantity can resolve, so that their ratio means nothing. */
-    public boolean isBelowResolution() {
-        boolean hasForks = variant.values.forks() > 1 && reference.values.forks() > 1;
-        return quantity.resolution() > 0 && hasForks && Math.abs(growth()) < quantity.resolution();
-    }
-
-    /** Returns whether it has no verdict because the sides are one tick of the timer apart. */
-    public boolean isBelowTheTimer() {
-        return samples().isOneTickApart() && verdict() == RatioVerdict.UNDECIDED;
-    }
-
-    private boolean hasOneZero() {
-        return (variant.isZero() && reference.isPositive()) || (reference.isZero() && variant.isPositive());
-    }
-
     /** Returns the verdict in words, with the ratio and its interval. */
     public String sentence() {
-        if (variant.isZero() || reference.isZero()) {
+        if (!isMeasured() || (isBelowResolution() && verdict() != RatioVerdict.of(direction(gain())))) {
             return "The " + quantity.name() + " of " + variant.name + " is " + variant.values + ", and that of "
                     + reference.name + " is " + reference.values + ".";
         }
-        if (isBelowTheTimer()) {
-            return "Can't tell: the " + quantity.name() + " of " + variant.name + " and of " + reference.name
-                    + " are one tick of the timer apart.";
-        }
-        Ratio ratio = ratio();
+        Ratio ratio = statedRatio();
         return ratio.high() < TINY ? sentence(ratio.inverse(), reference, variant)
                 : sentence(ratio, variant, reference);
     }
 
     private String sentence(Ratio ratio, Side subject, Side object) {
         return new Sentence(ratio, direction(ratio), standard.margin())
-                .about(subject.name, object.name, quantity, phase);
+                .about(subject.name, object.name, statedQuantity(), phase);
     }
 
     /** Returns a sentence for rounds or forks that are far off, all in the same direction. */
@@ -179,9 +207,9 @@ public record Comparison(Quantity quantity, Phase phase, Side variant, Side refe
         return variant.values.forks() > 0 && reference.values.forks() > 0;
     }
 
-    /** Returns whether the sides have a ratio. */
+    /** Returns whether the sides have a ratio. An idle node may take no CPU time at all, and 0 has none. */
     public boolean isMeasured() {
-        return ratio().rounds() > 0;
+        return ratio().rounds() > 0 && variant.values.max() > 0 && reference.values.max() > 0;
     }
 
     public double referenceMedian() {

@@ -10,6 +10,11 @@ import java.util.function.Function;
 public final class Finding {
     /** Puts the largest change first, for better or for worse, and those without a ratio last. */
     public static final Comparator<Finding> LARGEST_FIRST = Comparator.comparingDouble(finding -> -finding.size());
+    /** Puts the slowdowns that count first, and otherwise the largest change. */
+    public static final Comparator<Finding> FAILURES_FIRST =
+            Comparator.<Finding, Boolean>comparing(finding -> !finding.fails()).thenComparing(LARGEST_FIRST);
+
+    private static final double STRIKING = 2;
 
     private final Pair pair;
     private final String figure;
@@ -25,6 +30,10 @@ public final class Finding {
         this.counts = counts;
         this.gain = comparison.gain();
         this.verdict = comparison.againstThreshold();
+    }
+
+    Finding judgedBy(Standard standard) {
+        return new Finding(pair, figure, comparison.judgedBy(standard), counts);
     }
 
     public Pair pair() {
@@ -63,13 +72,22 @@ public final class Finding {
         return verdict;
     }
 
+    private boolean fails() {
+        return counts && verdict == RatioVerdict.SLOWER;
+    }
+
+    /** Returns whether the variant came out worse, be it by chance or not. */
+    boolean leansToALoss() {
+        return gain.value() < 1;
+    }
+
     public boolean isDecisive() {
         return pair.isDecisive(figure);
     }
 
     /** Returns whether the gate can't tell, but could with more forks. */
     public boolean needsForks() {
-        return verdict == RatioVerdict.UNDECIDED && comparison.isMeasured() && !comparison.isBelowTheTimer();
+        return verdict == RatioVerdict.UNDECIDED && gain.rounds() > 0;
     }
 
     /** Returns the factor between the sides, from 1 on; 0 if they have no ratio. */
@@ -82,7 +100,12 @@ public final class Finding {
 
     /** Returns whether the sides differ by more than the threshold, be it by chance or not. */
     public boolean isLarge() {
-        return size() > 1 + comparison.standard().tolerance();
+        return size() > comparison.standard().limit();
+    }
+
+    /** Returns whether one side has twice the figure of the other. A reader should see that, even without a verdict. */
+    public boolean isStriking() {
+        return size() >= STRIKING;
     }
 
     /** Returns the quantity's name, with the part of a node's life that it covers. */

@@ -9,16 +9,18 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
  * The user's choice of what is too slow. It compares the figures of pairs, and judges them.
  *
- * <p>A figure is slower if its loss exceeds the threshold and is significant at 5 %, with Holm's correction for the
- * number of figures that count. It is not slower if its interval rules out such a loss. Otherwise the gate can't tell,
- * and neither can it if a side is missing. Immutable.
+ * <p>A figure is slower if its cost has grown by more than the threshold, and that is significant at 5 %, with Holm's
+ * correction for the number of figures that count. It is not slower if its interval rules out such a loss. Otherwise
+ * the gate can't tell, and neither can it if a side is missing. Immutable.
  *
- * @param threshold    the largest acceptable loss, in percent. Without one, only the decisive figure of a pair counts
+ * @param threshold    by how many percent a cost may grow. Without one, only the decisive figure of a pair counts
  * @param failOn       selects further figures that count
  * @param moreIsBetter the direction of figures, by selector, where the user knows better than their units
  */
@@ -33,10 +35,18 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
     /** @param labels names the cases */
     public Findings judge(List<Pair> pairs, Function<Coordinates, String> labels) {
         List<Finding> single = pairs.stream().flatMap(pair -> compare(pair, Holm.SIGNIFICANCE).stream()).toList();
-        double level = Holm.level(single.stream().filter(Finding::counts).mapToDouble(one -> one.comparison().p()));
-        List<Finding> all = pairs.stream().flatMap(pair -> compare(pair, level).stream()).toList();
+        Standard forLosses = corrected(single, Finding::leansToALoss);
+        Standard forWins = corrected(single, one -> !one.leansToALoss());
+        List<Finding> all = single.stream().map(one -> one.judgedBy(one.leansToALoss() ? forLosses : forWins)).toList();
         List<String> unmatched = unmatchedIn(pairs);
         return new Findings(this, all, labels, Remarks.on(pairs, all, unmatched, labels), unmatched.isEmpty());
+    }
+
+    /** Holm's level rises with each clear difference. Only those in one direction count, or a win could fail a loss. */
+    private Standard corrected(List<Finding> findings, Predicate<Finding> isInDirection) {
+        DoubleStream probabilities = findings.stream().filter(one -> one.counts() && one.gain().hasInterval())
+                .mapToDouble(one -> isInDirection.test(one) ? one.comparison().p() : 1);
+        return new Standard(threshold, Holm.level(probabilities));
     }
 
     /**
@@ -49,7 +59,7 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
         List<Finding> findings = new ArrayList<>();
         for (String figure : figures(pair)) {
             Comparison comparison = directed(pair, figure).judgedBy(standard);
-            findings.add(new Finding(pair, figure, comparison, counts(pair, figure, comparison)));
+            findings.add(new Finding(pair, figure, comparison, counts(pair, figure)));
         }
         return findings;
     }
@@ -74,14 +84,8 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
                 .map(word -> comparison.inDirection(moreIsBetter.get(word))).orElse(comparison);
     }
 
-    private boolean counts(Pair pair, String figure, Comparison comparison) {
-        if (pair.isDecisive(figure)) {
-            return true;
-        }
-        if (comparison.isBelowTheTimer()) {
-            return false; // more forks would not help, so the other figures decide
-        }
-        boolean isJudged = hasThreshold() && pair.judged().contains(figure);
+    private boolean counts(Pair pair, String figure) {
+        boolean isJudged = hasThreshold() ? pair.judged().contains(figure) : pair.isDecisive(figure);
         return isJudged || failOn.stream().anyMatch(word -> selects(word, pair, figure));
     }
 

@@ -3,6 +3,8 @@ package gcounter.lab.comparison;
 import gcounter.lab.document.text.ShortList;
 import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.measurement.Figure;
+import gcounter.lab.stats.Ratio;
+import gcounter.lab.stats.StoppingRule;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,11 +31,13 @@ final class Remarks {
             Function<Coordinates, String> labels) {
         Remarks remarks = new Remarks(labels);
         pairs.forEach(remarks::add);
-        remarks.cases.forEach((remark, names) -> remarks.sentences.add(remark + ": " + ShortList.of(names) + "."));
         findings.stream().filter(finding -> finding.pair().isComparable()).forEach(remarks::add);
+        remarks.cases.forEach((remark, names) -> remarks.sentences.add(remark + ": " + ShortList.of(names) + "."));
         if (findings.stream().anyMatch(Remarks::lacksRounds)) {
             remarks.sentences.add(UNPAIRED);
         }
+        findings.stream().filter(Remarks::hasTooFewForks).findFirst().map(Remarks::advice)
+                .ifPresent(remarks.sentences::add);
         unmatched.forEach(flag -> remarks.sentences.add(flag + " selects no figure of these results: can't tell."));
         return List.copyOf(remarks.sentences);
     }
@@ -42,7 +46,21 @@ final class Remarks {
     private static boolean lacksRounds(Finding finding) {
         Comparison comparison = finding.comparison();
         boolean isOfRuns = finding.pair().inCase().axis().isOfRuns();
-        return !isOfRuns && comparison.isMeasured() && !comparison.samples().isPaired();
+        return !isOfRuns && comparison.ratio().hasInterval() && !comparison.samples().isPaired();
+    }
+
+    /** From six rounds on, a sentence has advice of its own. */
+    private static boolean hasTooFewForks(Finding finding) {
+        boolean hasEnoughRounds = finding.gain().rounds() >= StoppingRule.RELIABLE_ROUNDS
+                && finding.comparison().samples().isPaired();
+        return finding.counts() && finding.needsForks() && !hasEnoughRounds;
+    }
+
+    private static String advice(Finding undecided) {
+        String remedy = undecided.comparison().samples().isPaired()
+                ? "run at least " + StoppingRule.RELIABLE_ROUNDS + " rounds"
+                : "measure both sides with more forks (-f)";
+        return "Where there is no verdict, " + remedy + ". A single one gives no interval.";
     }
 
     private void add(Pair pair) {
@@ -65,7 +83,11 @@ final class Remarks {
     }
 
     private void list(Pair pair, String remark) {
-        cases.computeIfAbsent(remark, unseen -> new LinkedHashSet<>()).add(labels.apply(pair.inCase().coordinates()));
+        list(remark, labels.apply(pair.inCase().coordinates()));
+    }
+
+    private void list(String remark, String label) {
+        cases.computeIfAbsent(remark, unseen -> new LinkedHashSet<>()).add(label);
     }
 
     private void add(Finding finding) {
@@ -75,9 +97,9 @@ final class Remarks {
         if (!comparison.hasBothSides() && finding.counts()) {
             sentences.add(label + " can't be compared: " + reason(pair, finding.figure()) + ".");
         }
-        if (comparison.isBelowTheTimer()) {
-            String consequence = finding.counts() ? "." : ", so it does not count.";
-            sentences.add(label + " differs by one tick of the timer" + consequence);
+        boolean hasTicks = comparison.reference().values().tick() > 0;
+        if (hasTicks && comparison.isBelowResolution() && !finding.gain().isWithin(Ratio.MARGIN)) {
+            list("No difference, because it is one tick of the timer at most", label);
         }
         if (finding.counts()) {
             comparison.outliers().forEach(sentence -> sentences.add(label + ": " + sentence));

@@ -17,12 +17,19 @@ import java.util.stream.IntStream;
  * @param margin    the distance from 1 within which figures are equal
  */
 public record Sentence(Ratio ratio, Ratio.Direction direction, double margin) {
+    /** Marks a factor that a single fork has measured. */
+    public static final String NO_INTERVAL = "(no interval)";
+
     private static final double PERCENT = 100;
     private static final double TWICE = 2;
     private static final double ROUGH = 10;
     private static final int MOST_ADVISED_ROUNDS = 50;
 
     String about(String variant, String reference, Quantity quantity, Phase phase) {
+        if (!ratio.hasInterval()) {
+            return phase.prefix() + variant + " has " + factors(quantity, ratio.value(), ratio.value(), reference) + " "
+                    + NO_INTERVAL + ".";
+        }
         return switch (direction) {
             case EQUAL -> "No difference" + phase.suffix() + ": " + variant + " and " + reference + " have the same "
                     + quantity.name() + " within " + percent(Math.max(ratio.high(), 1 / ratio.low()) - 1) + ".";
@@ -58,12 +65,17 @@ public record Sentence(Ratio ratio, Ratio.Direction direction, double margin) {
     /** Words ratios that lie on the same side of 1, as in "takes 36 to 40 % more time than quick". */
     public static String difference(Quantity quantity, double least, double most, String reference) {
         if (isFactor(least) || isFactor(most)) {
-            return "has " + range(times(least), times(most)) + " times the " + quantity.name() + " of " + reference;
+            return "has " + factors(quantity, least, most, reference);
         }
         double nearer = Math.min(Math.abs(least - 1), Math.abs(most - 1));
         double farther = Math.max(Math.abs(least - 1), Math.abs(most - 1));
         return quantity.verb() + " " + range(number(PERCENT * nearer), number(PERCENT * farther)) + " % "
                 + (most > 1 ? quantity.more() : quantity.less()) + " than " + reference;
+    }
+
+    /** Words any ratios, as in "0.90 to 1.40 times the speed of quick". */
+    public static String factors(Quantity quantity, double least, double most, String reference) {
+        return range(times(least), times(most)) + " times the " + quantity.name() + " of " + reference;
     }
 
     private static boolean isFactor(double ratio) {
@@ -75,18 +87,12 @@ public record Sentence(Ratio ratio, Ratio.Direction direction, double margin) {
     }
 
     private String doubt(String reference) {
-        if (ratio.rounds() < 2) {
-            return " was measured in " + ratio.rounds() + (ratio.rounds() == 1 ? " round." : " rounds.")
-                    + " Two are the least, and " + StoppingRule.RELIABLE_ROUNDS + " are better.";
-        }
-        return " is between " + times(ratio.low()) + " and " + times(ratio.high()) + " times that of " + reference
-                + ". " + advice();
+        String doubt = " is between " + times(ratio.low()) + " and " + times(ratio.high()) + " times that of "
+                + reference + ".";
+        return ratio.rounds() < StoppingRule.RELIABLE_ROUNDS ? doubt : doubt + " " + advice(); // else Remarks has it
     }
 
     private String advice() {
-        if (ratio.rounds() < StoppingRule.RELIABLE_ROUNDS) {
-            return ratio.rounds() + " rounds are too few: run at least " + StoppingRule.RELIABLE_ROUNDS + ".";
-        }
         if (ratio.direction(margin) != Ratio.Direction.UNDECIDED) {
             return "Among so many comparisons, chance can do that: run more rounds.";
         }
@@ -112,6 +118,9 @@ public record Sentence(Ratio ratio, Ratio.Direction direction, double margin) {
 
     /** Formats a ratio. */
     public static String times(double ratio) {
+        if (Double.isInfinite(ratio)) {
+            return "∞";
+        }
         return String.format(Locale.ROOT, ratio < 1 / ROUGH ? "%.2g" : ratio < ROUGH ? "%.2f" : "%.0f", ratio);
     }
 }

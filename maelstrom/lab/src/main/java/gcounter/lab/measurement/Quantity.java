@@ -13,6 +13,8 @@ package gcounter.lab.measurement;
 public record Quantity(String name, String verb, String more, String less, boolean moreIsBetter) {
     /** Rates of work, such as operations per second. */
     public static final Quantity SPEED = new Quantity("speed", "is", "faster", "slower", true);
+    /** The cost of {@link #SPEED}. */
+    public static final Quantity TIME = of("time per operation", "takes", false);
     /** The bytes that an operation allocates. */
     public static final Quantity ALLOCATION = new Quantity("allocation", "allocates", "more", "less", false);
 
@@ -21,7 +23,20 @@ public record Quantity(String name, String verb, String more, String less, boole
         return new Quantity(name, verb, "more " + name, "less " + name, moreIsBetter);
     }
 
-    /** Returns the smallest difference that counts. Fractions of a byte are allocations of the harness. */
+    /** Returns the quantity of which less is better: this one, or its inverse. */
+    public Quantity asCost() {
+        if (!moreIsBetter) {
+            return this;
+        }
+        return equals(SPEED) ? TIME : of("inverse " + name, "has", false);
+    }
+
+    /** Returns whether a single fork is enough for a verdict, because the figure hardly varies. */
+    public boolean isExact() {
+        return equals(ALLOCATION);
+    }
+
+    /** Returns the largest difference that does not count. Fractions of a byte are allocations of the harness. */
     public double resolution() {
         return equals(ALLOCATION) ? 0.5 : 0;
     }

@@ -1,6 +1,7 @@
 package gcounter.lab.report;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Sets;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.Pair;
@@ -9,9 +10,12 @@ import gcounter.lab.experiment.Explanation;
 import gcounter.lab.measurement.Quantity;
 import gcounter.lab.stats.RatioVerdict;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +33,10 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
     private static final int MAX_BRIEF_SENTENCES = 4;
     /** With more sections, a gate's page folds those in which nothing has changed. */
     private static final int MAX_OPEN_SECTIONS = 4;
+    /** A page draws so many ratios, and so many sections. Each drawing is far larger than its rows in a table. */
+    private static final int MAX_DRAWN = 100;
+    /** With more findings or scores, a page has one row for each, and no details. */
+    public static final int MAX_DETAILED = 1000;
 
     private FindingSummary summary() {
         return new FindingSummary(findings);
@@ -50,10 +58,9 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
      */
     public String terminal(boolean listsAll) {
         FindingSummary summary = summary();
-        List<Finding> rows = hasThreshold() ? summary.leading()
-                : summary.notable().stream().filter(finding -> !isImpliedBySentences(finding)).toList();
+        List<Finding> rows = hasThreshold() ? summary.leading() : notImpliedBySentences(summary.notable());
         List<Block> blocks = new ArrayList<>(summary.table(listsAll ? findings.largestFirst() : rows));
-        int hidden = findings.counted(RatioVerdict.UNDECIDED).size() - FindingSummary.SUSPECTS;
+        int hidden = Sets.difference(Set.copyOf(findings.counted(RatioVerdict.UNDECIDED)), Set.copyOf(rows)).size();
         if (hasThreshold() && !listsAll && hidden > 0) {
             blocks.add(new Block.Paragraph("Can't tell for " + hidden + " more; --all lists them."));
         }
@@ -68,11 +75,12 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
     }
 
     /** A figure with a sentence needs no row. Neither does a judged figure that has the verdict of the decisive one. */
-    private boolean isImpliedBySentences(Finding finding) {
-        Pair pair = finding.pair();
-        boolean followsTheDecisive = pair.judged().contains(finding.figure()) && findings.counted(finding.verdict())
-                .stream().anyMatch(other -> other.isDecisive() && other.pair().equals(pair));
-        return Sentences.isStated(finding) || followsTheDecisive;
+    private List<Finding> notImpliedBySentences(List<Finding> some) {
+        Map<Pair, RatioVerdict> decisive = new HashMap<>();
+        findings.only(Finding::isDecisive).all().forEach(one -> decisive.put(one.pair(), one.verdict()));
+        Predicate<Finding> followsTheDecisive =
+                one -> one.pair().judged().contains(one.figure()) && one.verdict() == decisive.get(one.pair());
+        return some.stream().filter(followsTheDecisive.or(Sentences::isStated).negate()).toList();
     }
 
     /** Returns the remarks, the sentences and the explanations, for a terminal that has its own table. */
@@ -94,13 +102,13 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
     public List<Block> opening(List<Block> pictures, List<String> variants) {
         List<Block> blocks = new ArrayList<>();
         boolean isBrief = areSentencesEnough(MAX_LEADS);
-        if (isBrief) {
-            sentences.forEach(sentence -> blocks.add(new Block.Lead(sentence)));
-        }
         if (hasThreshold()) {
-            largestChange().map(Block.Paragraph::new).ifPresent(blocks::add);
+            summary().headline().map(Block.Lead::new).ifPresent(blocks::add);
             summary().tally().map(Block.Lead::new).ifPresent(blocks::add);
             summary().uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
+        }
+        if (isBrief) {
+            blocks.addAll(leads());
         }
         blocks.addAll(pictures);
         if (!isBrief) {
@@ -116,10 +124,9 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
         return blocks;
     }
 
-    private Optional<String> largestChange() {
-        return summary().leading().stream().filter(finding -> finding.size() > 1).findFirst()
-                .map(largest -> "The largest change is in " + findings.label(largest) + ": "
-                        + new FindingLabel(largest) + ".");
+    /** With a threshold, the sentences follow the verdict, and don't stand out. */
+    private List<Block> leads() {
+        return hasThreshold() ? paragraphs(sentences) : sentences.stream().<Block>map(Block.Lead::new).toList();
     }
 
     /** Returns the plot of the ratios: the leading ones if the gate has found any, and otherwise all. */
@@ -129,6 +136,11 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
                 .filter(finding -> finding.comparison().hasBothSides())
                 .filter(finding -> finding.isLarge() || !finding.comparison().quantity().equals(Quantity.ALLOCATION))
                 .toList();
+        String caption = RatioLabel.CAPTION;
+        if (shown.size() > MAX_DRAWN) {
+            caption = "The largest " + MAX_DRAWN + " of " + shown.size() + " changes, slowdowns first. " + caption;
+            shown = shown.stream().sorted(Finding.FAILURES_FIRST).limit(MAX_DRAWN).toList();
+        }
         boolean hasOneFigureEach = shown.stream().map(Finding::pair).distinct().count() == shown.size();
         DotPlot plot = DotPlot.ofRatios("The variants against their references", Double.POSITIVE_INFINITY);
         for (Finding finding : shown) {
@@ -140,12 +152,16 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
                 plot.add(sides + ": " + findings.label(pair), new FindingLabel(finding).row(finding.noun()));
             }
         }
-        return shown.isEmpty() ? Optional.empty() : Optional.of(new Block.Plot(plot, RatioLabel.CAPTION));
+        return shown.isEmpty() ? Optional.empty() : Optional.of(new Block.Plot(plot, caption));
     }
 
-    /** Returns a heading, a plot and a table for each case, or for all cases along a scale. */
+    /** Returns a heading, a plot and a table for each section, or one table if there are too many. */
     public List<Block> details() {
         List<Section> sections = Section.of(findings.all());
+        if (sections.size() > MAX_DRAWN || findings.all().size() > MAX_DETAILED) {
+            List<Finding> all = findings.all().stream().sorted(Finding.FAILURES_FIRST).toList();
+            return List.of(new Block.Folded("All " + all.size() + " comparisons", summary().table(all)));
+        }
         boolean folds = hasThreshold() && sections.size() > MAX_OPEN_SECTIONS;
         Set<Finding> leading = Set.copyOf(summary().leading());
         List<Block> open = new ArrayList<>();
@@ -170,8 +186,9 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
         String verdict = findings.outcome().words() + ": ";
         blocks.add(new Block.Heading(hasThreshold() ? verdict + Ascii.toLowerCase(title) : title));
         summary().tally().map(Block.Paragraph::new).ifPresent(blocks::add);
+        summary().headline().map(Block.Lead::new).ifPresent(blocks::add);
         if (areSentencesEnough(MAX_BRIEF_SENTENCES)) {
-            sentences.forEach(sentence -> blocks.add(new Block.Lead(sentence)));
+            blocks.addAll(leads());
         }
         return blocks;
     }

@@ -19,7 +19,7 @@ record FindingLabel(Finding finding) {
         if (comparison.standard().threshold().isEmpty()) {
             return RatioLabel.of(comparison);
         }
-        return new RatioLabel(finding.verdict(), finding.gain(), comparison.quantity().moreIsBetter());
+        return new RatioLabel(finding.verdict(), finding.gain(), comparison.statedQuantity().moreIsBetter());
     }
 
     /** An allocation is given in bytes, because it often starts from 0. */
@@ -29,10 +29,10 @@ record FindingLabel(Finding finding) {
     }
 
     private String bytes() {
-        double growth = finding.comparison().growth();
-        if (Math.abs(growth) < Quantity.ALLOCATION.resolution()) {
+        if (finding.comparison().isBelowResolution() && finding.verdict() != RatioVerdict.UNDECIDED) {
             return "the same";
         }
+        double growth = finding.comparison().growth();
         String doubt = finding.verdict() == RatioVerdict.UNDECIDED ? "can't tell: " : "";
         return doubt + Numbers.format(Math.abs(growth)) + " B/op " + (growth > 0 ? "more" : "less");
     }

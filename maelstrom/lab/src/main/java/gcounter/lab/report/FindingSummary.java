@@ -1,5 +1,6 @@
 package gcounter.lab.report;
 
+import com.google.common.collect.Streams;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.OverallVerdict;
@@ -7,20 +8,19 @@ import gcounter.lab.comparison.Pair;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.measurement.Figure;
-import gcounter.lab.measurement.Quantity;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.lab.stats.Samples;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Presents findings in brief: it counts them, picks those that matter, and puts them into one table. Immutable. */
 public record FindingSummary(Findings findings) {
     /** More rows would bury the rest of a pull request. */
     public static final int MAX_ROWS = 20;
     /** So many undecided findings are always shown, because a collapse may hide behind too few forks. */
-    static final int SUSPECTS = 3;
+    private static final int SUSPECTS = 3;
 
     /** Counts the verdicts against the threshold; empty without one. */
     Optional<String> tally() {
@@ -30,34 +30,49 @@ public record FindingSummary(Findings findings) {
         if (findings.all().stream().noneMatch(finding -> finding.pair().isComplete())) {
             return Optional.of("The sides have no benchmark in common: can't tell.");
         }
-        List<Finding> undecided = findings.counted(RatioVerdict.UNDECIDED);
-        boolean needsForks = undecided.stream()
-                .anyMatch(finding -> finding.needsForks() && !finding.comparison().samples().isPaired());
         return Optional.of(count(RatioVerdict.SLOWER) + " slower, " + count(RatioVerdict.FASTER) + " faster, "
                 + count(RatioVerdict.NOT_SLOWER) + " not slower by more than "
-                + Numbers.format(findings.gate().threshold().orElseThrow()) + " %, " + undecided.size() + " can't tell."
-                + (needsForks ? " To find out, measure both sides with more forks (-f)." : ""));
+                + Numbers.format(findings.gate().threshold().orElseThrow()) + " %, " + count(RatioVerdict.UNDECIDED)
+                + " can't tell.");
+    }
+
+    /** Names the finding that decides the exit status, or the largest change if all pass; empty without a threshold. */
+    Optional<String> headline() {
+        if (!findings.gate().hasThreshold()) {
+            return Optional.empty();
+        }
+        List<Finding> deciding = switch (findings.outcome()) {
+            case SLOWER -> findings.counted(RatioVerdict.SLOWER);
+            case UNDECIDED -> findings.counted(RatioVerdict.UNDECIDED);
+            case NOT_SLOWER -> leading();
+        };
+        String start = switch (findings.outcome()) {
+            case SLOWER -> "The largest slowdown is in ";
+            case UNDECIDED -> "There is no verdict on ";
+            case NOT_SLOWER -> "Nothing fails the gate. The largest change is in ";
+        };
+        return deciding.stream().findFirst()
+                .map(one -> start + findings.label(one) + ": " + new FindingLabel(one) + ".");
     }
 
     private int count(RatioVerdict verdict) {
         return findings.counted(verdict).size();
     }
 
-    /** Returns the large changes that don't count. An allocation hardly varies, so a single fork shows its change. */
+    /** Returns the large changes that don't count, if they are decided or striking. */
     List<Finding> notable() {
-        return findings.only(finding -> !finding.counts() && finding.isLarge()).largestFirst().stream()
-                .filter(finding -> finding.verdict().isWin() || finding.verdict().isLoss()
-                        || finding.comparison().quantity().equals(Quantity.ALLOCATION)).toList();
+        return findings.only(finding -> !finding.counts() && finding.isLarge() && standsOut(finding)).largestFirst();
     }
 
-    /** Returns the decided changes, the largest undecided ones and the notable ones, by their size. */
+    private static boolean standsOut(Finding finding) {
+        return finding.verdict().isWin() || finding.verdict().isLoss() || finding.isStriking();
+    }
+
+    /** Returns the changes that are decided or striking, the largest undecided ones and the notable ones. */
     List<Finding> leading() {
-        List<Finding> leading = new ArrayList<>(findings.counted(RatioVerdict.SLOWER));
-        leading.addAll(findings.counted(RatioVerdict.FASTER));
-        findings.counted(RatioVerdict.UNDECIDED).stream().limit(SUSPECTS).forEach(leading::add);
-        leading.addAll(notable());
-        leading.sort(Finding.LARGEST_FIRST);
-        return leading;
+        Stream<Finding> clear = findings.all().stream().filter(finding -> finding.counts() && standsOut(finding));
+        Stream<Finding> suspects = findings.counted(RatioVerdict.UNDECIDED).stream().limit(SUSPECTS);
+        return Streams.concat(clear, suspects, notable().stream()).distinct().sorted(Finding.FAILURES_FIRST).toList();
     }
 
     /** Names the figures that got worse but don't count, if the verdict would be different with them. */
@@ -99,10 +114,8 @@ public record FindingSummary(Findings findings) {
     /** Returns a short table of the findings that count or are large. A slowdown is never cut off for anything else. */
     public List<Block> shortTable() {
         boolean countsNone = findings.all().stream().noneMatch(Finding::counts);
-        List<Finding> wanted = findings.only(one -> countsNone || one.counts() || one.isLarge()).largestFirst();
-        List<Finding> shown = wanted.stream()
-                .sorted(Comparator.comparing(finding -> !(finding.counts() && finding.verdict().isLoss())))
-                .limit(MAX_ROWS).sorted(Finding.LARGEST_FIRST).toList();
+        List<Finding> wanted = findings.only(one -> countsNone || one.counts() || one.isLarge()).all();
+        List<Finding> shown = wanted.stream().sorted(Finding.FAILURES_FIRST).limit(MAX_ROWS).toList();
         List<Block> blocks = new ArrayList<>(table(shown));
         if (wanted.size() > shown.size()) {
             blocks.add(moreRows(wanted.size() - shown.size()));

@@ -21,7 +21,7 @@ public record RatioLabel(RatioVerdict verdict, Ratio gain, boolean moreIsBetter)
             "Ratios with their 95 % confidence intervals (dashed if cut off). Equal means within 5 %.";
 
     public static RatioLabel of(Comparison comparison) {
-        return new RatioLabel(comparison.verdict(), comparison.gain(), comparison.quantity().moreIsBetter());
+        return new RatioLabel(comparison.verdict(), comparison.gain(), comparison.statedQuantity().moreIsBetter());
     }
 
     /** Such as {@code 1.98× better} or {@code equal}. */
@@ -52,7 +52,7 @@ public record RatioLabel(RatioVerdict verdict, Ratio gain, boolean moreIsBetter)
         if (!Double.isFinite(gain.factor())) {
             return "no ratio";
         }
-        if (Double.isNaN(gain.low())) {
+        if (!gain.hasInterval()) {
             return number(gain.factor()) + "× " + (gain.value() < 1 ? "worse" : "better") + ", no interval";
         }
         boolean isGain = verdict.isWin() || (!verdict.isLoss() && moreIsBetter);
@@ -61,6 +61,9 @@ public record RatioLabel(RatioVerdict verdict, Ratio gain, boolean moreIsBetter)
     }
 
     private static String number(double ratio) {
+        if (Double.isInfinite(ratio)) {
+            return "∞";
+        }
         return ratio >= 9.995 || ratio < 0.1 ? Numbers.format(ratio) : String.format(Locale.ROOT, "%.2f", ratio);
     }
 

@@ -1,13 +1,15 @@
 package gcounter.lab.report;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ListMultimap;
 import gcounter.lab.comparison.Axis;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.measurement.Coordinate;
 import gcounter.lab.measurement.Coordinates;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +29,10 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
     /** Two cases are no trend, and their own sentences have intervals. */
     private static final int LEAST_STEPS = 3;
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE]-?\\d+)?");
+    private static final Pattern VERSION = Pattern.compile("\\d+\\.[1-9]\\d*");
+    private static final Comparator<String> VERSION_ORDER =
+            Comparator.<String>comparingDouble(version -> Math.floor(Double.parseDouble(version)))
+                    .thenComparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
     /** A possible section. Cases along different axes have nothing in common. */
     private record Key(Axis axis, Coordinates shared, Coordinate scale) {}
@@ -35,17 +41,26 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
     static List<Section> of(List<Finding> findings) {
         Map<Case<?>, List<Finding>> byCase = new LinkedHashMap<>();
         findings.forEach(one -> byCase.computeIfAbsent(one.pair().inCase(), unseen -> new ArrayList<>()).add(one));
-        Multiset<Key> steps = HashMultiset.create();
-        byCase.keySet().forEach(one -> steps.addAll(keys(one)));
+        ListMultimap<Key, String> steps = ArrayListMultimap.create();
+        byCase.keySet().forEach(one -> keys(one).forEach(key -> steps.put(key, one.coordinates().get(key.scale))));
+        steps.asMap().values().removeIf(values -> values.size() < LEAST_STEPS || areVersions(values));
         Map<Key, List<Case<?>>> byKey = new LinkedHashMap<>();
         for (Case<?> one : byCase.keySet()) {
-            Key longest = keys(one).stream().filter(key -> steps.count(key) >= LEAST_STEPS)
-                    .max(Comparator.comparingInt(steps::count)).orElse(new Key(one.axis(), one.coordinates(), null));
+            Key longest = keys(one).stream().filter(steps::containsKey)
+                    .max(Comparator.comparingInt(key -> steps.get(key).size()))
+                    .orElse(new Key(one.axis(), one.coordinates(), null));
             byKey.computeIfAbsent(longest, unseen -> new ArrayList<>()).add(one);
         }
         List<Section> sections = new ArrayList<>();
         byKey.forEach((key, cases) -> sections.add(of(key, cases, byCase)));
         return sections;
+    }
+
+    /** Returns whether values have another order as versions than as numbers, like 1.9 and 1.10. */
+    private static boolean areVersions(Collection<String> values) {
+        List<Double> numbers = values.stream().filter(VERSION.asMatchPredicate()).sorted(VERSION_ORDER)
+                .map(Double::valueOf).toList();
+        return !Comparators.isInStrictOrder(numbers, Comparator.naturalOrder());
     }
 
     private static Section of(Key key, List<Case<?>> cases, Map<Case<?>, List<Finding>> byCase) {

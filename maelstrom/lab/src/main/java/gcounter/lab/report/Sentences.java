@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.OptionalInt;
 
 /** Puts findings into words: a sentence for each pair, or one for all pairs along a scale. Stateless. */
 public final class Sentences {
@@ -22,14 +21,16 @@ public final class Sentences {
     private static final int NAMED_STEPS = 4;
 
     /** The findings along a scale that share a clause. */
-    private record Clause(String variant, String reference, Quantity quantity, RatioVerdict verdict) {
+    private record Clause(String variant, String reference, Quantity quantity, RatioVerdict verdict,
+            boolean hasInterval) {
         static Clause of(Finding finding) {
             Comparison comparison = finding.comparison();
             boolean hasThreshold = comparison.standard().threshold().isPresent();
             boolean passes = hasThreshold && finding.verdict() == RatioVerdict.NOT_SLOWER;
             RatioVerdict verdict = comparison.verdict();
-            return new Clause(comparison.variant().name(), comparison.reference().name(), comparison.quantity(),
-                    passes && verdict == RatioVerdict.UNDECIDED ? RatioVerdict.NOT_SLOWER : verdict);
+            return new Clause(comparison.variant().name(), comparison.reference().name(), comparison.statedQuantity(),
+                    passes && verdict == RatioVerdict.UNDECIDED ? RatioVerdict.NOT_SLOWER : verdict,
+                    finding.gain().hasInterval());
         }
     }
 
@@ -83,14 +84,11 @@ public final class Sentences {
         return String.join("; ", clauses) + "." + advice(findings);
     }
 
+    /** With fewer rounds, a remark has the advice for all sentences. */
     private static String advice(List<Finding> findings) {
-        OptionalInt rounds = findings.stream().filter(finding -> Clause.of(finding).verdict == RatioVerdict.UNDECIDED)
-                .mapToInt(finding -> finding.gain().rounds()).min();
-        if (rounds.isEmpty()) {
-            return "";
-        }
-        return rounds.getAsInt() < StoppingRule.RELIABLE_ROUNDS
-                ? " Run at least " + StoppingRule.RELIABLE_ROUNDS + " rounds." : " More rounds may decide it.";
+        boolean needsRounds = findings.stream().filter(one -> Clause.of(one).verdict == RatioVerdict.UNDECIDED)
+                .anyMatch(one -> one.gain().rounds() >= StoppingRule.RELIABLE_ROUNDS);
+        return needsRounds ? " More rounds may decide it." : "";
     }
 
     private static String words(Clause clause, List<Finding> alike) {
@@ -101,12 +99,13 @@ public final class Sentences {
         if (clause.verdict == RatioVerdict.NOT_SLOWER) {
             return clause.variant + " is within the threshold";
         }
-        if (clause.verdict == RatioVerdict.UNDECIDED) {
-            return "can't tell for the " + noun + " of " + clause.variant;
-        }
-        DoubleSummaryStatistics ratios = alike.stream().map(Finding::gain)
-                .mapToDouble(gain -> clause.quantity.moreIsBetter() ? gain.value() : 1 / gain.value())
+        DoubleSummaryStatistics ratios = alike.stream().mapToDouble(one -> one.comparison().statedRatio().value())
                 .summaryStatistics();
+        if (clause.verdict == RatioVerdict.UNDECIDED) {
+            String factors = Sentence.factors(clause.quantity, ratios.getMin(), ratios.getMax(), clause.reference);
+            return clause.hasInterval ? "can't tell for " + clause.variant + ", which measured " + factors
+                    : clause.variant + " has " + factors + " " + Sentence.NO_INTERVAL;
+        }
         if (ratios.getMin() == 0 || Double.isInfinite(ratios.getMax())) {
             return clause.variant + (clause.verdict.isWin() ? " is better than " : " is worse than ") + clause.reference
                     + " in " + noun;

@@ -152,10 +152,6 @@ public final class ForkValues {
         return max() > WIDE * min();
     }
 
-    DescriptiveStatistics logarithms() {
-        return new DescriptiveStatistics(known().map(Math::log).toArray());
-    }
-
     /** The range of the forks, such as {@code 55.7 to 106}. */
     public String range() {
         String min = Numbers.brief(min());

@@ -11,10 +11,10 @@ public final class Holm {
 
     /**
      * Returns the largest p that is significant among these. The smallest is held against 5 % divided by their number,
-     * the next against 5 % divided by the number of the rest, and so on until one fails. NaN does not count.
+     * the next against 5 % divided by the number of the rest, and so on until one fails.
      */
     public static double level(DoubleStream probabilities) {
-        double[] ascending = probabilities.filter(p -> !Double.isNaN(p)).sorted().toArray();
+        double[] ascending = probabilities.sorted().toArray();
         for (int i = 0; i < ascending.length; i++) {
             double level = SIGNIFICANCE / (ascending.length - i);
             if (ascending[i] > level) {

@@ -9,9 +9,6 @@ import java.util.stream.IntStream;
  * @param isPaired whether the n-th forks of both sides shared a round
  */
 public record Samples(ForkValues variant, ForkValues reference, boolean isPaired) {
-    /** A timer's steps differ a little, because its readings are rounded to nanoseconds. */
-    private static final double TICK_TOLERANCE = 1.1;
-
     /** Takes the rounds that both sides share, or all forks if they share none. */
     public static Samples of(ForkValues variant, ForkValues reference) {
         List<String> shared = variant.roundsSharedWith(reference);
@@ -23,18 +20,12 @@ public record Samples(ForkValues variant, ForkValues reference, boolean isPaired
         return new Samples(own.whereKnown(theirs), theirs.whereKnown(own), true);
     }
 
-    /** Returns the variant's figure divided by that of its reference. */
+    /** Returns the variant's figure divided by that of its reference. A round with a 0 has no ratio of its own. */
     public Estimate estimate() {
-        Estimate estimate = isPaired ? PairedRounds.estimate(reference.byRound(), variant.byRound())
-                : Welch.of(variant, reference);
-        // The true values may lie on either side of each other.
-        return isOneTickApart() ? estimate.covering(1 / estimate.ratio().value()) : estimate;
-    }
-
-    /** Returns whether the sides differ, but by no more than the timer can resolve. */
-    public boolean isOneTickApart() {
-        double distance = Math.abs(variant.mean() - reference.mean());
-        return distance > 0 && distance <= TICK_TOLERANCE * Math.max(variant.tick(), reference.tick());
+        if (isPaired && variant.min() > 0 && reference.min() > 0) {
+            return PairedRounds.estimate(reference.byRound(), variant.byRound());
+        }
+        return Welch.of(variant, reference);
     }
 
     /** Returns the ratio within each round. Only for paired samples. */

@@ -34,15 +34,15 @@ class QualityGateTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            10  | true  | 0.908 | 9.2 % slower | NOT_SLOWER
-            10  | true  | 0.89  | 11 % slower  | SLOWER
-            10  | false | 1.092 | 9.2 % more   | NOT_SLOWER
-            10  | false | 1.11  | 11 % more    | SLOWER
-            40  | true  | 0.62  | 38 % slower  | NOT_SLOWER
-            100 | true  | 0.55  | 45 % slower  | NOT_SLOWER
-            100 | true  | 0.45  | 0.45 times   | SLOWER
+            10  | true  | 0.91  | 9.9 % more time per operation | NOT_SLOWER
+            10  | true  | 0.9   | 11 % more time per operation  | SLOWER
+            10  | false | 1.099 | 9.9 % more CPU time           | NOT_SLOWER
+            10  | false | 1.11  | 11 % more CPU time            | SLOWER
+            99  | true  | 0.55  | 82 % more time per operation  | NOT_SLOWER
+            99  | true  | 0.2   | 5.00 times the time           | SLOWER
+            100 | true  | 0.45  | 2.22 times the time           | SLOWER
             """)
-    void theThresholdIsThePercentageOfTheSentence(double threshold, boolean isRate, double ratio, String words,
+    void theThresholdLimitsTheCostThatTheSentenceStates(double threshold, boolean isRate, double ratio, String words,
             OverallVerdict outcome) {
         QualityGate gate = new QualityGate(OptionalDouble.of(threshold), List.of(), Map.of());
         Findings findings = TwoSides.judge(gate, isRate ? Quantity.SPEED : TwoSides.CPU, Phase.UNNAMED, ratio, ratio);

@@ -85,7 +85,7 @@ class SentenceTest {
 
     @Test
     void advisesNoAbsurdNumberOfRounds() {
-        assertThat(sentence(1, 0.2, 5, 2)).endsWith("2 rounds are too few: run at least 6.");
+        assertThat(sentence(1, 0.2, 5, 2)).endsWith("between 0.20 and 5.00 times that of old.");
         assertThat(sentence(1, 0.5, 2, 9)).endsWith("it takes a quieter machine.");
     }
 
@@ -105,8 +105,7 @@ class SentenceTest {
                 .isEqualTo("No difference: new and old have the same speed within 3.0 %.");
         assertThat(sentence(1, 1 / 1.08, 1.08, 6)).isEqualTo("Can't tell: the speed of new is between 0.93 and 1.08 "
                 + "times that of old. A quieter machine or about 9 more rounds would decide it.");
-        assertThat(sentence(2, NONE, NONE, 1)).isEqualTo("Can't tell: the speed of new was measured in 1 round. "
-                + "Two are the least, and 6 are better.");
+        assertThat(sentence(2, NONE, NONE, 1)).isEqualTo("new has 2.00 times the speed of old (no interval).");
     }
 
     private static String sentence(double value, double low, double high, int rounds) {

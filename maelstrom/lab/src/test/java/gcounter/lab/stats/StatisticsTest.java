@@ -26,10 +26,10 @@ class StatisticsTest {
         assertThat(ratio.high()).isBetween(2.0, 2.3);
         assertThat(test.p()).isLessThan(0.001);
         assertThat(Welch.of(new ForkValues(1), new ForkValues(2, 3)).ratio().low()).isNaN();
-        assertThat(Welch.of(new ForkValues(0, 1), new ForkValues(2, 3)).p()).isNaN();
+        assertThat(Welch.of(new ForkValues(-1, 1), new ForkValues(2, 3)).p()).isNaN();
         assertThat(Welch.of(new ForkValues(2, 2), new ForkValues(2, 2)).p()).isEqualTo(1);
-        assertThat(Welch.of(new ForkValues(0, 0), new ForkValues(2, 3)).ratio().high()).isLessThan(1);
-        assertThat(Welch.of(new ForkValues(2, 3), new ForkValues(0, 0)).ratio().low()).isGreaterThan(1);
+        assertThat(Welch.of(new ForkValues(0, 0), new ForkValues(2, 3, 3)).ratio().high()).isZero();
+        assertThat(Welch.of(new ForkValues(2, 3, 3), new ForkValues(0, 0)).ratio().low()).isInfinite();
         assertThat(Welch.of(new ForkValues(0, 0), new ForkValues(0, 0)).ratio().value()).isEqualTo(1);
     }
 
@@ -43,6 +43,32 @@ class StatisticsTest {
             held += ratio.low() <= 1.5 && 1.5 <= ratio.high() ? 1 : 0;
         }
         assertThat(held / (double) runs).isBetween(0.94, 0.97);
+    }
+
+    @Test
+    void countsWithZerosGetFiellersInterval() {
+        // By hand: the reference does not vary, so the interval is Student's, (4 ± 2.776 × √2) / 2.
+        Ratio ratio = Welch.of(new ForkValues(0, 2, 4, 6, 8), new ForkValues(2, 2, 2)).ratio();
+        assertThat(ratio.low()).isCloseTo(0.037, within(1e-3));
+        assertThat(ratio.high()).isCloseTo(3.963, within(1e-3));
+    }
+
+    @Test
+    void nineteenIntervalsOfTwentyHoldTheTruthOfRareCounts() {
+        Random random = new Random(42);
+        int runs = 4_000;
+        int held = 0;
+        for (int i = 0; i < runs; i++) {
+            held += Welch.of(counts(random, 0.03), counts(random, 0.01)).ratio().holds(3) ? 1 : 0;
+        }
+        assertThat(held / (double) runs).as("seed 42").isBetween(0.93, 0.99);
+    }
+
+    /** Eight forks, each with a hundred chances of an event. */
+    private static ForkValues counts(Random random, double chance) {
+        double[] counts = new double[8];
+        Arrays.setAll(counts, i -> random.doubles(100).filter(draw -> draw < chance).count());
+        return new ForkValues(counts);
     }
 
     private static ForkValues noisy(Random random, double value, double noise) {
