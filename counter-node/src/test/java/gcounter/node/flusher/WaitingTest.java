@@ -184,7 +184,7 @@ class WaitingTest extends ProtocolTest {
         assertThat(node.untilNextTurn()).isEqualTo(node.flusher().untilNextTimer());
     }
 
-    /** Each time that the next turn moves forward, a handler has to wake the flusher's thread. */
+    /** Each time that the next turn moves earlier, a handler has to wake the flusher's thread. */
     @Test
     void seldomWakesItsThreadWhileItCommits() {
         claim();
