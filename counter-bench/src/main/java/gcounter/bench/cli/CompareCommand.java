@@ -44,9 +44,8 @@ final class CompareCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Criteria criteria = new Criteria("", flags.excluded(), flags.gateWithThreshold());
-        Results before = criteria.select(Results.read(old));
-        Results after = criteria.select(Results.read(now));
-        BenchReport report = new BenchReport(ComparedResults.of(before, after, criteria), List.of());
+        ComparedResults compared = ComparedResults.of(Results.read(old), Results.read(now), criteria);
+        BenchReport report = new BenchReport(compared, List.of());
         BenchContext.requireDistinct(old, directory.resolve(BenchReport.COMPARISON_JSON));
         BenchContext.requireDistinct(now, directory.resolve(BenchReport.COMPARISON_JSON));
         Path page = directory.resolve(BenchReport.COMPARISON_PAGE);

@@ -42,12 +42,12 @@ final class ReportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         boolean isGate = flags.criteria().gate().hasThreshold();
         Path target = directory != null ? directory : Results.fileOf(results).toAbsolutePath().getParent();
-        Results stored = flags.criteria().select(Results.read(results));
-        Axes.check(stored.scores(), flags.criteria());
+        Results stored = Results.read(results);
+        Axes.check(flags.criteria().select(stored), flags.criteria());
         flags.inherit(stored);
         Criteria criteria = flags.criteria();
         if (isGate) {
-            requireVariants(stored.scores(), criteria);
+            requireVariants(criteria.select(stored), criteria);
         }
         BenchContext.requireDistinct(results, target.resolve(BenchReport.JSON));
         BenchReport report;

@@ -154,7 +154,23 @@ class OneComparisonTest {
                 impl("c", 1, 10), time("a.Other.c", 10).param("impl", "a"), time("a.Other.c", 10).param("impl", "b")))
                 .as(this::output).isEqualTo(status);
         assertThat(json("verdicts.json").get("comparisons")).hasSize(comparisons);
-        assertThat(output()).contains("Left out: " + pattern);
+    }
+
+    @Test
+    void anExcludedValueMatchesWholeAndIsNamed() throws IOException {
+        assertThat(report("--by impl --threshold 5 --exclude size=10", impl("a", 10, 1), impl("b", 10, 1),
+                impl("a", 100, 1), impl("b", 100, 3))).isOne();
+        assertThat(output()).contains("Left out by --exclude: B.c impl=a size=10, B.c impl=b size=10.");
+        assertThat(report("--by threads --threshold 5 --exclude d.threads=4", time("a.B.c", 1),
+                time("a.B.c", 1).field("threads", 4), time("a.B.d", 1))).isZero();
+    }
+
+    @Test
+    void gapsGrowNoFasterThanTheFile() throws IOException {
+        JmhJson[] sparse = IntStream.range(0, 100).mapToObj(i -> impl("v" + i, i / 2, 1)).toArray(JmhJson[]::new);
+
+        assertThat(report("--by impl --threshold 5", sparse)).isEqualTo(2);
+        assertThat(json("verdicts.json").get("comparisons")).hasSizeBetween(99, 50 * 7);
     }
 
     @Test
@@ -182,7 +198,7 @@ class OneComparisonTest {
     }
 
     private int reportBesideThreeVariants(String one, String other) throws IOException {
-        return report("--by impl=a --threshold 5", impl("a", 1, 10), impl("b", 1, 10), impl("c", 1, 10),
+        return report("--by impl --threshold 5", impl("a", 1, 10), impl("b", 1, 10), impl("c", 1, 10),
                 time("a.Other.c", 10).param("impl", one), time("a.Other.c", 10).param("impl", other));
     }
 
@@ -277,7 +293,8 @@ class OneComparisonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.8 1.9 1.10 1.11, 4", "1.10 1.11 1.8 1.9, 4", "1.1 1.10 1.100, 3", "0.1 0.5 0.9 2, 1"})
+    @CsvSource({"1.8 1.9 1.10 1.11, 4", "1.10 1.11 1.8 1.9, 4", "1.1 1.10 1.100, 3", "0.8 0.9 0.10, 3",
+        "0.25 0.5 0.75 0.9, 1", "0.5 1.5 2, 1"})
     void versionsAreNames(String values, int sentences) throws IOException {
         JmhJson[] entries = Stream.of(values.split(" "))
                 .flatMap(value -> Stream.of(impl("old", 1, 1).param("v", value), impl("new", 1, 3).param("v", value)))

@@ -69,7 +69,7 @@ class RunIT {
     @Test
     void resumeAddsRoundsWithAFurtherBudget() throws Exception {
         assertThat(run("--by", "path=node")).as(err::toString).isZero();
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains("the speed of lock was measured in 1 round");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("times the speed of node (no interval)");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("bench resume " + directory + " --budget");
 
         assertThat(bench("resume", directory.toString(), "--budget", "1s")).as(err::toString).isZero();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.ObjectArrays;
 import gcounter.bench.jmh.results.JmhJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -193,6 +194,37 @@ class VerdictsTest {
         assertThat(compare(sampled(unit, bucket(usual, 980), bucket(tail, 20)),
                 sampled(unit, bucket(usual, 980), bucket(longerTail, 20)))).isOne();
         assertThat(output()).containsPattern("B.c p99 [\\d.]+× slower").doesNotContain("tick");
+    }
+
+    @Test
+    void aFineTimerHasNoLongTick() throws IOException {
+        double[][] dense = IntStream.range(25, 30).mapToObj(time -> bucket(time, 1000)).toArray(double[][]::new);
+
+        assertThat(compare(sampled("ns/op", dense), sampled("ns/op", ObjectArrays.concat(dense, bucket(46, 60)))))
+                .isOne();
+    }
+
+    @Test
+    void forksThatLandOnEitherOfTwoTicksPass() throws IOException {
+        double[][][] early = {{bucket(100, 991), bucket(200, 9)}};
+        double[][][] late = {{bucket(100, 989), bucket(200, 11)}};
+        List<JmhJson> both = List.of(time("a.B.c", 1).field("mode", "sample").field("primaryMetric",
+                Map.of("scoreUnit", "ns/op", "rawDataHistogram", List.of(early, late, early))));
+
+        assertThat(compare(both, both)).as(this::output).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0 0 0, 24 24 56, 1", "24 24 56, 0 0 0, 0", "0.004 0.05, 0.004 0.05, 0"})
+    void anAllocationThatScattersIsJudged(String old, String now, int status) throws IOException {
+        assertThat(bench("compare", file("old.json", allocating(old)), file("new.json", allocating(now)), "--fail-on",
+                "alloc", "--out", directory.toString())).as(this::output).isEqualTo(status);
+    }
+
+    private static List<JmhJson> allocating(String bytes) {
+        double[][] forks = Stream.of(bytes.split(" ")).map(fork -> new double[] {Double.parseDouble(fork)})
+                .toArray(double[][]::new);
+        return List.of(time("a.B.c", 1).secondary(ALLOC, "B/op", forks));
     }
 
     private static JmhJson oneFork(String benchmark, double nanos) {

@@ -119,6 +119,7 @@ public final class BenchReport {
             return variants.terminal(listsAll);
         }
         List<Block> answer = new ArrayList<>(new ScoreSection(compared, List.of()).briefTable());
+        findings().remarks().forEach(remark -> answer.add(new Block.Paragraph(remark)));
         List<String> flags = Axes.choices(compared.scores()).stream().map(name -> "--by " + name).toList();
         if (!flags.isEmpty()) {
             answer.add(new Block.Paragraph("To compare them, add " + String.join(" or ", flags) + "."));

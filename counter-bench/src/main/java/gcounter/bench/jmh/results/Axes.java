@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
 import gcounter.bench.jmh.catalog.Baselines;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.comparison.Axis;
@@ -102,10 +104,15 @@ public final class Axes {
         open = open.stream().filter(score -> !taken.contains(score)).toList();
     }
 
-    /** Returns a benchmark's values, and those of any other that has them all. The rest of those may have crashed. */
+    /**
+     * Returns a benchmark's values, and those of any other that has them all. The rest of those may have crashed, and
+     * if that other's first value is among them, it comes first here too.
+     */
     private static Stream<String> expected(Set<String> own, List<Set<String>> valuesOfEach) {
-        Stream<String> ofOthers = valuesOfEach.stream().filter(theirs -> theirs.containsAll(own)).flatMap(Set::stream);
-        return Stream.concat(own.stream(), ofOthers);
+        List<Set<String>> fuller = valuesOfEach.stream().filter(theirs -> theirs.containsAll(own)).toList();
+        Stream<String> lostFirsts = fuller.stream().map(theirs -> theirs.iterator().next())
+                .filter(first -> !own.contains(first));
+        return Streams.concat(lostFirsts, own.stream(), fuller.stream().flatMap(Set::stream));
     }
 
     /** The reference is the first variant. Among variants of the node, it may also be {@code now}. */
@@ -156,7 +163,8 @@ public final class Axes {
      */
     public static void checkReferences(List<Case<Score>> cases) {
         SetMultimap<Coordinate, String> firsts = HashMultimap.create();
-        List<Axis> axes = cases.stream().filter(Case::hasVariants).map(Case::axis).toList();
+        Set<Axis> seen = Sets.newIdentityHashSet();
+        List<Axis> axes = cases.stream().filter(Case::hasVariants).map(Case::axis).filter(seen::add).toList();
         axes.forEach(axis -> firsts.put(axis.coordinates().get(0), axis.firstReference()));
         for (Axis axis : axes) {
             Coordinate coordinate = axis.coordinates().get(0);

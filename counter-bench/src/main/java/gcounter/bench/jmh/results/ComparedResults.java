@@ -29,7 +29,7 @@ public final class ComparedResults {
 
     private ComparedResults(Map<String, Results> runs, Criteria criteria) {
         this.runs = runs;
-        runs.forEach((name, run) -> run.scores().forEach(score -> scores.add(score.inRun(name))));
+        runs.forEach((name, run) -> criteria.select(run).forEach(score -> scores.add(score.inRun(name))));
         this.cases = Axes.cases(scores, criteria);
         this.labels = new Labels(scores);
         List<Pair> pairs = cases.stream().flatMap(one -> pairs(one, criteria).stream()).toList();
@@ -64,10 +64,12 @@ public final class ComparedResults {
     }
 
     /** Says what {@code --exclude} has left out, and offers it if a gap keeps a gate from passing. */
-    private static List<String> exclusions(Criteria criteria, Findings judged) {
+    private List<String> exclusions(Criteria criteria, Findings judged) {
         List<String> remarks = new ArrayList<>();
-        if (!criteria.excluded().isEmpty()) {
-            remarks.add("Left out: " + criteria.exclusions() + ".");
+        List<String> excluded = runs.values().stream().flatMap(run -> run.scores().stream()).map(Score::key)
+                .filter(criteria::excludes).map(ResultKey::toString).distinct().toList();
+        if (!excluded.isEmpty()) {
+            remarks.add("Left out by --exclude: " + ShortList.of(excluded) + ".");
         }
         if (judged.gate().hasThreshold() && judged.all().stream().anyMatch(one -> !one.pair().isComplete())) {
             remarks.add("If a result is missing on purpose, leave it out with --exclude.");
@@ -78,8 +80,8 @@ public final class ComparedResults {
     private List<String> warmUps() {
         List<String> names = scores.stream().filter(Score::isWarmingUp).map(score -> labels.of(score.coordinates()))
                 .toList();
-        return names.isEmpty() ? List.of() : List.of("The warm-up was too short, because each fork still got faster"
-                + " while it was measured: " + ShortList.of(names) + ". Lengthen it with -wi or -w.");
+        return names.isEmpty() ? List.of() : List.of("The warm-up seems too short, because each fork still got"
+                + " faster while it was measured: " + ShortList.of(names) + ". Lengthen it with -wi or -w.");
     }
 
     /** Returns a remark on each score whose unit contradicts its mode. */

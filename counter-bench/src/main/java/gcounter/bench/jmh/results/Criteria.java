@@ -5,8 +5,10 @@ import gcounter.lab.comparison.QualityGate;
 import gcounter.services.flags.OptionRules;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -32,23 +34,32 @@ public record Criteria(String by, List<Pattern> excluded, QualityGate gate) {
         return Stream.of(by.split("=", 2)).skip(1).map(String::strip).findFirst();
     }
 
-    /** Returns whether a pattern occurs in a benchmark's name, or in that name followed by one of its parameters. */
+    /** Returns whether a pattern occurs in a benchmark's name, or matches the end of "NAME PARAMETER=VALUE". */
     public boolean excludes(ResultKey key) {
-        Stream<String> withParameter = key.params().entrySet().stream().map(param -> key.benchmark() + " " + param);
-        return Stream.concat(Stream.of(key.benchmark()), withParameter)
-                .anyMatch(name -> excluded.stream().anyMatch(pattern -> pattern.matcher(name).find()));
+        return excluded.stream().anyMatch(pattern -> matches(pattern, key));
+    }
+
+    private static boolean matches(Pattern pattern, ResultKey key) {
+        Stream<String> params = Stream.concat(key.params().keySet().stream(), Stream.of(ResultKey.THREADS.name()));
+        Stream<String> names = params.map(param -> key.benchmark() + " " + param + "=" + key.param(param));
+        return pattern.matcher(key.benchmark()).find() || names.anyMatch(name -> matchesTheEnd(pattern, name));
+    }
+
+    private static boolean matchesTheEnd(Pattern pattern, String text) {
+        Matcher matcher = pattern.matcher(text).useAnchoringBounds(false);
+        return IntStream.range(0, text.length()).anyMatch(start -> matcher.region(start, text.length()).matches());
     }
 
     /**
-     * Returns the results without those that are excluded.
+     * Returns the scores that are not excluded.
      *
      * @throws OptionRules.InvalidOptionException if none is left
      */
-    public Results select(Results results) {
+    public List<Score> select(Results results) {
         List<Score> left = results.scores().stream().filter(score -> !excludes(score.key())).toList();
         OptionRules.require(!left.isEmpty(), "--exclude " + exclusions() + " leaves nothing of " + results.file()
                 + "; use a narrower pattern");
-        return new Results(left, results.environment(), results.file());
+        return left;
     }
 
     /** Returns the value of {@code --exclude}. */

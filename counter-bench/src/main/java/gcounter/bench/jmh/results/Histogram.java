@@ -48,8 +48,8 @@ final class Histogram {
         for (double time : buckets.stream().mapToDouble(bucket -> bucket.time * nanos).sorted().toArray()) {
             if (time - previous > ROUNDING) {
                 tick = Math.min(tick, time - previous);
+                previous = time;
             }
-            previous = time;
         }
         return (tick + ROUNDING) / nanos;
     }

@@ -24,7 +24,8 @@ import org.openjdk.jmh.util.Statistics;
 @JsonIgnoreProperties(ignoreUnknown = true)
 record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, Double> scorePercentiles,
         List<Fork> rawData, List<SampledFork> rawDataHistogram) {
-    private static final int LEAST_FOR_A_TREND = 3;
+    private static final int LEAST_IN_A_FORK = 3;
+    private static final int LEAST_IN_ALL = 5;
     private static final double WARMING = 1.1;
 
     /** The value of each iteration of a fork. */
@@ -94,12 +95,12 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
                 rawData.stream().map(fork -> fork.iterations.stream().mapToDouble(Double::doubleValue)),
                 rawDataHistogram.stream().map(SampledFork::means));
         boolean isRate = Unit.parse(scoreUnit).filter(Unit::isRate).isPresent();
-        return iterations() > 0 && scores.map(fork -> fork.map(score -> isRate ? 1 / score : score).toArray())
-                .allMatch(JmhMetric::falls);
+        List<double[]> times = scores.map(fork -> fork.map(score -> isRate ? 1 / score : score).toArray()).toList();
+        return times.size() * iterations() >= LEAST_IN_ALL && times.stream().allMatch(JmhMetric::falls);
     }
 
     private static boolean falls(double[] times) {
-        return times.length >= LEAST_FOR_A_TREND && times[0] == Doubles.max(times)
+        return times.length >= LEAST_IN_A_FORK && times[0] == Doubles.max(times)
                 && times[0] > WARMING * times[times.length - 1];
     }
 

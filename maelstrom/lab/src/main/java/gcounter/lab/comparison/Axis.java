@@ -56,20 +56,21 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
 
     /** Sorts measurements into cases, in the order in which these first appear. */
     public <M extends Measurement> List<Case<M>> cases(List<M> measurements) {
+        Comparator<M> order = referencesFirst();
         List<Case<M>> cases = new ArrayList<>();
-        Multimaps.asMap(Multimaps.index(measurements, one -> one.coordinates().without(coordinates)))
-                .forEach((shared, members) -> cases.addAll(separateRuns(shared, inOrder(members))));
+        Multimaps.asMap(Multimaps.index(measurements, one -> one.coordinates().without(coordinates))).forEach(
+                (shared, members) -> cases.addAll(separateRuns(shared, members.stream().sorted(order).toList())));
         return cases;
     }
 
     /** Puts each reference before its variants. */
-    private <M extends Measurement> List<M> inOrder(List<M> members) {
+    private <M extends Measurement> Comparator<M> referencesFirst() {
         Map<String, Integer> order = new HashMap<>();
         references.forEach((variant, reference) -> {
             order.putIfAbsent(reference, order.size());
             order.putIfAbsent(variant, order.size());
         });
-        return members.stream().sorted(Comparator.comparingInt(one -> order.getOrDefault(valueOf(one), 0))).toList();
+        return Comparator.comparingInt(one -> order.getOrDefault(valueOf(one), 0));
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Measurements that agree in all coordinates but the axis. They are the only ones that are compared with each other.
@@ -15,6 +16,9 @@ import java.util.function.Predicate;
  * @param <M> the kind of measurement
  */
 public final class Case<M extends Measurement> {
+    /** One missing variant decides. If each case had variants of its own, all gaps would be the square of a file. */
+    private static final int MAX_GAPS = 5;
+
     private final Axis axis;
     private final Coordinates coordinates;
     private final List<M> measurements;
@@ -57,16 +61,19 @@ public final class Case<M extends Measurement> {
         return Optional.ofNullable(byVariant.get(variant));
     }
 
-    /** Returns a pair for each variant of the axis, even if a side is missing. */
+    /** Returns a pair for each variant of the axis, even if a side is missing, up to {@link #MAX_GAPS}. */
     public List<Pair> pairs() {
         return pairs(variant -> true);
     }
 
-    /** Returns the pairs whose sides are both wanted. */
+    /** Returns those whose sides are both wanted. */
     public List<Pair> pairs(Predicate<String> isWanted) {
-        return axis.references().entrySet().stream()
-                .filter(sides -> isWanted.test(sides.getKey()) && isWanted.test(sides.getValue()))
-                .map(sides -> pair(sides.getKey(), sides.getValue())).toList();
+        Map<String, String> references = axis.references();
+        Predicate<String> isCompared = variant -> isWanted.test(variant) && isWanted.test(references.get(variant));
+        Stream<String> present = measurements.stream().map(axis::valueOf).filter(references::containsKey);
+        Stream<String> missing = references.keySet().stream().filter(variant -> !byVariant.containsKey(variant));
+        return Stream.concat(present.filter(isCompared), missing.filter(isCompared).limit(MAX_GAPS))
+                .map(variant -> pair(variant, references.get(variant))).toList();
     }
 
     /** Pairs any two variants. The figures to judge are those of the reference, so a variant can't leave one out. */

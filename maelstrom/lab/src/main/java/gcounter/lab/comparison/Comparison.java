@@ -149,9 +149,7 @@ public final class Comparison {
     }
 
     private boolean isAnyLossBelowResolution() {
-        double base = samples().reference().mean();
-        double largestLoss = base > 0 ? base * (cost().high() - 1) : variant.values.max();
-        return hasResolution() && largestLoss <= resolution();
+        return hasResolution() && variant.values.max() - reference.values.min() <= resolution();
     }
 
     /** Returns whether the sides differ by no more than can be resolved, so that their ratio means nothing. */
@@ -177,12 +175,13 @@ public final class Comparison {
 
     /** Returns the verdict in words, with the ratio and its interval. */
     public String sentence() {
-        if (!isMeasured() || (isBelowResolution() && verdict() != RatioVerdict.of(direction(gain())))) {
+        boolean isRatioMisleading = isBelowResolution() && !ratio().isWithin(standard.margin());
+        if (!isMeasured() || isRatioMisleading) {
             return "The " + quantity.name() + " of " + variant.name + " is " + variant.values + ", and that of "
                     + reference.name + " is " + reference.values + ".";
         }
         Ratio ratio = statedRatio();
-        return ratio.high() < TINY ? sentence(ratio.inverse(), reference, variant)
+        return ratio.value() < TINY ? sentence(ratio.inverse(), reference, variant)
                 : sentence(ratio, variant, reference);
     }
 

@@ -4,6 +4,7 @@ import gcounter.lab.document.text.ShortList;
 import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.stats.Ratio;
+import gcounter.lab.stats.RatioVerdict;
 import gcounter.lab.stats.StoppingRule;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,8 +37,7 @@ final class Remarks {
         if (findings.stream().anyMatch(Remarks::lacksRounds)) {
             remarks.sentences.add(UNPAIRED);
         }
-        findings.stream().filter(Remarks::hasTooFewForks).findFirst().map(Remarks::advice)
-                .ifPresent(remarks.sentences::add);
+        remarks.advise(findings.stream().filter(Remarks::hasTooFewForks).toList());
         unmatched.forEach(flag -> remarks.sentences.add(flag + " selects no figure of these results: can't tell."));
         return List.copyOf(remarks.sentences);
     }
@@ -53,14 +53,19 @@ final class Remarks {
     private static boolean hasTooFewForks(Finding finding) {
         boolean hasEnoughRounds = finding.gain().rounds() >= StoppingRule.RELIABLE_ROUNDS
                 && finding.comparison().samples().isPaired();
-        return finding.counts() && finding.needsForks() && !hasEnoughRounds;
+        boolean isAskedFor = finding.counts() || finding.comparison().phase().isPart();
+        return isAskedFor && finding.needsForks() && !hasEnoughRounds;
     }
 
-    private static String advice(Finding undecided) {
-        String remedy = undecided.comparison().samples().isPaired()
-                ? "run at least " + StoppingRule.RELIABLE_ROUNDS + " rounds"
-                : "measure both sides with more forks (-f)";
-        return "Where there is no verdict, " + remedy + ". A single one gives no interval.";
+    private void advise(List<Finding> undecided) {
+        if (undecided.isEmpty()) {
+            return;
+        }
+        boolean arePaired = undecided.stream().allMatch(one -> one.comparison().samples().isPaired());
+        String remedy = arePaired ? "run at least " + StoppingRule.RELIABLE_ROUNDS + " rounds."
+                : "measure both sides with more forks (-f).";
+        boolean haveIntervals = undecided.stream().allMatch(one -> one.gain().hasInterval());
+        sentences.add("Where there is no verdict, " + remedy + (haveIntervals ? "" : " One gives no interval."));
     }
 
     private void add(Pair pair) {
@@ -98,7 +103,8 @@ final class Remarks {
             sentences.add(label + " can't be compared: " + reason(pair, finding.figure()) + ".");
         }
         boolean hasTicks = comparison.reference().values().tick() > 0;
-        if (hasTicks && comparison.isBelowResolution() && !finding.gain().isWithin(Ratio.MARGIN)) {
+        boolean passesByATick = finding.verdict() == RatioVerdict.NOT_SLOWER && comparison.isBelowResolution();
+        if (hasTicks && passesByATick && !finding.gain().isWithin(Ratio.MARGIN)) {
             list("No difference, because it is one tick of the timer at most", label);
         }
         if (finding.counts()) {

@@ -53,7 +53,9 @@ public record RatioLabel(RatioVerdict verdict, Ratio gain, boolean moreIsBetter)
             return "no ratio";
         }
         if (!gain.hasInterval()) {
-            return number(gain.factor()) + "× " + (gain.value() < 1 ? "worse" : "better") + ", no interval";
+            String factor = number(gain.factor());
+            String change = factor.equals("1.00") ? "the same" : factor + (gain.value() < 1 ? "× worse" : "× better");
+            return change + ", no interval";
         }
         boolean isGain = verdict.isWin() || (!verdict.isLoss() && moreIsBetter);
         Ratio shown = isGain ? gain : gain.inverse();

@@ -3,7 +3,6 @@ package gcounter.lab.report;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ListMultimap;
-import gcounter.lab.comparison.Axis;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.measurement.Coordinate;
@@ -29,13 +28,14 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
     /** Two cases are no trend, and their own sentences have intervals. */
     private static final int LEAST_STEPS = 3;
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE]-?\\d+)?");
-    private static final Pattern VERSION = Pattern.compile("\\d+\\.[1-9]\\d*");
+    /** 0.9 and 0.10 may be versions, but 0.25 is a fraction. */
+    private static final Pattern VERSION = Pattern.compile("[1-9]\\d*\\.[1-9]\\d*|0\\.[1-9](\\d*0)?");
     private static final Comparator<String> VERSION_ORDER =
             Comparator.<String>comparingDouble(version -> Math.floor(Double.parseDouble(version)))
                     .thenComparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
     /** A possible section. Cases along different axes have nothing in common. */
-    private record Key(Axis axis, Coordinates shared, Coordinate scale) {}
+    private record Key(List<Coordinate> axis, Coordinates shared, Coordinate scale) {}
 
     /** Puts each case into the longest section that it fits. */
     static List<Section> of(List<Finding> findings) {
@@ -48,7 +48,7 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
         for (Case<?> one : byCase.keySet()) {
             Key longest = keys(one).stream().filter(steps::containsKey)
                     .max(Comparator.comparingInt(key -> steps.get(key).size()))
-                    .orElse(new Key(one.axis(), one.coordinates(), null));
+                    .orElse(new Key(one.axis().coordinates(), one.coordinates(), null));
             byKey.computeIfAbsent(longest, unseen -> new ArrayList<>()).add(one);
         }
         List<Section> sections = new ArrayList<>();
@@ -77,7 +77,7 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
         return coordinates.values().keySet().stream()
                 .filter(scale -> scale.kind() != Coordinate.Kind.NAME)
                 .filter(scale -> NUMBER.matcher(coordinates.get(scale)).matches())
-                .map(scale -> new Key(one.axis(), coordinates.without(List.of(scale)), scale)).toList();
+                .map(scale -> new Key(one.axis().coordinates(), coordinates.without(List.of(scale)), scale)).toList();
     }
 
     boolean hasScale() {

@@ -139,7 +139,7 @@ public final class ForkValues {
         return (int) known().count();
     }
 
-    double min() {
+    public double min() {
         return known().min().orElse(Double.NaN);
     }
 

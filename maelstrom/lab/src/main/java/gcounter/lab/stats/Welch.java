@@ -31,6 +31,9 @@ public final class Welch {
         if (forks < 2 || least < 0) {
             return new Estimate(Ratio.withoutInterval(plain, forks), Double.NaN);
         }
+        if (isAlwaysZeroBeside(one, other) || isAlwaysZeroBeside(other, one)) {
+            return new Estimate(new Ratio(plain, plain, plain, forks), 1);
+        }
         if (least == 0) {
             return ofValues(Mean.of(one, value -> value), Mean.of(other, value -> value), plain, forks);
         }
@@ -39,6 +42,11 @@ public final class Welch {
         double freedom = degreesOfFreedom(a, b);
         double error = Estimate.studentsT(freedom) * Math.sqrt(a.variance + b.variance);
         return new Estimate(Ratio.around(a.value - b.value, error, forks), freedom).covering(plain);
+    }
+
+    /** What never happens on one side and always on the other differs, however much its amount scatters. */
+    private static boolean isAlwaysZeroBeside(ForkValues side, ForkValues other) {
+        return side.max() == 0 && other.min() > 0;
     }
 
     /**

@@ -117,7 +117,7 @@ class SeriesComparisonTest {
         assertThat(report.comparisons()).as("each judged alone")
                 .anyMatch(comparison -> comparison.cpu().verdict() != RatioVerdict.UNDECIDED);
         assertThat(report.answers().sentences())
-                .containsExactly("rate=100 to 10000: can't tell for the CPU per operation of now. More rounds may"
-                        + " decide it.");
+                .containsExactly("rate=100 to 10000: can't tell for now, which measured 0.81 to 1.34 times the CPU per"
+                        + " operation of before. More rounds may decide it.");
     }
 }
