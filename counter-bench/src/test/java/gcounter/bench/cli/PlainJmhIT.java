@@ -85,7 +85,7 @@ class PlainJmhIT {
         assertThat(cases("ours")).hasSize(4).filteredOn(one -> one.contains("bench.variant=x")).hasSize(2)
                 .allMatch(one -> one.contains("--add-modules java.sql --add-modules java.xml"));
         assertThat(directory.resolve("ours/report.txt")).content().contains("x: ", "JVM options --add-modules java.xml",
-                "variant=a: Can't tell: the speed of x", "variant=b: Can't tell: the speed of x");
+                "variant=a: x has ", "variant=b: x has ", "the speed of now (no interval)");
     }
 
     @Test
