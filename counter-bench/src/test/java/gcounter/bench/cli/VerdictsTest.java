@@ -159,6 +159,17 @@ class VerdictsTest {
                 .contains("Can't tell", "In rounds 3 and 7, the ratio of new to old is 3.00 times its median.");
     }
 
+    @ParameterizedTest
+    @CsvSource({"100", "105.1"})
+    void aRoundThatIsFarOffCountsAtAnyRatio(double usual) throws IOException {
+        double[] old = DoubleStream.generate(() -> 100).limit(20).toArray();
+        double[] now = DoubleStream.concat(DoubleStream.generate(() -> usual).limit(19), DoubleStream.of(1.95 * usual))
+                .toArray();
+
+        assertThat(bench("report", file("results.json", List.of(variant("old", old), variant("new", now))),
+                "--threshold", "10.5")).isEqualTo(2);
+    }
+
     @Test
     void onlyForksThatSharedARoundArePaired() throws IOException {
         JmhJson old = variant("old", 10, 20, 30, 40);

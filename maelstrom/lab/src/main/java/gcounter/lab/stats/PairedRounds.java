@@ -80,15 +80,16 @@ public final class PairedRounds {
     }
 
     /**
-     * Trimming hides a cost if the rounds that it leaves out move the means by more than the margin, or if it makes the
-     * sides equal although some rounds are far off, all in the same direction.
+     * Trimming hides a cost if the rounds that it leaves out move the means by more than the margin, or if some rounds
+     * are far off, all in the same direction. Neither depends on the size of the ratio, so a slower variant can't pass
+     * where a faster one does not.
      */
     private static boolean hidesACost(Ratio trimmed, Pairs pairs) {
         double shift = Math.abs(Math.log(pairs.ratioOfMeans / trimmed.value()));
         if (shift > Math.log1p(Ratio.MARGIN) && !trimmed.holds(pairs.ratioOfMeans)) {
             return true;
         }
-        return trimmed.isWithin(Ratio.MARGIN) && !Outliers.of(pairs.ratios).isEmpty();
+        return !Outliers.of(pairs.ratios).isEmpty();
     }
 
     /** @param trimmed the number of ratios to leave out at either end; with 0, the interval is Student's */
