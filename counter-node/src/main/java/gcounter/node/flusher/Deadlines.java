@@ -54,8 +54,9 @@ public final class Deadlines {
     /** Sets {@link #nextTurn} at the end of a turn. A busy turn is one that had work. */
     public void planNextTurn(boolean busy) {
         long now = clock.getAsLong();
-        boolean awaitsStore = kv.untilLate() != Long.MAX_VALUE;
-        long untilResend = busy && awaitsStore ? untilResendWhileBusy(now) : kv.untilLate();
+        long untilLate = kv.untilLate();
+        boolean awaitsStore = untilLate != Long.MAX_VALUE;
+        long untilResend = busy && awaitsStore ? untilResendWhileBusy(now) : untilLate;
         long wait = Math.min(untilTimer(now), untilResend);
         nextTurn = now + Math.min(wait, LONGEST_WAIT);
     }

@@ -53,6 +53,7 @@ public final class Warnings {
         }
     }
 
+    /** A print may block. On the thread of the timers, that would also stop the time limit of {@link #flush}. */
     private static void startDaemon(Runnable task) {
         Thread thread = new Thread(task, "warnings");
         thread.setDaemon(true);
