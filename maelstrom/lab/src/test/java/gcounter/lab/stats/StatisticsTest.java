@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
 import java.util.Random;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class StatisticsTest {
@@ -28,21 +29,26 @@ class StatisticsTest {
         assertThat(Welch.of(new ForkValues(1), new ForkValues(2, 3)).ratio().low()).isNaN();
         assertThat(Welch.of(new ForkValues(-1, 1), new ForkValues(2, 3)).p()).isNaN();
         assertThat(Welch.of(new ForkValues(2, 2), new ForkValues(2, 2)).p()).isEqualTo(1);
-        assertThat(Welch.of(new ForkValues(0, 0), new ForkValues(2, 3, 3)).ratio().high()).isZero();
-        assertThat(Welch.of(new ForkValues(2, 3, 3), new ForkValues(0, 0)).ratio().low()).isInfinite();
+        assertThat(Welch.of(new ForkValues(0, 0), new ForkValues(2, 3)).ratio().high()).isZero();
+        assertThat(Welch.of(new ForkValues(2, 3), new ForkValues(0, 0)).ratio().low()).isInfinite();
         assertThat(Welch.of(new ForkValues(0, 0), new ForkValues(0, 0)).ratio().value()).isEqualTo(1);
     }
 
     @Test
     void nineteenIntervalsOfTwentyHoldTheTruth() {
+        assertThat(coverage(1.5, random -> Welch.of(noisy(random, 3, 0.1), noisy(random, 2, 0.3))))
+                .as("seed 42").isBetween(0.94, 0.97);
+    }
+
+    /** Returns the share of many random estimates whose intervals hold the true ratio. */
+    private static double coverage(double truth, Function<Random, Estimate> experiment) {
         Random random = new Random(42);
         int runs = 4_000;
         int held = 0;
         for (int i = 0; i < runs; i++) {
-            Ratio ratio = Welch.of(noisy(random, 3, 0.1), noisy(random, 2, 0.3)).ratio();
-            held += ratio.low() <= 1.5 && 1.5 <= ratio.high() ? 1 : 0;
+            held += experiment.apply(random).ratio().holds(truth) ? 1 : 0;
         }
-        assertThat(held / (double) runs).isBetween(0.94, 0.97);
+        return held / (double) runs;
     }
 
     @Test
@@ -55,13 +61,8 @@ class StatisticsTest {
 
     @Test
     void nineteenIntervalsOfTwentyHoldTheTruthOfRareCounts() {
-        Random random = new Random(42);
-        int runs = 4_000;
-        int held = 0;
-        for (int i = 0; i < runs; i++) {
-            held += Welch.of(counts(random, 0.03), counts(random, 0.01)).ratio().holds(3) ? 1 : 0;
-        }
-        assertThat(held / (double) runs).as("seed 42").isBetween(0.93, 0.99);
+        assertThat(coverage(3, random -> Welch.of(counts(random, 0.03), counts(random, 0.01))))
+                .as("seed 42").isBetween(0.93, 0.99);
     }
 
     /** Eight forks, each with a hundred chances of an event. */
