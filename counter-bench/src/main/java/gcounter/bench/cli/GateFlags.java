@@ -66,9 +66,13 @@ final class GateFlags {
             try {
                 return Pattern.compile(text.strip());
             } catch (PatternSyntaxException e) {
-                throw new TypeConversionException("'" + text + "' is not a regular expression: " + e.getDescription()
-                        + ". A part of a name is enough");
+                throw new TypeConversionException(explain(e));
             }
+        }
+
+        static String explain(PatternSyntaxException mistake) {
+            return "'" + mistake.getPattern() + "' is not a regular expression: " + mistake.getDescription()
+                    + ". A part of a name is enough";
         }
     }
 

@@ -113,8 +113,8 @@ final class RunCommand implements Callable<Integer> {
             options.getExcludes().forEach(Pattern::compile);
             options.getWarmupIncludes().forEach(Pattern::compile);
         } catch (PatternSyntaxException e) {
-            throw new CommandLineOptionException("'" + e.getPattern() + "' is not a regular expression: "
-                    + e.getDescription() + ". A part of a name is enough, such as AddPath; bench list shows all", e);
+            throw new CommandLineOptionException(
+                    GateFlags.Regex.explain(e) + ", such as AddPath; bench list shows all", e);
         }
     }
 

@@ -3,6 +3,7 @@ package gcounter.bench.jmh.runner;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.Axes;
 import gcounter.bench.jmh.results.Criteria;
+import gcounter.bench.jmh.results.Score;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Rounds;
@@ -65,9 +66,10 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         for (Trial one : trials) {
             ParameterCheck.check(one);
         }
-        Axes.check(Trial.unmeasured(trials), criteria);
+        List<Score> planned = Trial.unmeasured(trials);
+        Axes.check(planned, criteria);
         if (criteria.gate().hasThreshold()) {
-            Axes.checkReferences(Axes.cases(Trial.unmeasured(trials), criteria));
+            Axes.checkReferences(Axes.cases(planned, criteria));
         }
         JmhProfilers.check(jmh().getProfilers());
         if (jmh().getForkCount().hasValue() && rule != null) {

@@ -17,9 +17,6 @@ import java.util.stream.IntStream;
  * @param margin    the distance from 1 within which figures are equal
  */
 public record Sentence(Ratio ratio, Ratio.Direction direction, double margin) {
-    /** Marks a factor that a single fork has measured. */
-    public static final String NO_INTERVAL = "(no interval)";
-
     private static final double PERCENT = 100;
     private static final double TWICE = 2;
     private static final double ROUGH = 10;
@@ -27,8 +24,8 @@ public record Sentence(Ratio ratio, Ratio.Direction direction, double margin) {
 
     String about(String variant, String reference, Quantity quantity, Phase phase) {
         if (!ratio.hasInterval()) {
-            return phase.prefix() + variant + " has " + factors(quantity, ratio.value(), ratio.value(), reference) + " "
-                    + NO_INTERVAL + ".";
+            String factor = factors(quantity, ratio.value(), ratio.value(), reference);
+            return phase.prefix() + withoutInterval(variant, factor) + ".";
         }
         return switch (direction) {
             case EQUAL -> "No difference" + phase.suffix() + ": " + variant + " and " + reference + " have the same "
@@ -76,6 +73,11 @@ public record Sentence(Ratio ratio, Ratio.Direction direction, double margin) {
     /** Words any ratios, as in "0.90 to 1.40 times the speed of quick". */
     public static String factors(Quantity quantity, double least, double most, String reference) {
         return range(times(least), times(most)) + " times the " + quantity.name() + " of " + reference;
+    }
+
+    /** States {@link #factors} that single forks have measured. */
+    public static String withoutInterval(String variant, String factors) {
+        return variant + " has " + factors + " (no interval)";
     }
 
     private static boolean isFactor(double ratio) {

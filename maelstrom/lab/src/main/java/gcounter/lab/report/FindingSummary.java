@@ -41,18 +41,15 @@ public record FindingSummary(Findings findings) {
         if (!findings.gate().hasThreshold()) {
             return Optional.empty();
         }
-        List<Finding> deciding = switch (findings.outcome()) {
-            case SLOWER -> findings.counted(RatioVerdict.SLOWER);
-            case UNDECIDED -> findings.counted(RatioVerdict.UNDECIDED);
-            case NOT_SLOWER -> leading();
+        return switch (findings.outcome()) {
+            case SLOWER -> first(findings.counted(RatioVerdict.SLOWER), "The largest slowdown is in ");
+            case UNDECIDED -> first(findings.counted(RatioVerdict.UNDECIDED), "There is no verdict on ");
+            case NOT_SLOWER -> first(leading(), "Nothing fails the gate. The largest change is in ");
         };
-        String start = switch (findings.outcome()) {
-            case SLOWER -> "The largest slowdown is in ";
-            case UNDECIDED -> "There is no verdict on ";
-            case NOT_SLOWER -> "Nothing fails the gate. The largest change is in ";
-        };
-        return deciding.stream().findFirst()
-                .map(one -> start + findings.label(one) + ": " + new FindingLabel(one) + ".");
+    }
+
+    private Optional<String> first(List<Finding> some, String start) {
+        return some.stream().findFirst().map(one -> start + findings.label(one) + ": " + new FindingLabel(one) + ".");
     }
 
     private int count(RatioVerdict verdict) {

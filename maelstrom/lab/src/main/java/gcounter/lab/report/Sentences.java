@@ -104,7 +104,7 @@ public final class Sentences {
         if (clause.verdict == RatioVerdict.UNDECIDED) {
             String factors = Sentence.factors(clause.quantity, ratios.getMin(), ratios.getMax(), clause.reference);
             return clause.hasInterval ? "can't tell for " + clause.variant + ", which measured " + factors
-                    : clause.variant + " has " + factors + " " + Sentence.NO_INTERVAL;
+                    : Sentence.withoutInterval(clause.variant, factors);
         }
         if (ratios.getMin() == 0 || Double.isInfinite(ratios.getMax())) {
             return clause.variant + (clause.verdict.isWin() ? " is better than " : " is worse than ") + clause.reference

@@ -31,8 +31,11 @@ public record Estimate(Ratio ratio, double degreesOfFreedom) {
 
     /** Returns this estimate if it has an interval, and otherwise one whose interval is its value. */
     public Estimate orExact() {
-        double value = ratio.value();
-        return ratio.hasInterval() ? this : new Estimate(new Ratio(value, value, value, ratio.rounds()), 1);
+        return ratio.hasInterval() ? this : exact(ratio.value(), ratio.rounds());
+    }
+
+    static Estimate exact(double value, int rounds) {
+        return new Estimate(new Ratio(value, value, value, rounds), 1);
     }
 
     /**

@@ -31,8 +31,9 @@ public final class Welch {
         if (forks < 2 || least < 0) {
             return new Estimate(Ratio.withoutInterval(plain, forks), Double.NaN);
         }
-        if (isAlwaysZeroBeside(one, other) || isAlwaysZeroBeside(other, one)) {
-            return new Estimate(new Ratio(plain, plain, plain, forks), 1);
+        boolean areBothZero = one.max() == 0 && other.max() == 0;
+        if (areBothZero || isAlwaysZeroBeside(one, other) || isAlwaysZeroBeside(other, one)) {
+            return Estimate.exact(plain, forks);
         }
         if (least == 0) {
             return ofValues(Mean.of(one, value -> value), Mean.of(other, value -> value), plain, forks);
@@ -44,20 +45,17 @@ public final class Welch {
         return new Estimate(Ratio.around(a.value - b.value, error, forks), freedom).covering(plain);
     }
 
-    /** What never happens on one side and always on the other differs, however much its amount scatters. */
+    /** If one side is always 0 and the other never is, they differ, however much the other scatters. */
     private static boolean isAlwaysZeroBeside(ForkValues side, ForkValues other) {
         return side.max() == 0 && other.min() > 0;
     }
 
     /**
      * Gives Fieller's interval (1954): each ratio r for which Welch's test can't tell a from r times b. Its ends solve
-     * (a - r b)² = t² (var a + r² var b). It is open on the side of a mean that can't be told from 0.
+     * (a - r b)² = t² (var a + r² var b). It starts at 0 if a may be 0, and has no upper end if b may be 0.
      */
     private static Estimate ofValues(Mean a, Mean b, double plain, int forks) {
         double freedom = degreesOfFreedom(a, b);
-        if (a.variance + b.variance == 0) {
-            return new Estimate(new Ratio(plain, plain, plain, forks), freedom);
-        }
         double t = Estimate.studentsT(freedom);
         double clearOfA = a.value * a.value - t * t * a.variance;
         double clearOfB = b.value * b.value - t * t * b.variance;
