@@ -157,6 +157,18 @@ class OneComparisonTest {
     }
 
     @Test
+    void excludingAMissingReferenceHidesNoSlowdown() throws IOException {
+        JmhJson[] entries = {impl("a", 1, 10), impl("x", 1, 10), impl("b", 1, 10), impl("c", 1, 10),
+            time("a.Other.c", 10).param("impl", "b"), time("a.Other.c", 20).param("impl", "c")};
+        String exclude = " --threshold 5 --exclude Other.*impl=[ax]";
+
+        assertThat(report("--by impl" + exclude, entries)).as("b is first in one, and later in one").isEqualTo(254);
+        assertThat(report("--by impl=b" + exclude, entries)).isOne();
+        assertThat(report("--by impl=a" + exclude, entries)).isEqualTo(2);
+        assertThat(output()).contains("Missing for a, the reference: Other.c.");
+    }
+
+    @Test
     void anExcludedValueMatchesWholeAndIsNamed() throws IOException {
         assertThat(report("--by impl --threshold 5 --exclude size=10", impl("a", 10, 1), impl("b", 10, 1),
                 impl("a", 100, 1), impl("b", 100, 3))).isOne();

@@ -42,12 +42,14 @@ public final class Axes {
     private static final List<Coordinate> NODE_WITH_OPTIONS =
             List.of(ResultKey.parameter(ResultKey.NODE), ResultKey.parameter(ResultKey.OPTIONS));
 
+    private final Criteria criteria;
     /** The scores that have no axis yet. */
     private List<Score> open;
     private final List<Case<Score>> cases = new ArrayList<>();
 
-    private Axes(List<Score> scores) {
+    private Axes(List<Score> scores, Criteria criteria) {
         this.open = scores;
+        this.criteria = criteria;
     }
 
     /** Sorts scores into cases. Each score is in exactly one. */
@@ -55,7 +57,7 @@ public final class Axes {
         if (scores.stream().anyMatch(score -> !score.run().isEmpty())) {
             return RUNS.cases(scores);
         }
-        Axes axes = new Axes(scores);
+        Axes axes = new Axes(scores, criteria);
         if (criteria.by().isEmpty()) {
             axes.take(parameter(ResultKey.BENCH_VARIANT), Optional.empty(), score -> true);
             axes.take(parameter(ResultKey.VARIANT), Optional.empty(), score -> true);
@@ -93,7 +95,9 @@ public final class Axes {
         List<Set<String>> valuesOfEach = benchmarks.stream().map(one -> values(axis, one)).distinct().toList();
         Set<Score> taken = new HashSet<>();
         for (List<Score> benchmark : benchmarks) {
-            Stream<String> expected = expected(values(axis, benchmark), valuesOfEach);
+            Coordinates name = benchmark.get(0).coordinates().only(ResultKey.NAME);
+            Stream<String> expected = expected(values(axis, benchmark), valuesOfEach)
+                    .filter(value -> !criteria.excludes(ResultKey.of(name.with(axis.coordinates().get(0), value))));
             List<String> variants = Stream.concat(reference.stream(), expected).distinct().toList();
             if (variants.size() > 1) {
                 cases.addAll(axis.comparing(variants, one -> reference.orElse(usualReference(axis, one, variants)))

@@ -8,7 +8,6 @@ import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.Pair;
 import gcounter.lab.document.text.ShortList;
-import gcounter.lab.measurement.Coordinate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,7 @@ public final class ComparedResults {
         runs.forEach((name, run) -> criteria.select(run).forEach(score -> scores.add(score.inRun(name))));
         this.cases = Axes.cases(scores, criteria);
         this.labels = new Labels(scores);
-        List<Pair> pairs = cases.stream().flatMap(one -> pairs(one, criteria).stream()).toList();
+        List<Pair> pairs = cases.stream().flatMap(one -> pairs(one).stream()).toList();
         Findings judged = criteria.gate().judge(pairs, labels::of);
         this.findings = judged.withRemarks(exclusions(criteria, judged)).withRemarks(contradictions())
                 .withRemarks(warmUps()).withRemarks(unjudged(judged)).withRemarks(environments());
@@ -49,10 +48,9 @@ public final class ComparedResults {
     }
 
     /** The product is shown against each baseline, but a loss to one fails no gate. */
-    private static List<Pair> pairs(Case<Score> one, Criteria criteria) {
+    private static List<Pair> pairs(Case<Score> one) {
         if (one.hasVariants()) {
-            Coordinate axis = one.axis().coordinates().get(0);
-            return one.pairs(variant -> !criteria.excludes(ResultKey.of(one.coordinates().with(axis, variant))));
+            return one.pairs();
         }
         String product = one.axis().valueOf(one.first());
         return one.measurements().stream().skip(1).map(baseline -> one.pair(product, one.axis().valueOf(baseline))

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -63,17 +62,11 @@ public final class Case<M extends Measurement> {
 
     /** Returns a pair for each variant of the axis, even if a side is missing, up to {@link #MAX_GAPS}. */
     public List<Pair> pairs() {
-        return pairs(variant -> true);
-    }
-
-    /** Returns those whose sides are both wanted. */
-    public List<Pair> pairs(Predicate<String> isWanted) {
         Map<String, String> references = axis.references();
-        Predicate<String> isCompared = variant -> isWanted.test(variant) && isWanted.test(references.get(variant));
         Stream<String> present = measurements.stream().map(axis::valueOf).filter(references::containsKey);
         Stream<String> missing = references.keySet().stream().filter(variant -> !byVariant.containsKey(variant));
-        return Stream.concat(present.filter(isCompared), missing.filter(isCompared).limit(MAX_GAPS))
-                .map(variant -> pair(variant, references.get(variant))).toList();
+        return Stream.concat(present, missing.limit(MAX_GAPS)).map(variant -> pair(variant, references.get(variant)))
+                .toList();
     }
 
     /** Pairs any two variants. The figures to judge are those of the reference, so a variant can't leave one out. */
