@@ -157,14 +157,14 @@ public final class Daemon {
         }
         SslContext toPeers = ReloadingSslContext.orNone(options.tls(), () -> options.tls().client(), log::limited);
         for (String peer : options.peers().keySet()) {
-            peers.put(peer, new PeerLink(options, peer, loops.next(), toPeers, store::id, log));
+            peers.put(peer, new PeerLink(options, peer, loops.next(), toPeers, store::name, log));
         }
         flusherThread.start();
         watchdogThread.start();
         watchStore();
         if (options.listen() != null) {
             listen(options.listen(), options.tls(), "lines", (channel, handler) -> {
-                LineConnection connection = new LineConnection(handler, store::id, log);
+                LineConnection connection = new LineConnection(handler, store::name, log);
                 channel.pipeline().addLast(new LineSplitter(options.maxLine(), connection), connection);
             });
         }

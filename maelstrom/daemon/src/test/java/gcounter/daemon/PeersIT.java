@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.services.etcd.EtcdOptions;
 import gcounter.services.etcd.EtcdStore;
+import gcounter.services.etcd.StoreName;
 import gcounter.services.kv.Backend;
 import gcounter.testkit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +57,32 @@ class PeersIT {
                 earlier.send(line("n1", null, gossip(4)));
                 Await.value("the gossip of an earlier release", () -> zero.read("me"), value -> value == 40);
             }
+        }
+    }
+
+    /** A wiped founder has etcd's old cluster id, and a copy from a snapshot has the store id. */
+    @Test
+    void bothIdsOfAStoreHaveToMatchIfThePeerNamesThem() throws Exception {
+        try (EtcdMembers members = new EtcdMembers(1, directory); Daemons daemons = new Daemons(2)) {
+            AtomicReference<Backend> store = new AtomicReference<>();
+            daemons.store(waker -> store.updateAndGet(none -> on(members).apply(waker))).start("n0");
+            try (Talker client = new Talker(daemons.address("n0"), "n0")) {
+                client.add("me", 1);
+            }
+            StoreName own = ((EtcdStore) store.get()).name();
+
+            assertThat(answerToPing(daemons, own.etcd(), own.id())).contains("pong");
+            assertThat(answerToPing(daemons, own.etcd(), "")).contains("pong");
+            assertThat(answerToPing(daemons, own.etcd(), "0-f")).contains("error", own.id());
+            assertThat(answerToPing(daemons, "f0", own.id())).contains("error", own.etcd());
+        }
+    }
+
+    private static String answerToPing(Daemons daemons, String etcd, String storeId) throws Exception {
+        try (Talker peer = new Talker(daemons.address("n0"), "n0")) {
+            peer.send("{\"src\":\"n1\",\"store\":\"%s\",\"store_id\":\"%s\",\"body\":%s}\n"
+                    .formatted(etcd, storeId, PING));
+            return peer.line();
         }
     }
 

@@ -9,6 +9,7 @@ import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import gcounter.node.wire.RequestScanner;
 import gcounter.node.wire.RequestSink;
+import gcounter.services.etcd.StoreName;
 import gcounter.services.lines.LineSplitter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -41,7 +42,7 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     /** The core drops a reply that would take longer than this. */
     private static final int LAST_REPLY_SECONDS = 5;
 
-    private final Supplier<String> storeId;
+    private final Supplier<StoreName> store;
     private final LineReplies replies = new LineReplies(this);
     private PeerMessages peerMessages;
     private ClientTable clients = new ClientTable(replies, ClientLimits.CACHED_NAMES);
@@ -56,16 +57,16 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     private long answered;
     private boolean inputClosed;
 
-    /** @param storeId as {@link StoreLink#id} */
-    public LineConnection(LoopHandler handler, Supplier<String> storeId, Log log) {
+    /** @param store as {@link StoreLink#name} */
+    public LineConnection(LoopHandler handler, Supplier<StoreName> store, Log log) {
         super(handler, log);
-        this.storeId = storeId;
+        this.store = store;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         super.handlerAdded(context);
-        peerMessages = new PeerMessages(channel, handler, storeId, log);
+        peerMessages = new PeerMessages(channel, handler, store, log);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     }
 

@@ -3,6 +3,7 @@ package gcounter.daemon.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.node.wire.Outbox;
+import gcounter.services.etcd.StoreName;
 import gcounter.services.lines.NodeLink;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -33,7 +34,7 @@ public final class PeerLink extends NodeLink {
 
     private final String self;
     private final String ping;
-    private final Supplier<String> storeId;
+    private final Supplier<StoreName> store;
     private final Log log;
     /** The latest connection, whether or not the peer has answered on it. */
     private Channel opened;
@@ -42,14 +43,14 @@ public final class PeerLink extends NodeLink {
 
     /**
      * @param tls     null for none
-     * @param storeId as {@link StoreLink#id}
+     * @param store as {@link StoreLink#name}
      */
-    public PeerLink(DaemonOptions options, String peer, EventLoop loop, SslContext tls, Supplier<String> storeId,
+    public PeerLink(DaemonOptions options, String peer, EventLoop loop, SslContext tls, Supplier<StoreName> store,
             Log log) {
         super(peer, options.peers().get(peer), loop, tls);
         this.self = options.node();
         this.ping = "{\"type\":\"ping\",\"cluster\":" + Outbox.quote(options.cluster()) + '}';
-        this.storeId = storeId;
+        this.store = store;
         this.log = log;
     }
 
@@ -66,8 +67,9 @@ public final class PeerLink extends NodeLink {
     }
 
     private void write(Channel to, String body) {
+        StoreName name = store.get();
         String line = "{\"src\":" + Outbox.quote(self) + ",\"dest\":" + Outbox.quote(node) + ",\"store\":"
-                + Outbox.quote(storeId.get()) + ",\"body\":" + body + "}\n";
+                + Outbox.quote(name.etcd()) + ",\"store_id\":" + Outbox.quote(name.id()) + ",\"body\":" + body + "}\n";
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         to.writeAndFlush(to.alloc().buffer(bytes.length).writeBytes(bytes));
     }

@@ -2,6 +2,7 @@ package gcounter.daemon.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.intake.Event;
+import gcounter.services.etcd.StoreName;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.security.cert.CertificateParsingException;
@@ -21,16 +22,16 @@ final class PeerMessages {
 
     private final Channel channel;
     private final LoopHandler handler;
-    private final Supplier<String> storeId;
+    private final Supplier<StoreName> store;
     private final Log log;
     /** Whether the other side is a node of this cluster that {@code --peer} does not name yet. */
     private boolean isNewcomer;
 
-    /** @param storeId as {@link StoreLink#id} */
-    PeerMessages(Channel channel, LoopHandler handler, Supplier<String> storeId, Log log) {
+    /** @param store as {@link StoreLink#name} */
+    PeerMessages(Channel channel, LoopHandler handler, Supplier<StoreName> store, Log log) {
         this.channel = channel;
         this.handler = handler;
-        this.storeId = storeId;
+        this.store = store;
         this.log = log;
     }
 
@@ -98,8 +99,10 @@ final class PeerMessages {
         if (!isPeer(source)) {
             return isNewcomer ? checkStore(source, message) : refuseImpostor(source);
         }
-        String store = message.path("store").asText();
-        if (store.isEmpty() || store.equals(storeId.get())) {
+        StoreName theirs = storeOf(message);
+        StoreName own = store.get();
+        boolean canCheck = theirs.equals(StoreName.UNKNOWN) || !own.equals(StoreName.UNKNOWN);
+        if (canCheck && !theirs.differsFrom(own)) {
             handler.submitter().deliver(new Event.PeerTotals(source, message.path("body").path("totals")));
         }
         return checkStore(source, message);
@@ -111,15 +114,20 @@ final class PeerMessages {
         return Optional.of("gossip is for the cluster's nodes, and this connection is not that of '" + source + "'");
     }
 
-    /** Releases before 1.3.0 name no store, and neither does a node that has not reached its own yet. */
+    private static StoreName storeOf(JsonNode message) {
+        return new StoreName(message.path("store").asText(), message.path("store_id").asText());
+    }
+
     private Optional<String> checkStore(String source, JsonNode message) {
-        String theirs = message.path("store").asText();
-        String own = storeId.get();
-        if (theirs.isEmpty() || own.isEmpty() || theirs.equals(own)) {
+        StoreName theirs = storeOf(message);
+        StoreName own = store.get();
+        if (!theirs.differsFrom(own)) {
             return Optional.empty();
         }
         log.limited("store", "A node that uses another etcd was refused. Check --store and --peer on both.", "remote",
-                channel.remoteAddress(), "peer", source, "its_etcd", ClientJson.excerpt(theirs), "etcd", own);
-        return Optional.of(handler.options().node() + " uses the etcd with the cluster id " + own);
+                channel.remoteAddress(), "peer", source, "its_etcd", ClientJson.excerpt(theirs.etcd()), "etcd",
+                own.etcd(), "its_store_id", ClientJson.excerpt(theirs.id()), "store_id", own.id());
+        return Optional.of(handler.options().node() + " uses the etcd with the cluster id " + own.etcd()
+                + " and the store id " + own.id());
     }
 }

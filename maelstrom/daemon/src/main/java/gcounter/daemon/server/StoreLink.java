@@ -7,6 +7,7 @@ import gcounter.node.intake.Event;
 import gcounter.node.store.SeqKv;
 import gcounter.node.wire.ByteBuilder;
 import gcounter.services.etcd.EtcdStore;
+import gcounter.services.etcd.StoreName;
 import gcounter.services.etcd.StoreSize;
 import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
@@ -56,9 +57,9 @@ public final class StoreLink {
         return !(backend instanceof MemoryStore memory) || memory.hasRoomForKeys();
     }
 
-    /** Identifies the store, so that nodes on different ones don't mix; empty while it is unknown. Any thread. */
-    public String id() {
-        return backend instanceof EtcdStore etcd ? etcd.clusterId() : "";
+    /** Identifies the store, so that nodes on different ones don't mix. Any thread. */
+    public StoreName name() {
+        return backend instanceof EtcdStore etcd ? etcd.name() : StoreName.UNKNOWN;
     }
 
     /** How full the store is. Any thread. */

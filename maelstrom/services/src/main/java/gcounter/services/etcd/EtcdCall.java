@@ -89,9 +89,7 @@ final class EtcdCall {
     }
 
     private TxnRequest swap(long lease) {
-        Compare same = Compare.newBuilder().setKey(slot).setTarget(Compare.CompareTarget.VALUE)
-                .setResult(Compare.CompareResult.EQUAL).setValue(from).build();
-        return put(TxnRequest.newBuilder().addCompare(same), lease);
+        return put(TxnRequest.newBuilder().addCompare(holds(slot, from)), lease);
     }
 
     /** Puts the new value and the keys if none of the keys exists, and reads them all otherwise. */
@@ -104,17 +102,22 @@ final class EtcdCall {
         return transaction.build();
     }
 
-    private static Compare absent(ByteString key) {
+    static Compare holds(ByteString key, ByteString value) {
+        return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.VALUE)
+                .setResult(Compare.CompareResult.EQUAL).setValue(value).build();
+    }
+
+    static Compare absent(ByteString key) {
         return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.VERSION)
                 .setResult(Compare.CompareResult.EQUAL).setVersion(0).build();
     }
 
-    private static RequestOp put(ByteString key, ByteString value, long lease) {
+    static RequestOp put(ByteString key, ByteString value, long lease) {
         return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
                 .build();
     }
 
-    private static RequestOp range(ByteString key) {
+    static RequestOp range(ByteString key) {
         return RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
     }
 
@@ -146,7 +149,7 @@ final class EtcdCall {
 
     private static TxnResponse innermost(TxnResponse response) {
         TxnResponse result = response;
-        while (result.getResponsesCount() == 1 && result.getResponses(0).hasResponseTxn()) {
+        while (result.getResponsesCount() > 0 && result.getResponses(0).hasResponseTxn()) {
             result = result.getResponses(0).getResponseTxn();
         }
         return result;

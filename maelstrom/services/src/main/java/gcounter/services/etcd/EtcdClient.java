@@ -55,8 +55,7 @@ final class EtcdClient implements Etcd, Closeable {
 
     /** @param tried the members at which the call has certainly not been carried out */
     private <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Set<Member> tried, Consumer<EtcdResult<A>> to) {
-        members.pick(member -> member.call(method, request, unchecked -> {
-            EtcdResult<A> result = members.onResult(member, unchecked);
+        members.pick(member -> members.call(member, method, request, result -> {
             boolean mayRepeat = result.blamesTheMember() && !result.isInDoubt();
             if (mayRepeat && tried.add(member) && members.hasBetterThan(member)) {
                 call(method, request, tried, to);
@@ -68,16 +67,12 @@ final class EtcdClient implements Etcd, Closeable {
 
     /** Makes a call whose failure is neither logged nor held against the member. It may have no result. */
     <Q, A> void inspect(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
-        members.pick(member -> member.inspect(method, request, result -> {
-            if (!members.isForeign(result)) {
-                to.accept(result);
-            }
-        }), reason -> { });
+        members.pick(member -> member.inspect(method, request, to), reason -> { });
     }
 
-    /** Returns the id of the cluster that it uses; 0 until that is known. Any thread. */
-    long clusterId() {
-        return members.clusterId();
+    /** Returns the store that it uses, or {@link Contents#UNKNOWN}. Any thread. */
+    Contents store() {
+        return members.store();
     }
 
     /** Delivers the results that have arrived. */

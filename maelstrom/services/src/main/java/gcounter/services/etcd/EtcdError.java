@@ -24,6 +24,8 @@ record EtcdError(String text, boolean happened, Action then, String advice) {
 
     /** The text of the row after which a lease has to be replaced. */
     static final String NO_LEASE = "requested lease not found";
+    /** The text of the row for a transaction that has not found the store id. It is not a text of etcd's. */
+    static final String NO_STORE_ID = "the counter's store id is not there";
 
     private static final String PREFIX = "etcdserver: ";
 

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.MessageOrBuilder;
 import gcounter.services.etcd.EtcdError.Action;
 import io.etcd.jetcd.api.ResponseHeader;
+import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Status;
 import java.net.ConnectException;
 
@@ -26,9 +27,21 @@ record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
         return answer == null && then() == Action.NEXT_MEMBER;
     }
 
-    /** Returns the cluster that has answered, or 0. */
-    long clusterId() {
-        return header().getClusterId();
+    /** Returns this result of a call with a {@link StoreKey#guard}, or a failure if another store has answered. */
+    EtcdResult<A> expecting(Contents store) {
+        if (answer instanceof TxnResponse response && StoreKey.wasStopped(response, store.id())) {
+            return failure(EtcdError.NO_STORE_ID);
+        }
+        long cluster = header().getClusterId(); // 0 if there is no header
+        if (cluster != 0 && store.hasId() && cluster != store.cluster()) {
+            // The call is in doubt, because after a restore that cluster may yet become ours.
+            return failure("it belongs to another cluster");
+        }
+        return this;
+    }
+
+    private EtcdResult<A> failure(String text) {
+        return new EtcdResult<>(member, null, Status.UNAVAILABLE.withDescription(text), true);
     }
 
     /** Returns the header that every answer of etcd has; an empty one after a failure. */

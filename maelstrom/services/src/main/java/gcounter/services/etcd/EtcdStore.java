@@ -5,7 +5,7 @@ import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.TxnRequest;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Set;
@@ -36,14 +36,13 @@ public final class EtcdStore implements Backend {
     }
 
     /**
-     * Asks for a linearizable read.
+     * Checks that etcd serves, and closes the store again.
      *
      * @return null if a member has answered, or else what the last one said
      */
     public static String problem(EtcdOptions options) {
-        try (EtcdClient client = new EtcdClient(options, () -> { }, (kind, sentence) -> { })) {
-            EtcdResult<?> last = client.ask(KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(first(options))
-                    .setRangeEnd(KeyRange.beyond(first(options))).setLimit(1).build());
+        try (EtcdStore store = new EtcdStore(options, () -> { }, (kind, sentence) -> { })) {
+            EtcdResult<?> last = store.client.ask(KVGrpc.getTxnMethod(), TxnRequest.getDefaultInstance());
             return last.answer() == null ? last.member() + " says: " + last.text() : null;
         }
     }
@@ -63,10 +62,11 @@ public final class EtcdStore implements Backend {
         return size.latest();
     }
 
-    /** Returns the id of etcd's cluster, as etcdctl prints it; empty until that is known. Any thread. */
-    public String clusterId() {
-        long id = client.clusterId();
-        return id == Member.UNKNOWN_ID ? "" : Long.toHexString(id);
+    /** Returns {@link StoreName#UNKNOWN} until etcd has answered. Any thread. */
+    public StoreName name() {
+        Contents store = client.store();
+        return store.hasId() ? new StoreName(Long.toHexString(store.cluster()), store.id().toStringUtf8())
+                : StoreName.UNKNOWN;
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class EtcdStore implements Backend {
     /** Tries to delete all keys if the options say so, and closes the connections. */
     @Override
     public void close() {
-        if (options.erase()) {
+        if (options.erase() && client.store().hasId()) {
             client.ask(KVGrpc.getDeleteRangeMethod(), DeleteRangeRequest.newBuilder().setKey(first(options))
                     .setRangeEnd(KeyRange.beyond(first(options))).build());
         }

@@ -9,6 +9,8 @@ import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.TxnRequest;
 import java.io.IOException;
 import java.util.function.Consumer;
 
@@ -21,7 +23,7 @@ final class Listing {
 
     private final Etcd client;
     private final ByteString prefix;
-    private final Consumer<EtcdResult<RangeResponse>> onFailure;
+    private final Consumer<EtcdResult<?>> onFailure;
     private final Consumer<ObjectNode> onValues;
     private final ObjectNode values = JsonNodeFactory.instance.objectNode();
 
@@ -31,7 +33,7 @@ final class Listing {
      * @param onFailure takes the result of a page that failed
      */
     Listing(Etcd client, ByteString prefix, Consumer<ObjectNode> onValues,
-            Consumer<EtcdResult<RangeResponse>> onFailure) {
+            Consumer<EtcdResult<?>> onFailure) {
         this.client = client;
         this.prefix = prefix;
         this.onValues = onValues;
@@ -44,21 +46,24 @@ final class Listing {
 
     /** @param revision 0 for the newest */
     private void page(ByteString first, long revision) {
-        client.call(KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(first)
-                .setRangeEnd(KeyRange.beyond(prefix)).setLimit(PAGE).setRevision(revision).build(), result -> {
-                    if (result.answer() == null) {
-                        onFailure.accept(result);
-                        return;
-                    }
-                    RangeResponse page = result.answer();
-                    page.getKvsList().forEach(this::take);
-                    if (page.getMore()) {
-                        ByteString last = page.getKvs(page.getKvsCount() - 1).getKey();
-                        page(KeyRange.after(last), revision == 0 ? page.getHeader().getRevision() : revision);
-                    } else {
-                        onValues.accept(values);
-                    }
-                });
+        RangeRequest.Builder range = RangeRequest.newBuilder().setKey(first).setRangeEnd(KeyRange.beyond(prefix))
+                .setLimit(PAGE).setRevision(revision);
+        // Only a transaction can compare the store id.
+        TxnRequest read = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(range)).build();
+        client.call(KVGrpc.getTxnMethod(), read, result -> {
+            if (result.answer() == null) {
+                onFailure.accept(result);
+                return;
+            }
+            RangeResponse page = result.answer().getResponses(0).getResponseRange();
+            page.getKvsList().forEach(this::take);
+            if (page.getMore()) {
+                ByteString last = page.getKvs(page.getKvsCount() - 1).getKey();
+                page(KeyRange.after(last), revision == 0 ? result.header().getRevision() : revision);
+            } else {
+                onValues.accept(values);
+            }
+        });
     }
 
     /** Skips keys that are not JSON strings, because other programs wrote them. */

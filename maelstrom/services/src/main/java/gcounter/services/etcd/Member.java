@@ -1,24 +1,19 @@
 package gcounter.services.etcd;
 
-import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * One resolved address of etcd, and what its responses have shown: whether it serves, how fast, and for which cluster.
+ * A name of etcd at one of its addresses, and what its responses have shown: whether it serves, how fast, and what.
  * It has a login of its own, so no member can hold up or spoil that of another. For the client's thread. Times are
  * nanoseconds.
  */
 final class Member {
-    /** The id of a cluster or a member before its first answer. */
-    static final long UNKNOWN_ID = 0;
-
     /** A slow etcd gets up to twice the time for a call. A node whose calls take longer still is not ready anyway. */
     private static final int MOST_TIMEOUTS = 2;
     /** A probe's round trip says nothing after so many times {@link EtcdOptions#timeout}. */
@@ -33,21 +28,18 @@ final class Member {
         FAILS
     }
 
-    /** The ids in an answer. Two addresses of one process have the same. */
-    record Identity(long cluster, long member) {}
-
     private final String label;
     private final MemberConnection connection;
     private final Login login;
-    private final RangeRequest probe;
     private final LongSupplier clock;
     private final long freshNanos;
     private final Patience callPatience;
     private final Patience probePatience;
 
     private Health health = Health.UNKNOWN;
-    private Identity identity = new Identity(UNKNOWN_ID, UNKNOWN_ID);
-    private Identity firstIdentity;
+    /** What the last probe has found, and at which revision of etcd. */
+    private Contents contents = Contents.UNKNOWN;
+    private long revision;
     /** How long the last call took, and whether it got an answer. */
     private long callNanos;
     private boolean wasAnswered = true;
@@ -63,17 +55,17 @@ final class Member {
         this.clock = clock;
         connection = new MemberConnection(link, options.timeout(), clock);
         login = new Login(connection, options);
-        probe = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(options.prefix() + "probe")).build();
         freshNanos = FRESH_TIMEOUTS * options.timeout().toNanos();
         callPatience = new Patience(options.timeout(), MOST_TIMEOUTS);
         probePatience = new Patience(options.timeout(), MOST_TIMEOUTS);
         roundTripExpiresAt = clock.getAsLong();
     }
 
-    /** Makes a call as the user, and learns from its result. */
-    <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
+    /** Makes a call as the user, and learns from its result. An answer that is not from this store is a failure. */
+    <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Contents store, Consumer<EtcdResult<A>> to) {
         long sentAt = clock.getAsLong();
-        login.send(method, request, callPatience, result -> {
+        login.send(method, request, callPatience, unchecked -> {
+            EtcdResult<A> result = unchecked.expecting(store);
             callNanos = clock.getAsLong() - sentAt;
             wasAnswered = result.answer() != null;
             learn(result, health);
@@ -86,33 +78,41 @@ final class Member {
         login.send(method, request, callPatience, to);
     }
 
-    /** Reads a key that does not exist. The read is linearizable, so only a member that reaches a majority answers. */
-    void probe(Consumer<EtcdResult<?>> to) {
+    /** Sends a transaction of {@link StoreKey} that reads the contents. Does nothing while another is in flight. */
+    void probe(TxnRequest probe, Consumer<EtcdResult<?>> to) {
+        if (isProbing) {
+            return;
+        }
         isProbing = true;
         probedAt = clock.getAsLong();
         isProbeTimed = connection.isReady() && !login.isDue();
-        Consumer<EtcdResult<RangeResponse>> onResult = result -> {
+        Consumer<EtcdResult<TxnResponse>> onResult = result -> {
             onProbed(result);
             to.accept(result);
         };
         if (!login.isDue()) {
-            login.send(KVGrpc.getRangeMethod(), probe, probePatience, onResult);
+            login.send(KVGrpc.getTxnMethod(), probe, probePatience, onResult);
             return;
         }
         // A login may take long, so a member first has to show that it is there.
-        connection.send(KVGrpc.getRangeMethod(), probe, new Metadata(), probePatience, anonymous -> {
+        connection.send(KVGrpc.getTxnMethod(), probe, new Metadata(), probePatience, anonymous -> {
             if (anonymous.blamesTheMember()) {
                 onResult.accept(anonymous);
             } else {
-                login.send(KVGrpc.getRangeMethod(), probe, probePatience, onResult);
+                login.send(KVGrpc.getTxnMethod(), probe, probePatience, onResult);
             }
         });
     }
 
-    private void onProbed(EtcdResult<?> result) {
+    private void onProbed(EtcdResult<TxnResponse> result) {
         isProbing = false;
         learn(result, Health.REFUSES);
-        if (isProbeTimed && result.answer() != null) {
+        if (result.answer() == null) {
+            return;
+        }
+        contents = StoreKey.contents(result.answer());
+        revision = result.header().getRevision();
+        if (isProbeTimed) {
             roundTrip = clock.getAsLong() - probedAt;
             roundTripExpiresAt = clock.getAsLong() + freshNanos;
         }
@@ -120,14 +120,10 @@ final class Member {
 
     /** @param afterAnError its health if the result is an error that another member would give too */
     private void learn(EtcdResult<?> result, Health afterAnError) {
-        if (result.answer() == null) {
+        if (result.answer() != null) {
+            health = Health.SERVES;
+        } else {
             health = result.blamesTheMember() ? Health.FAILS : afterAnError;
-            return;
-        }
-        health = Health.SERVES;
-        if (result.clusterId() != UNKNOWN_ID) {
-            identity = new Identity(result.clusterId(), result.header().getMemberId());
-            firstIdentity = Objects.requireNonNullElse(firstIdentity, identity);
         }
     }
 
@@ -135,25 +131,17 @@ final class Member {
         return health;
     }
 
-    /** Returns the cluster for which it has last answered. */
-    long clusterId() {
-        return identity.cluster;
+    /** Returns whether it answers, and its contents are known. */
+    boolean serves() {
+        return health == Health.SERVES && !contents.equals(Contents.UNKNOWN);
     }
 
-    Identity identity() {
-        return identity;
+    Contents contents() {
+        return contents;
     }
 
-    boolean hasAnswered() {
-        return firstIdentity != null;
-    }
-
-    /**
-     * Returns the ids in its first answer, by which members are counted. After a restore the latest ids won't do: the
-     * addresses of one process report their new ones at different times.
-     */
-    Identity firstIdentity() {
-        return firstIdentity;
+    long revision() {
+        return revision;
     }
 
     boolean isProbing() {
@@ -174,6 +162,10 @@ final class Member {
         boolean isFresh = hasFreshRoundTrip(now);
         long pending = isProbing && (isProbeTimed || isFresh) ? now - probedAt : 0;
         return Math.max(isFresh ? roundTrip : 0, pending);
+    }
+
+    void reconnect() {
+        connection.reconnect();
     }
 
     void close() {

@@ -25,7 +25,7 @@ final class MemberConnection {
     private final LongSupplier clock;
     private State state = State.CONNECTING;
     private long stateSince;
-    /** Whether a call was sent after the last response, and when the first such call was. */
+    /** Whether a call was sent after the last useful response, and when the first such call was. */
     private boolean isAwaited;
     private long awaitedSince;
 
@@ -41,7 +41,7 @@ final class MemberConnection {
         return link.state() == State.READY;
     }
 
-    /** Returns for how long the member has owed a response. */
+    /** Returns for how long the member has owed a response that is not its own failure. */
     long silence() {
         return isAwaited ? clock.getAsLong() - awaitedSince : 0;
     }
@@ -57,7 +57,7 @@ final class MemberConnection {
         }
         long millis = patience.millis() + (state == State.READY ? 0 : timeout.toMillis());
         link.call(method, request, headers, millis, result -> {
-            isAwaited &= result.isTooLate();
+            isAwaited &= result.blamesTheMember();
             if (result.showsSpeed()) {
                 patience.sample(TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - sentAt));
             }
@@ -78,10 +78,21 @@ final class MemberConnection {
             case FAILED -> true; // gRPC itself would wait for up to two minutes
         };
         if (isStuck) {
-            link.reconnect();
-            state = State.CONNECTING;
-            stateSince = now;
+            replace();
         }
+    }
+
+    /** Lets further calls use a new connection, unless they wait for one already. Calls in flight go on. */
+    void reconnect() {
+        if (isReady()) {
+            replace();
+        }
+    }
+
+    private void replace() {
+        link.reconnect();
+        state = State.CONNECTING;
+        stateSince = clock.getAsLong();
     }
 
     void close() {

@@ -1,10 +1,11 @@
 package gcounter.services.etcd;
 
+import com.google.protobuf.ByteString;
 import gcounter.services.etcd.Member.Health;
+import io.etcd.jetcd.api.TxnRequest;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -18,27 +19,25 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
- * Answers one question for the client: which address is healthy, and is it ours? For the client's thread, except for
- * {@link #clusterId}.
+ * Probes the members of etcd, and picks the one for each call. For the client's thread, except for {@link #store}.
  *
- * <p><b>Healthy.</b> Calls go to one member, the first in the list that serves. It keeps its turn until it fails, or
- * until a probe takes much longer there than at another. All members are probed, and their names looked up, at the
- * start and while the current one is slow or fails. So a healthy etcd gets no further calls.
- *
- * <p><b>Ours.</b> Each answer names its cluster, and {@link ClusterChoice} decides among them. Until it has, calls
- * wait for the probes. A member of another cluster gets no calls, and its answers count as failures.
+ * <p>Calls go to the first member in the list that serves our store, which {@link StoreChoice} names. That member keeps
+ * its turn until it fails, or until a probe takes much longer there than at another. All members are probed, and their
+ * names looked up: often while one of them is in trouble, and seldom otherwise.
  *
  * <p>gRPC's policies can't replace this class, because they see only connections. If a member is connected but silent
  * or without a leader, {@code pick_first} stays with it. {@code round_robin}, which etcd's own client uses, keeps
- * giving it a share of the calls. Neither looks at the cluster.
+ * giving it a share of the calls. Neither looks at the data.
  */
 final class Members {
     /** A call is slow after this share of {@link EtcdOptions#timeout}: in the daemon, after 0.1 s. */
     private static final double SLOW = 0.1;
-    /** The least time from one round of probes to the next, as such a share too. */
-    private static final double PROBE_PAUSE = 0.5;
+    /** The least time from one round of probes to the next, in timeouts too: in trouble, and otherwise. */
+    private static final double SHORT_PAUSE = 0.5;
+    private static final double LONG_PAUSE = 5;
     /** A member loses its turn if a probe takes so many times as long as at the fastest, and 0.1 s more. */
     private static final int FASTER = 2;
 
@@ -46,19 +45,23 @@ final class Members {
     private final EtcdNetwork network;
     private final LongSupplier clock;
     private final BiConsumer<String, String> log;
-    private final ClusterChoice cluster;
+    private final StoreKey key;
+    private final StoreChoice store;
     private final long slowNanos;
     private final Map<URI, List<InetAddress>> addresses = new HashMap<>();
     private final Set<URI> resolving = new HashSet<>();
     private final Queue<Request> waiting = new ArrayDeque<>();
     /** In the order of the options. */
-    private Map<InetSocketAddress, Member> all = new LinkedHashMap<>();
+    private Map<Endpoint, Member> all = new LinkedHashMap<>();
     /** Null if no member may be asked. */
     private Member current;
     /** The reason that a call gets while there is no member. */
     private EtcdResult<?> lastFailure = new EtcdResult<>("etcd", null, Status.UNAVAILABLE, false);
-    private long nextProbesAt;
+    private long probedAt;
     private boolean isClosed;
+
+    /** The name matters too, because a certificate has to carry it, and an ingress may route by it. */
+    private record Endpoint(URI name, InetAddress address) {}
 
     private record Request(Consumer<Member> use, Consumer<EtcdResult<?>> otherwise) {}
 
@@ -71,14 +74,15 @@ final class Members {
         this.network = network;
         this.clock = clock;
         this.log = log;
-        cluster = new ClusterChoice(log);
+        key = new StoreKey(options.prefix());
+        store = new StoreChoice(key, options, this::probe, log);
         slowNanos = (long) (SLOW * options.timeout().toNanos());
-        nextProbesAt = clock.getAsLong();
+        probedAt = clock.getAsLong();
     }
 
-    /** Returns the id of our cluster, or {@link Member#UNKNOWN_ID}. Any thread. */
-    long clusterId() {
-        return cluster.id();
+    /** Returns our store, or {@link Contents#UNKNOWN}. Any thread. */
+    Contents store() {
+        return store.ours();
     }
 
     /**
@@ -87,35 +91,33 @@ final class Members {
      * @param otherwise receives the reason if there is none, after this method has returned
      */
     void pick(Consumer<Member> use, Consumer<EtcdResult<?>> otherwise) {
-        probeIfNeeded();
+        probeIfDue();
         choose();
         waiting.add(new Request(use, otherwise));
         serveWaiting();
     }
 
-    /** Learns from the result of a call. Returns it, or a failure in its place if it is from another cluster. */
-    <A> EtcdResult<A> onResult(Member member, EtcdResult<A> result) {
-        if (result.clusterId() != cluster.id()) {
-            elect();
-        }
-        EtcdResult<A> checked = cluster.isForeign(result.clusterId()) ? refuse(member) : result;
-        if (result.answer() == null) {
-            report(result);
-        }
-        if (checked.answer() == null) {
-            probeIfNeeded();
-            choose();
-        }
-        return checked;
+    /** Makes a call at a member, and learns from its result. A transaction is carried out only in our store. */
+    <Q, A> void call(Member member, MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
+        Contents ours = store.ours();
+        member.call(method, guard(request, ours.id()), ours, result -> {
+            if (result.answer() == null) {
+                report(result);
+                probeIfDue();
+                onNews();
+            }
+            to.accept(result);
+        });
     }
 
-    boolean isForeign(EtcdResult<?> result) {
-        return cluster.isMade() && cluster.isForeign(result.clusterId());
+    @SuppressWarnings("unchecked") // Q is TxnRequest there
+    private <Q> Q guard(Q request, ByteString id) {
+        return request instanceof TxnRequest transaction ? (Q) key.guard(transaction, id) : request;
     }
 
     /** Returns whether a call that has failed at a member would now go to a better one. */
     boolean hasBetterThan(Member failed) {
-        return current != null && !current.equals(failed) && current.health() == Health.SERVES;
+        return current != null && !current.equals(failed) && current.serves();
     }
 
     private void report(EtcdResult<?> failure) {
@@ -123,41 +125,34 @@ final class Members {
         log.accept("etcd " + failure.member() + failure.text(), failure.sentence());
     }
 
-    private <A> EtcdResult<A> refuse(Member foreign) {
-        log.accept("etcd cluster " + foreign, "etcd at " + foreign + " is refused, because it belongs to the cluster "
-                + Long.toHexString(foreign.clusterId()) + ", and this node uses " + Long.toHexString(cluster.id())
-                + ". After a restore, start most of the members, and leave this node running. Otherwise check --store: "
-                + "a member that has lost its disk has to join its cluster again.");
-        // The call is in doubt, because after a restore that cluster may yet become ours.
-        EtcdResult<A> failure = new EtcdResult<>(foreign.toString(), null,
-                Status.UNAVAILABLE.withDescription("it belongs to another cluster"), true);
-        lastFailure = failure;
-        return failure;
+    private boolean servesUs(Member member) {
+        return member.serves() && store.isOurs(member.contents());
     }
 
-    private boolean isProbing() {
-        return !resolving.isEmpty() || all.values().stream().anyMatch(Member::isProbing);
+    /** Until a store is ours, all members are probed together, and calls wait for the results. */
+    private boolean isStarting() {
+        boolean isProbing = !resolving.isEmpty() || all.values().stream().anyMatch(Member::isProbing);
+        return !store.ours().hasId() && isProbing;
     }
 
-    /** Until a cluster is ours, all members are probed together, and calls wait for the results. */
-    private boolean isElecting() {
-        return !cluster.isMade() && isProbing();
-    }
-
-    private void probeIfNeeded() {
-        long now = clock.getAsLong();
-        boolean isNeeded = current == null || current.isInTrouble(slowNanos) || cluster.isProvisional();
-        boolean isDue = now - nextProbesAt >= 0 || (current == null && !cluster.isMade());
-        if (!isNeeded || !isDue || isClosed || isElecting()) {
+    private void probeIfDue() {
+        boolean isCalm = current != null && !current.isInTrouble(slowNanos)
+                && all.values().stream().allMatch(this::servesUs);
+        double pause = (isCalm ? LONG_PAUSE : SHORT_PAUSE) * options.timeout().toNanos();
+        boolean isDue = clock.getAsLong() - probedAt >= pause || (current == null && !store.ours().hasId());
+        if (!isDue || isClosed || isStarting()) {
             return;
         }
-        nextProbesAt = now + (long) (PROBE_PAUSE * options.timeout().toNanos());
+        probedAt = clock.getAsLong();
         for (URI name : options.members()) {
             if (resolving.add(name)) {
                 network.resolve(name, found -> onResolved(name, found));
             }
         }
-        all.values().stream().filter(member -> !member.isProbing()).forEach(this::probe);
+        Map<Member, Contents> others = all.values().stream()
+                .filter(member -> store.ours().hasId() && member.serves() && !member.isProbing() && !servesUs(member))
+                .collect(Collectors.toMap(member -> member, Member::contents));
+        all.values().forEach(member -> probe(member, key.probe(), others));
     }
 
     /** A name that can't be looked up keeps the addresses that it had. */
@@ -176,77 +171,64 @@ final class Members {
         onNews();
     }
 
-    /** An address is one member, however many names it has. */
     private void updateMembers() {
-        Map<InetSocketAddress, Member> gone = all;
+        Map<Endpoint, Member> gone = all;
         all = new LinkedHashMap<>();
         for (URI name : options.members()) {
             for (InetAddress address : addresses.getOrDefault(name, List.of())) {
-                all.computeIfAbsent(socket(name, address),
-                        key -> gone.containsKey(key) ? gone.remove(key) : open(name, address));
+                all.computeIfAbsent(new Endpoint(name, address),
+                        endpoint -> gone.containsKey(endpoint) ? gone.remove(endpoint) : open(name, address));
             }
         }
         gone.values().forEach(Member::close);
     }
 
-    private static InetSocketAddress socket(URI name, InetAddress address) {
-        return new InetSocketAddress(address, EtcdOptions.address(name).getPort());
-    }
-
     private Member open(URI name, InetAddress address) {
         Member member = new Member(EtcdOptions.label(name, address), network.link(name, address), options, clock);
-        probe(member);
+        probe(member, key.probe());
         return member;
     }
 
-    private void probe(Member member) {
+    private void probe(Member member, TxnRequest request) {
+        probe(member, request, Map.of());
+    }
+
+    /** @param others what members have shown instead of our store; they are refused if this one shows that it lives */
+    private void probe(Member member, TxnRequest request, Map<Member, Contents> others) {
         Health before = member.health();
-        member.probe(result -> {
+        member.probe(request, result -> {
             if (result.answer() == null && member.health() != before && all.containsValue(member)) {
                 report(result);
             } else if (result.answer() == null) {
                 lastFailure = result; // the log has it already
-            } else if (before == Health.UNKNOWN) {
-                current = null; // choose anew, because this member may come first in the list
+            } else if (servesUs(member)) {
+                others.forEach(store::refuse);
             }
             onNews();
-            if (isForeign(result)) {
-                refuse(member);
+            boolean isOtherStore = result.answer() != null && store.ours().hasId();
+            boolean isRefusal = isOtherStore || (result.blamesTheMember() && !result.isTooLate());
+            if (isRefusal && !member.isProbing() && all.values().stream().noneMatch(this::servesUs)) {
+                member.reconnect(); // a balancer may give the next connection to another member
             }
         });
     }
 
     private void onNews() {
-        elect();
+        if (!isClosed) {
+            store.update(all.values(), resolving.isEmpty() && !isStarting(), clock.getAsLong());
+        }
         choose();
         serveWaiting();
     }
 
-    private void elect() {
-        boolean wasMade = cluster.isMade();
-        long unheard = options.members().stream().distinct().mapToLong(this::countUnheard).sum();
-        cluster.update(all.values(), unheard, !isProbing());
-        if (cluster.isMade() && !wasMade) {
-            all.values().stream().filter(member -> cluster.isForeign(member.clusterId())).forEach(this::refuse);
-        }
+    /** Without a store, a call goes to a member that refuses us, so that its sender gets the reason. */
+    private boolean mayBeAsked(Member member) {
+        return store.ours().hasId() ? store.isOurs(member.contents()) : member.health() == Health.REFUSES;
     }
 
-    /**
-     * Returns how many members of a name have never answered. Its IPv4 and IPv6 addresses are taken for the same
-     * members, which often listen on only one of them.
-     */
-    private long countUnheard(URI name) {
-        List<InetAddress> found = addresses.getOrDefault(name, List.of());
-        long ipv4 = found.stream().filter(Inet4Address.class::isInstance).count();
-        long expected = found.isEmpty() ? 1 : Math.max(ipv4, found.size() - ipv4);
-        List<Member> members = found.stream().map(address -> all.get(socket(name, address))).toList();
-        return Math.max(0, expected - ClusterChoice.countAnswered(members));
-    }
-
-    /** If all fail, calls still go to one of our cluster, because it may be back before a probe shows that. */
+    /** If all of ours fail, calls still go to one of them, because it may be back before a probe shows that. */
     private void choose() {
-        List<Member> ours = all.values().stream().filter(member -> !cluster.isForeign(member.clusterId()))
-                .filter(member -> cluster.isMade() || member.health().compareTo(Health.REFUSES) <= 0).toList();
+        List<Member> ours = all.values().stream().filter(this::mayBeAsked).toList();
         Health best = ours.stream().map(Member::health).min(Comparator.naturalOrder()).orElse(Health.FAILS);
         List<Member> healthiest = ours.stream().filter(member -> member.health() == best).toList();
         long now = clock.getAsLong();
@@ -262,7 +244,7 @@ final class Members {
     }
 
     private void serveWaiting() {
-        while (!isElecting() && !waiting.isEmpty()) {
+        while (!isStarting() && !waiting.isEmpty()) {
             Request request = waiting.remove();
             if (current != null) {
                 request.use.accept(current);

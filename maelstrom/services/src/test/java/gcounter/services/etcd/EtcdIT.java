@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The stores on real etcd members. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -145,7 +147,30 @@ class EtcdIT {
                         .isNull();
             }
             assertThat(other.keys()).isZero();
-            assertThat(log).anyMatch(line -> line.contains("is refused, because it belongs to the cluster"));
+            assertThat(log).anyMatch(line -> line.contains("can't be reached"));
+        }
+    }
+
+    /** With so long a timeout there is no further probe, so only the request itself can notice the other id. */
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"type\":\"write\",\"key\":1,\"value\":2", "{\"type\":\"read\",\"key\":1",
+        "{\"type\":\"read_all\"", "{\"type\":\"cas\",\"key\":1,\"from\":1,\"to\":2,\"keys\":{\"k\":1}",
+        "{\"type\":\"cas\",\"key\":1,\"from\":1,\"to\":2,\"create_if_not_exists\":true",
+        "{\"type\":\"cas\",\"key\":2,\"from\":1,\"to\":2,\"create_if_not_exists\":true"})
+    void eachRequestComparesTheStoreId(String request) throws Exception {
+        List<String> log = new ArrayList<>();
+        try (EtcdMembers members = new EtcdMembers(1, directory);
+                EtcdStore store = new EtcdStore(new EtcdOptions(members.uris(), "a/", Duration.ofMinutes(5), false),
+                        asker.waker(), (kind, sentence) -> log.add(sentence))) {
+            asker.ask(store, "n0", "seq-kv", "{\"type\":\"write\",\"key\":1,\"value\":1");
+            members.put("a/store-id", "another");
+
+            assertThat(asker.ask(store, "n0", "seq-kv", request, Await.DEADLINE_MILLIS, () -> !log.isEmpty())).isNull();
+
+            assertThat(log).singleElement().asString().contains(EtcdError.NO_STORE_ID);
+            members.put("a/store-id", store.name().id());
+            assertThat(asker.ask(store, "n0", "seq-kv", "{\"type\":\"read\",\"key\":1").path("value").asInt()).isOne();
+            assertThat(members.keys()).as("the id and the value").isEqualTo(2);
         }
     }
 

@@ -36,7 +36,9 @@ public final class EtcdMembers implements Closeable {
     /** The most operations in a transaction. */
     static final int MOST_AT_ONCE = 128;
 
-    private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+    private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
+    /** For the store id of its own clients. It sorts after the keys of all tests. */
+    private static final String OWN_PREFIX = "~/";
 
     private final Path directory;
     /** The credentials of members and clients; null for plain connections. */
@@ -66,8 +68,8 @@ public final class EtcdMembers implements Closeable {
             clientPorts.add(Fixtures.freeAddress().getPort());
             peerPorts.add(Fixtures.freeAddress().getPort());
         }
-        clients = uris().stream().map(uri -> new EtcdClient(options(List.of(uri), ""), () -> { }, (kind, text) -> { }))
-                .toList();
+        clients = uris().stream()
+                .map(uri -> new EtcdClient(options(List.of(uri), OWN_PREFIX), () -> { }, (kind, text) -> { })).toList();
         for (int i = 0; i < members; i++) {
             processes.add(launch(i, "new"));
         }
@@ -130,10 +132,10 @@ public final class EtcdMembers implements Closeable {
         return status == null ? StatusResponse.getDefaultInstance() : status;
     }
 
-    /** How many keys there are. */
+    /** How many keys others have written. */
     public long keys() {
-        return ask(0, KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL)
-                .setCountOnly(true).build()).getCount();
+        return ask(0, KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(FIRST_KEY)
+                .setRangeEnd(ByteString.copyFromUtf8(OWN_PREFIX)).setCountOnly(true).build()).getCount();
     }
 
     /** Writes a key as its bytes are. */

@@ -34,6 +34,7 @@ final class EtcdModel {
     private final Map<Long, Long> keysOnLeases = new HashMap<>();
     private Map<String, KeyValue> savedValues = Map.of();
     private Map<Long, Lease> savedLeases = Map.of();
+    private long revision = 1;
     private long grants;
     private long shortestKeyLife = Long.MAX_VALUE;
     private long mostKeysOnALease;
@@ -51,9 +52,6 @@ final class EtcdModel {
         if (request instanceof LeaseGrantRequest grant) {
             startLease(++grants, TimeUnit.SECONDS.toMillis(grant.getTTL()));
             return LeaseGrantResponse.newBuilder().setID(grants).setTTL(grant.getTTL()).build();
-        }
-        if (request instanceof RangeRequest range) {
-            return range(range);
         }
         List<PutRequest> puts = new ArrayList<>();
         TxnResponse response = evaluate((TxnRequest) request, puts);
@@ -82,7 +80,7 @@ final class EtcdModel {
         for (RequestOp operation : holds ? request.getSuccessList() : request.getFailureList()) {
             ResponseOp.Builder result = response.addResponsesBuilder();
             switch (operation.getRequestCase()) {
-                case REQUEST_RANGE -> result.setResponseRange(range(operation.getRequestRange()));
+                case REQUEST_RANGE -> result.setResponseRange(range(operation.getRequestRange(), puts));
                 case REQUEST_TXN -> result.setResponseTxn(evaluate(operation.getRequestTxn(), puts));
                 case REQUEST_PUT -> {
                     puts.add(operation.getRequestPut());
@@ -110,11 +108,16 @@ final class EtcdModel {
         if (puts.stream().anyMatch(put -> isGone(put.getLease()))) {
             throw Status.NOT_FOUND.withDescription("etcdserver: requested lease not found").asException();
         }
+        revision += puts.isEmpty() ? 0 : 1;
         for (PutRequest put : puts) {
-            values.put(put.getKey().toStringUtf8(), KeyValue.newBuilder().setKey(put.getKey())
-                    .setValue(put.getValue()).setLease(put.getLease()).build());
+            values.put(put.getKey().toStringUtf8(), stored(put, revision));
         }
         puts.stream().mapToLong(PutRequest::getLease).filter(lease -> lease != 0).forEach(this::countKey);
+    }
+
+    private static KeyValue stored(PutRequest put, long revision) {
+        return KeyValue.newBuilder().setKey(put.getKey()).setValue(put.getValue()).setLease(put.getLease())
+                .setModRevision(revision).build();
     }
 
     private void countKey(long lease) {
@@ -123,10 +126,30 @@ final class EtcdModel {
         shortestKeyLife = Math.min(shortestKeyLife, leases.get(lease).expiresAt - time.now());
     }
 
-    private RangeResponse range(RangeRequest request) {
+    /** A read in a transaction sees the puts before it. */
+    private RangeResponse range(RangeRequest request, List<PutRequest> puts) {
+        for (PutRequest put : puts) {
+            if (put.getKey().equals(request.getKey())) {
+                return RangeResponse.newBuilder().addKvs(stored(put, revision + 1)).build();
+            }
+        }
         ByteString end = request.getRangeEnd().isEmpty() ? KeyRange.after(request.getKey()) : request.getRangeEnd();
         Map<String, KeyValue> found = values.subMap(request.getKey().toStringUtf8(), end.toStringUtf8());
         return RangeResponse.newBuilder().addAllKvs(found.values()).build();
+    }
+
+    long revision() {
+        return revision;
+    }
+
+    void put(String key, String value) {
+        values.put(key, KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFromUtf8(value)).setModRevision(++revision).build());
+    }
+
+    /** Returns null if there is no such key. */
+    String get(String key) {
+        return values.containsKey(key) ? values.get(key).getValue().toStringUtf8() : null;
     }
 
     void saveSnapshot() {

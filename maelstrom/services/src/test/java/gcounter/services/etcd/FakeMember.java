@@ -1,15 +1,17 @@
 package gcounter.services.etcd;
 
+import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.TxnRequest;
@@ -37,6 +39,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class FakeMember implements Closeable {
     /** No answer, on a connection that stays. */
     static final Object NEVER = "never";
+
+    /** The answer to the client's probes: no slots, and a store id. */
+    private static final TxnResponse PROBED = TxnResponse.newBuilder().addResponses(ResponseOp.getDefaultInstance())
+            .addResponses(ResponseOp.newBuilder().setResponseRange(RangeResponse.newBuilder()
+                    .addKvs(KeyValue.newBuilder().setValue(ByteString.copyFromUtf8("0-1")).setModRevision(1))))
+            .build();
 
     private final String name;
     private final List<String> asked;
@@ -70,14 +78,12 @@ final class FakeMember implements Closeable {
     }
 
     private final class Transactions extends KVGrpc.KVImplBase {
-        /** Answers the client's probes. */
-        @Override
-        public void range(RangeRequest request, StreamObserver<RangeResponse> to) {
-            answer(RangeResponse.getDefaultInstance(), to);
-        }
-
         @Override
         public void txn(TxnRequest request, StreamObserver<TxnResponse> to) {
+            if (request.getCompareCount() == 0) {
+                answer(PROBED, to);
+                return;
+            }
             asked.add(name + kind(request));
             Object answer = answers.poll();
             if (answer instanceof TxnResponse response) {
@@ -88,7 +94,7 @@ final class FakeMember implements Closeable {
         }
 
         private static String kind(TxnRequest request) {
-            if (request.getCompareCount() > 0) {
+            if (request.getCompareCount() > 1) { // one is that of the store id
                 return "cas";
             }
             return request.getSuccess(0).hasRequestPut() ? "write" : "read";

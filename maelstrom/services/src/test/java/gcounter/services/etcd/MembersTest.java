@@ -3,11 +3,14 @@ package gcounter.services.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
+import gcounter.services.etcd.SimulatedMembers.Cluster;
 import gcounter.services.etcd.SimulatedMembers.Server;
 import gcounter.services.tls.Credentials;
 import gcounter.testkit.TestSize;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.TxnRequest;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,9 +32,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MembersTest {
     private static final int INTERVAL = 100;
     private static final int RECOVERY = 5000;
+    private static final long OUR_CLUSTER = 0xC1;
     private static final long OTHER_CLUSTER = 0xF0;
+    private static final String ID_KEY = "p/store-id";
+    private static final String ID = "2000-b";
+    private static final String OLDER_ID = "1000-a";
+    private static final String SLOT = "p/seq-kv/n0";
+    private static final TxnRequest COMMIT = TxnRequest.newBuilder()
+            .addSuccess(EtcdCall.put(ByteString.copyFromUtf8(SLOT), ByteString.EMPTY, KeyLeases.NONE)).build();
 
     private final Timeline time = new Timeline();
+    private final Cluster ours = cluster(OUR_CLUSTER, Data.OURS);
     private final List<Server> servers = new ArrayList<>();
     private final List<Answer> answers = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
@@ -47,6 +59,9 @@ class MembersTest {
     enum Security { PLAIN, TLS, LOGIN }
 
     enum Fault { HANGS, DIES, IS_CUT_OFF, SLOWS_DOWN, IS_REPLACED }
+
+    /** What a cluster holds: nothing, slots from before store ids, our store, or an older store of the same name. */
+    enum Data { NOTHING, SLOTS, OURS, OLDER }
 
     private record Answer(long calledAt, long took, long clusterId) {}
 
@@ -69,7 +84,7 @@ class MembersTest {
     private void connect(Layout layout, Security security, int count, int roundTrip, Random random) {
         Map<String, List<Server>> hosts = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
-            Server server = new Server(i, roundTrip);
+            Server server = new Server("192.0.2." + i, ours, roundTrip);
             server.handshakeTrips = security == Security.PLAIN ? 2 : 4;
             server.needsLogin = security == Security.LOGIN;
             server.isProxied = layout == Layout.PROXY;
@@ -77,18 +92,6 @@ class MembersTest {
             hosts.computeIfAbsent(layout.host(i), unseen -> new ArrayList<>()).add(server);
         }
         connect(hosts, security, random);
-    }
-
-    /** Connects to members that have two addresses each: IPv4 at an even index, and IPv6 at the next. */
-    private void connectOverIpv4AndIpv6(Layout layout, int count) {
-        Map<String, List<Server>> hosts = new LinkedHashMap<>();
-        for (int i = 0; i < count; i++) {
-            Server server = new Server(i, 1);
-            List<Server> both = List.of(server, server.overIpv6());
-            servers.addAll(both);
-            hosts.computeIfAbsent(layout.host(i), unseen -> new ArrayList<>()).addAll(both);
-        }
-        connect(hosts, Security.PLAIN, new Random(1));
     }
 
     private void connect(Map<String, List<Server>> hosts, Security security, Random random) {
@@ -109,9 +112,9 @@ class MembersTest {
         long start = time.now();
         while (time.now() < start + millis) {
             long calledAt = time.now();
-            client.call(KVGrpc.getTxnMethod(), TxnRequest.getDefaultInstance(), result -> {
+            client.call(KVGrpc.getTxnMethod(), COMMIT, result -> {
                 if (result.answer() != null) {
-                    answers.add(new Answer(calledAt, time.now() - calledAt, result.clusterId()));
+                    answers.add(new Answer(calledAt, time.now() - calledAt, result.header().getClusterId()));
                 }
             });
             time.pass(INTERVAL);
@@ -119,25 +122,54 @@ class MembersTest {
         return answers.stream().filter(answer -> answer.calledAt >= start).toList();
     }
 
-    private static void start(Fault fault, Server server) {
+    private Cluster cluster(long id, Data held) {
+        EtcdModel data = new EtcdModel(time);
+        if (held != Data.NOTHING) {
+            data.put(SLOT, "");
+        }
+        if (held == Data.OURS || held == Data.OLDER) {
+            data.put(ID_KEY, held == Data.OURS ? ID : OLDER_ID);
+        }
+        return new Cluster(id, data);
+    }
+
+    /** Checks that all calls succeed after the time for a recovery, and that they write to this cluster. */
+    private void assertServedBy(Cluster cluster) {
+        load(RECOVERY);
+        long before = cluster.data().revision();
+
+        assertThat(load(1000)).as("%s", new LinkedHashSet<>(log)).hasSize(10);
+        assertThat(cluster.data().revision() - before).as("%s", new LinkedHashSet<>(log)).isEqualTo(10);
+    }
+
+    private void killAll() {
+        servers.forEach(server -> server.isDead = true);
+        load(3000);
+    }
+
+    private void start(Fault fault, Server server) {
         switch (fault) {
             case HANGS -> server.isPaused = true;
             case DIES -> server.isDead = true;
             case IS_CUT_OFF -> server.isCutOff = true;
             case SLOWS_DOWN -> server.roundTrip = 800; // within the deadline, so no call fails
-            case IS_REPLACED -> restart(server, OTHER_CLUSTER);
+            case IS_REPLACED -> restart(server, cluster(OTHER_CLUSTER, Data.NOTHING));
         }
     }
 
-    private static void restart(Server server, long clusterId) {
+    private void restart(int from, int to, Cluster cluster) {
+        servers.subList(from, to).forEach(server -> restart(server, cluster));
+    }
+
+    private static void restart(Server server, Cluster cluster) {
         server.isDead = false;
         server.life++;
-        server.clusterId = clusterId;
+        server.cluster = cluster;
     }
 
     private static void heal(Server server, int roundTrip) {
         if (server.isDead) {
-            restart(server, server.clusterId);
+            restart(server, server.cluster);
         }
         server.isPaused = false;
         server.isCutOff = false;
@@ -167,106 +199,201 @@ class MembersTest {
                 .filteredOn(answer -> answer.calledAt >= back && answer.calledAt < back + 5000)
                 .hasSize(5000 / INTERVAL).allMatch(answer -> answer.took <= 1.2 * schedule.roundTrip + 10);
         if (!schedule.hasOneAddress()) {
-            assertThat(answers).as("%s", schedule).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
+            assertThat(answers).as("%s", schedule).allMatch(answer -> answer.clusterId == OUR_CLUSTER);
         }
     }
 
     @Test
-    void aHealthyEtcdGetsNoProbesAndItsFirstMemberAllCalls() {
+    void aHealthyEtcdGetsFewProbesAndItsFirstMemberAllCalls() {
         connect(3);
         servers.get(0).roundTrip = 40; // the others answer first
         load(1000);
-        servers.forEach(server -> server.transactions = 0);
-        int probes = servers.stream().mapToInt(server -> server.probes).sum();
+        servers.forEach(server -> {
+            server.transactions = 0;
+            server.probes = 0;
+        });
 
         load(60_000);
 
         assertThat(servers).extracting(server -> server.transactions).containsExactly(600, 0, 0);
-        assertThat(servers.stream().mapToInt(server -> server.probes).sum()).isEqualTo(probes);
+        assertThat(servers).extracting(server -> server.probes).containsOnly(12);
+        assertThat(servers).extracting(server -> server.connections).containsOnly(1);
         assertThat(log).isEmpty();
     }
 
-    @Test
-    void aForeignMemberNeverStandsInForOneThatHangs() {
+    @ParameterizedTest
+    @EnumSource(names = {"NOTHING", "SLOTS"})
+    void createsTheIdInSilenceAndStaysWithTheFirstMember(Data before) {
+        Cluster first = cluster(OUR_CLUSTER, before);
+        connect(3);
+        servers.forEach(server -> server.cluster = first);
+
+        assertThat(load(10_000)).hasSize(100);
+
+        assertThat(first.data().get(ID_KEY)).matches(before == Data.SLOTS ? "0-\\w+" : "\\d{13}-\\w+");
+        assertThat(servers).extracting(server -> server.transactions).containsExactly(100, 0, 0);
+        assertThat(log).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Data.class)
+    void anotherStoreNeverStandsInForOneThatHangs(Data held) {
         connect(2);
-        servers.get(1).clusterId = OTHER_CLUSTER;
-        assertThat(load(2000)).isNotEmpty();
+        assertServedBy(ours);
+        restart(servers.get(1), cluster(OTHER_CLUSTER, held));
+        load(2 * RECOVERY);
 
         servers.get(0).isPaused = true;
         assertThat(load(30_000)).isEmpty();
         servers.get(0).isPaused = false;
-        load(RECOVERY);
 
-        assertThat(load(1000)).hasSize(10);
+        assertServedBy(ours);
         assertThat(servers.get(1).transactions).isZero();
         assertThat(log).anyMatch(line -> line.contains("etcd1:2379 (192.0.2.1) is refused")
-                && line.contains("the cluster f0, and this node uses c1"));
+                && line.contains("cluster f0, and this node uses the store " + ID + " in etcd's cluster c1"));
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 3})
-    void goesOnWhenAMajorityIsRestoredWithANewId(int restored) {
+    @CsvSource({"1, OURS", "2, OURS", "3, OURS", "1, SLOTS", "2, SLOTS", "3, SLOTS", "3, NOTHING", "3, OLDER"})
+    void goesOnAfterARestore(int members, Data snapshot) {
         connect(3);
         load(2000);
-        servers.forEach(server -> server.isDead = true);
-        load(3000);
+        killAll();
 
-        restart(servers.get(2), OTHER_CLUSTER);
-        assertThat(load(10_000)).as("one of three").isEmpty();
-        servers.subList(3 - restored, 2).forEach(server -> restart(server, OTHER_CLUSTER));
-        load(RECOVERY);
+        Cluster restored = cluster(OTHER_CLUSTER, snapshot);
+        restart(3 - members, 3, restored);
 
-        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == OTHER_CLUSTER);
-        assertThat(client.clusterId()).isEqualTo(OTHER_CLUSTER);
+        assertServedBy(restored);
+        assertThat(client.store().id().toStringUtf8()).isEqualTo(snapshot == Data.OLDER ? OLDER_ID : ID);
         assertThat(log).filteredOn(line -> line.contains("as after a restore")).hasSize(1);
     }
 
     @Test
-    void anAddressThatNeverAnswersDoesNotHoldUpARestore() {
+    void goesOnAfterARestoreOnOtherMachines() {
+        connect(6);
+        servers.subList(3, 6).forEach(server -> server.isDead = true);
+        load(2000);
+        killAll();
+
+        Cluster restored = cluster(OTHER_CLUSTER, Data.OURS);
+        restart(3, 6, restored);
+
+        assertServedBy(restored);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NOTHING", "OLDER", "OURS"})
+    void theCommandInTheLogEndsTheWait(Data held) {
+        Cluster other = cluster(OTHER_CLUSTER, held);
+        connect(3);
+        load(2000);
+        restart(2, 3, other);
+        load(2 * RECOVERY);
+        servers.subList(0, 2).forEach(server -> server.isDead = true);
+        assertThat(load(10_000)).isEmpty();
+        assertThat(log).anyMatch(line -> line.endsWith("(192.0.2.2), run there: etcdctl put " + ID_KEY + " " + ID));
+
+        other.data().put(ID_KEY, ID);
+
+        assertServedBy(other);
+    }
+
+    @Test
+    void anAddressThatNeverAnswersDoesNotHoldUpANewStart() {
         connect(Layout.ONE_NAME, Security.PLAIN, 2, 1, new Random(1));
         servers.get(0).isDead = true; // as ::1 of localhost
         load(2000);
 
-        restart(servers.get(1), OTHER_CLUSTER);
-        load(RECOVERY);
+        Cluster wiped = cluster(OUR_CLUSTER, Data.NOTHING);
+        restart(1, 2, wiped);
 
-        assertThat(load(1000)).hasSize(10);
+        assertServedBy(wiped);
     }
 
     @Test
-    void aMajorityOverridesAForeignMemberThatWasUpFirst() {
+    void staysWithARestoredMemberWhenTheOldMajorityReturns() {
+        Cluster restored = cluster(OTHER_CLUSTER, Data.OURS);
         connect(3);
-        servers.get(2).clusterId = OTHER_CLUSTER;
-        servers.subList(0, 2).forEach(server -> server.isDead = true);
-        load(10_000);
-        assertThat(log).anyMatch(line -> line.startsWith("Only 1 of 3 members"));
-
-        servers.subList(0, 2).forEach(server -> restart(server, SimulatedMembers.CLUSTER));
+        killAll();
+        restart(2, 3, restored);
         load(2000);
 
-        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
+        restart(0, 2, ours);
+        assertServedBy(restored);
+        servers.get(2).roundTrip = 500;
+        load(10_000);
+        servers.get(2).isPaused = true;
+        load(10_000);
+        heal(servers.get(2), 1);
+
+        assertServedBy(restored);
+        assertThat(servers.subList(0, 2)).allMatch(server -> server.transactions == 0);
+        assertThat(log).anyMatch(line -> line.contains("Two copies of the counter are running"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void startsWithTheCopyThatHasMostWrites(int member) {
+        Cluster restored = cluster(OTHER_CLUSTER, Data.OURS);
+        restored.data().put(SLOT, "later");
+        connect(3);
+        servers.get(member).cluster = restored;
+
+        assertServedBy(restored);
+    }
+
+    /** A wiped founder has our cluster id. In an upgrade, our store has no id yet. */
+    @ParameterizedTest
+    @CsvSource({"0xC1, OURS, false", "0xC1, OURS, true", "0xF0, OURS, false", "0xF0, OURS, true", "0xC1, SLOTS, false",
+        "0xC1, SLOTS, true", "0xF0, NOTHING, false"})
+    void aWipedMemberLosesEvenIfItIsUpFirst(long wipedId, Data held, boolean isUpFirst) {
+        Cluster real = cluster(OUR_CLUSTER, held);
+        connect(3);
+        servers.forEach(server -> server.isDead = true);
+        restart(0, 1, cluster(wipedId, Data.NOTHING));
+        if (isUpFirst) {
+            assertThat(load(10_000)).isNotEmpty();
+        }
+
+        restart(1, 3, real);
+        load(1000);
+        servers.get(0).transactions = 0;
+
+        assertServedBy(real);
+        assertThat(servers.get(0).transactions).isZero();
     }
 
     @Test
-    void aForeignMemberDoesNotWinBecauseOursRefuseThePassword() {
+    void aWipedFounderIsLeftAtOnce() {
+        connect(3);
+        load(2000);
+
+        restart(0, 1, cluster(OUR_CLUSTER, Data.NOTHING));
+        servers.get(0).transactions = 0;
+
+        assertThat(load(10_000)).hasSize(100);
+        assertThat(servers.get(0).transactions).isZero();
+    }
+
+    @Test
+    void aWipedMemberDoesNotWinBecauseOursRefuseThePassword() {
         connect(Layout.THREE_ADDRESSES, Security.LOGIN, 3, 1, new Random(1));
-        servers.get(0).clusterId = OTHER_CLUSTER;
+        servers.get(0).cluster = cluster(OTHER_CLUSTER, Data.NOTHING);
         servers.subList(1, 3).forEach(server -> server.rejectsThePassword = true);
 
         assertThat(load(5000)).isEmpty();
         assertThat(log).anyMatch(line -> line.contains("no login: wrong password"));
         servers.forEach(server -> server.rejectsThePassword = false);
-        load(2000);
 
-        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
+        assertServedBy(ours);
     }
 
     @Test
-    void aNameThatShrinksToTheForeignMemberIsNoRestore() {
+    void aNameThatShrinksToAWipedMemberIsNoLossOfAllData() {
         connect(Layout.ONE_NAME, Security.PLAIN, 3, 1, new Random(1));
-        servers.get(2).clusterId = OTHER_CLUSTER;
         load(2000);
 
+        restart(2, 3, cluster(OTHER_CLUSTER, Data.NOTHING));
         servers.subList(0, 2).forEach(server -> {
             server.isPaused = true;
             server.isUnlisted = true;
@@ -276,62 +403,63 @@ class MembersTest {
             server.isPaused = false;
             server.isUnlisted = false;
         });
-        load(RECOVERY);
 
-        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
+        assertServedBy(ours);
     }
 
     @Test
-    void aMemberWithTwoAddressesHasOneVote() {
-        connect(4);
-        servers.subList(0, 2).forEach(server -> {
-            server.clusterId = OTHER_CLUSTER;
-            server.memberId = 9;
-        });
-
-        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"ONE_ADDRESS, 1", "THREE_ADDRESSES, 3", "ONE_NAME, 3"})
-    void goesOnAfterARestoreOfMembersWithTwoAddresses(Layout layout, int count) {
-        connectOverIpv4AndIpv6(layout, count);
+    void looksANameUpAgainWhenItsOnlyAddressIsWiped() {
+        connect(Layout.ONE_NAME, Security.PLAIN, 3, 1, new Random(1));
+        servers.subList(1, 3).forEach(server -> server.isUnlisted = true);
         load(2000);
-        servers.forEach(server -> server.isDead = true);
-        load(3000);
 
-        servers.forEach(server -> restart(server, OTHER_CLUSTER));
-        load(RECOVERY);
+        servers.forEach(server -> server.isUnlisted = false);
+        restart(0, 1, cluster(OTHER_CLUSTER, Data.NOTHING));
+        servers.get(0).transactions = 0;
 
-        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == OTHER_CLUSTER);
+        assertServedBy(ours);
+        assertThat(servers.get(0).transactions).isZero();
     }
 
     @ParameterizedTest
-    @CsvSource({"THREE_ADDRESSES, false", "THREE_ADDRESSES, true", "ONE_NAME, false", "ONE_NAME, true"})
-    void aMajorityOverridesAForeignMemberWhetherOrNotIpv6Listens(Layout layout, boolean listens) {
-        connectOverIpv4AndIpv6(layout, 3);
-        servers.subList(4, 6).forEach(server -> server.clusterId = OTHER_CLUSTER);
-        servers.subList(0, 4).forEach(server -> server.isDead = true);
-        servers.get(5).isDead = !listens;
-        load(10_000);
-        assertThat(log).anyMatch(line -> line.startsWith("Only 1 of 3 members"));
+    @ValueSource(booleans = {false, true})
+    void leavesAMemberBehindABalancerThatCannotServe(boolean isLearner) {
+        connect(1);
+        Server bad = new Server("192.0.2.8", isLearner ? ours : cluster(OUR_CLUSTER, Data.NOTHING), 1);
+        bad.isLearner = isLearner;
+        Server first = new Server("192.0.2.7", ours, 1);
+        servers.get(0).balanced.addAll(List.of(first, bad, bad, new Server("192.0.2.9", ours, 1)));
+        load(2000);
 
-        for (int i = 0; i < 4; i += listens ? 1 : 2) {
-            restart(servers.get(i), SimulatedMembers.CLUSTER);
+        first.isDead = true;
+
+        assertServedBy(ours);
+        assertThat(bad.transactions).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachNameIsAMemberOfItsOwn(boolean isBehindOneIngress) {
+        connect(Layout.THREE_ADDRESSES, Security.TLS, 3, 1, new Random(1));
+        List<InetAddress> addresses = servers.stream().map(server -> server.address).toList();
+        load(2000);
+        for (int i = 0; i < 3; i++) {
+            servers.get(i).address = addresses.get(isBehindOneIngress ? 0 : (i + 1) % 3);
         }
-        load(2000);
+        restart(0, 3, ours);
 
-        assertThat(load(1000)).hasSize(10).allMatch(answer -> answer.clusterId == SimulatedMembers.CLUSTER);
+        for (Server server : servers) {
+            servers.forEach(other -> other.isDead = !other.equals(server));
+            assertServedBy(ours);
+        }
     }
 
     @Test
     void aCallThatARestoredClusterHasAnsweredIsNotRepeated() {
         connect(3);
         load(2000);
-        servers.forEach(server -> {
-            restart(server, OTHER_CLUSTER);
-            server.transactions = 0;
-        });
+        restart(0, 3, cluster(OTHER_CLUSTER, Data.OURS));
+        servers.forEach(server -> server.transactions = 0);
 
         load(INTERVAL);
 

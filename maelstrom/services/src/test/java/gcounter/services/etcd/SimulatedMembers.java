@@ -3,18 +3,21 @@ package gcounter.services.etcd;
 import com.google.common.net.InetAddresses;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
-import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -24,8 +27,6 @@ import java.util.function.Consumer;
  * Times are milliseconds.
  */
 final class SimulatedMembers implements EtcdNetwork {
-    static final long CLUSTER = 0xC1;
-
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final int HASH_MILLIS = 100;
 
@@ -34,11 +35,13 @@ final class SimulatedMembers implements EtcdNetwork {
     private final Executor client;
     private final Map<String, List<Server>> hosts;
 
+    /** A cluster of etcd. Its members share its data. */
+    record Cluster(long id, EtcdModel data) {}
+
     /** A member at an address, with the link to it. Tests change its fields. */
     static final class Server {
-        final InetAddress address;
-        long clusterId = CLUSTER;
-        long memberId;
+        InetAddress address;
+        Cluster cluster;
         int roundTrip;
         /** TCP and HTTP/2 take two; TLS takes two more. */
         int handshakeTrips = 2;
@@ -49,28 +52,35 @@ final class SimulatedMembers implements EtcdNetwork {
         /** Its name no longer has its address. */
         boolean isUnlisted;
         boolean rejectsThePassword;
+        boolean isLearner;
+        /** If it is a TCP balancer: the members that get its connections in turn. */
+        final Queue<Server> balanced = new ArrayDeque<>();
         /** It accepts connections, but answers only after its pause. */
         boolean isPaused;
         /** Packets to it vanish, and the connections that lose one stay silent for ever. */
         boolean isCutOff;
         /** Grows with each start, which ends all connections and tokens. */
         int life;
+        /** How many of the test's transactions it has carried out. They have one operation, and probes have more. */
         int transactions;
         int probes;
+        int connections;
 
-        Server(int number, int roundTrip) {
-            this("192.0.2.", number, roundTrip);
-        }
-
-        /** Returns the same member at its IPv6 address. */
-        Server overIpv6() {
-            return new Server("2001:db8::", (int) memberId - 1, roundTrip);
-        }
-
-        private Server(String network, int number, int roundTrip) {
-            this.address = InetAddresses.forString(network + number);
-            this.memberId = number + 1;
+        Server(String address, Cluster cluster, int roundTrip) {
+            this.address = InetAddresses.forString(address);
+            this.cluster = cluster;
             this.roundTrip = roundTrip;
+        }
+
+        /** Returns the member that gets a new connection. */
+        private Server accept() {
+            connections++;
+            if (balanced.isEmpty()) {
+                return this;
+            }
+            Server next = balanced.remove();
+            balanced.add(next);
+            return next;
         }
 
         private String token() {
@@ -95,8 +105,7 @@ final class SimulatedMembers implements EtcdNetwork {
 
     @Override
     public Link link(URI name, InetAddress address) {
-        return new SimulatedLink(hosts.get(name.getHost()).stream().filter(server -> server.address.equals(address))
-                .findFirst().orElseThrow());
+        return new SimulatedLink(hosts.get(name.getHost()), address);
     }
 
     @Override
@@ -111,31 +120,40 @@ final class SimulatedMembers implements EtcdNetwork {
 
     /** One attempt to connect, and the connection that follows from it. */
     private static final class Socket {
+        final Server server;
+        final int life;
         Link.State state = Link.State.CONNECTING;
-        int life;
         boolean isBroken;
+
+        Socket(Server server) {
+            this.server = server;
+            this.life = server.life;
+        }
+
+        boolean isReset() {
+            return !isBroken && (server.isDead || server.life != life);
+        }
     }
 
     private final class SimulatedLink implements Link {
-        private final Server server;
+        private final List<Server> named;
+        private final InetAddress address;
         private final List<Consumer<Socket>> unsent = new ArrayList<>();
         /** Null while it is idle. */
         private Socket socket;
 
-        SimulatedLink(Server server) {
-            this.server = server;
+        /** @param named the servers that have a certificate for its name */
+        SimulatedLink(List<Server> named, InetAddress address) {
+            this.named = named;
+            this.address = address;
         }
 
         @Override
         public State state() {
-            if (socket != null && socket.state == State.READY && isReset(socket)) {
+            if (socket != null && socket.state == State.READY && socket.isReset()) {
                 socket = null;
             }
             return socket == null ? State.CONNECTING : socket.state;
-        }
-
-        private boolean isReset(Socket used) {
-            return !used.isBroken && (server.isDead || server.life != used.life);
         }
 
         @Override
@@ -158,15 +176,17 @@ final class SimulatedMembers implements EtcdNetwork {
         }
 
         private void connect() {
-            Socket fresh = new Socket();
+            Optional<Server> found = named.stream().filter(server -> server.address.equals(address)).findFirst();
+            Server server = found.map(Server::accept).orElse(named.get(0));
+            Socket fresh = new Socket(server);
             socket = fresh;
-            if (server.isDead || server.isCutOff) {
-                time.after(server.isDead ? trip() : 2000, () -> settle(fresh, State.FAILED));
+            if (found.isEmpty() || server.isDead || server.isCutOff) {
+                time.after(server.isCutOff ? 2000 : trip(server), () -> settle(fresh, State.FAILED));
                 return;
             }
-            fresh.life = server.life;
-            time.after(trip(), () -> whenAwake(fresh, () -> time.after((server.handshakeTrips - 1L) * trip(),
-                    () -> settle(fresh, isReset(fresh) ? State.FAILED : State.READY))));
+            time.after(trip(server), () -> whenAwake(fresh, () -> time.after(
+                    (server.handshakeTrips - 1L) * trip(server),
+                    () -> settle(fresh, fresh.isReset() ? State.FAILED : State.READY))));
         }
 
         private void settle(Socket attempt, State outcome) {
@@ -174,13 +194,13 @@ final class SimulatedMembers implements EtcdNetwork {
             sendUnsent();
         }
 
-        private long trip() {
+        private long trip(Server server) {
             return server.roundTrip + random.nextInt(1, 3 + server.roundTrip / 10);
         }
 
         private void whenAwake(Socket used, Runnable action) {
-            used.isBroken |= server.isCutOff;
-            if (server.isPaused) {
+            used.isBroken |= used.server.isCutOff;
+            if (used.server.isPaused) {
                 time.after(20, () -> whenAwake(used, action));
             } else if (!used.isBroken) {
                 action.run();
@@ -192,33 +212,49 @@ final class SimulatedMembers implements EtcdNetwork {
                 call.end(null, Status.UNAVAILABLE.withDescription("nothing listens there"));
             } else if (!call.isOver) {
                 call.isSent = true;
-                time.after(trip() / 2, () -> whenAwake(used, () -> serve(used, call, request, headers)));
+                time.after(trip(used.server) / 2, () -> whenAwake(used, () -> serve(used, call, request, headers)));
             }
         }
 
         @SuppressWarnings("unchecked") // each response belongs to its request
         private <A> void serve(Socket used, Call<A> call, Object request, Metadata headers) {
-            ResponseHeader header = ResponseHeader.newBuilder().setClusterId(server.clusterId)
-                    .setMemberId(server.memberId).build();
-            long back = trip() / 2;
-            if (isReset(used)) {
+            Server server = used.server;
+            long back = trip(server) / 2;
+            if (used.isReset()) {
                 time.after(back, () -> call.end(null, Status.UNAVAILABLE.withDescription("connection reset")));
+            } else if (server.isLearner) {
+                Status status = Status.UNAVAILABLE.withDescription("etcdserver: rpc not supported for learner");
+                time.after(back, () -> call.end(null, status));
             } else if (request instanceof AuthenticateRequest && server.rejectsThePassword) {
                 time.after(back, () -> call.end(null, Status.INVALID_ARGUMENT.withDescription("wrong password")));
             } else if (request instanceof AuthenticateRequest) {
-                A login = (A) AuthenticateResponse.newBuilder().setHeader(header).setToken(server.token()).build();
+                A login = (A) AuthenticateResponse.newBuilder().setToken(server.token()).build();
                 time.after(HASH_MILLIS + back, () -> call.end(login, Status.OK));
             } else if (server.needsLogin && !server.token().equals(headers.get(TOKEN))) {
                 Status status = server.isProxied ? Status.UNKNOWN : Status.UNAUTHENTICATED;
                 String text = headers.containsKey(TOKEN) ? "invalid auth token" : "user name is empty";
                 time.after(back, () -> call.end(null, status.withDescription("etcdserver: " + text)));
-            } else if (request instanceof TxnRequest) {
-                server.transactions++;
-                time.after(back, () -> call.end((A) TxnResponse.newBuilder().setHeader(header).build(), Status.OK));
             } else {
-                server.probes++;
-                time.after(back, () -> call.end((A) RangeResponse.newBuilder().setHeader(header).build(), Status.OK));
+                A answer = (A) execute(server, (TxnRequest) request);
+                time.after(back, () -> call.end(answer, Status.OK));
             }
+        }
+
+        private static TxnResponse execute(Server server, TxnRequest request) {
+            EtcdModel data = server.cluster.data();
+            TxnResponse response;
+            try {
+                response = (TxnResponse) data.execute(request);
+            } catch (StatusException e) {
+                throw new AssertionError("these tests use no lease", e);
+            }
+            if (request.getSuccessCount() > 1) {
+                server.probes++;
+            } else if (response.getSucceeded()) {
+                server.transactions++;
+            }
+            return response.toBuilder().setHeader(ResponseHeader.newBuilder().setClusterId(server.cluster.id())
+                    .setRevision(data.revision())).build();
         }
 
         /** As in gRPC, calls that wait for the handshake start another. */
@@ -247,7 +283,7 @@ final class SimulatedMembers implements EtcdNetwork {
             void end(A answer, Status status) {
                 if (!isOver) {
                     isOver = true;
-                    EtcdResult<A> result = new EtcdResult<>(server.address.getHostAddress(), answer, status, isSent);
+                    EtcdResult<A> result = new EtcdResult<>(address.getHostAddress(), answer, status, isSent);
                     later(() -> to.accept(result));
                 }
             }

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs the commands of {@code cluster.md} as they stand, and kills each member of etcd in turn. The machines are three
- * addresses on loopback, {@code sudo} does nothing, and the launchers run this build's classes.
+ * Runs the commands of {@code cluster.md} as they stand, kills each member of etcd in turn, and takes a backup. The
+ * machines are three addresses on loopback, {@code sudo} does nothing, and the launchers run this build's classes.
  */
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
@@ -34,6 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Thorough
 class ClusterPageIT {
     private static final Path PAGE = Path.of("../daemon/doc/cluster.md");
+    private static final Path BACKUP_PAGE = PAGE.resolveSibling("backup.md");
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
     private static final int MACHINES = 3;
     /** How long the page's check runs, with the time that it allows for recovery. */
@@ -60,6 +61,7 @@ class ClusterPageIT {
     @Test
     void survivesTheLossOfEachMemberOfEtcd() throws Exception {
         Fixtures.require("etcd", "etcd-server");
+        Fixtures.require("etcdctl", "etcd-client");
         Fixtures.require("openssl", "openssl");
         Fixtures.require("curl", "curl");
         List<String> blocks = BLOCK.matcher(Files.readString(PAGE)).results().map(block -> block.group(1)).toList();
@@ -84,6 +86,10 @@ class ClusterPageIT {
             await(machine, "https://$HERE:2379/health");
         }
         assertThat(Await.exit(check, CHECK_TIME)).as(this::output).isZero();
+
+        String backup = BLOCK.matcher(Files.readString(BACKUP_PAGE)).results().findFirst().orElseThrow().group(1);
+        assertThat(Await.exit(shell(0, backup))).as(this::output).isZero();
+        assertThat(directory.resolve("counter.db")).isNotEmptyFile();
     }
 
     private void writeLauncher(String name, Class<?> main) throws IOException {
