@@ -135,7 +135,7 @@ final class EtcdCall {
                     yield request.keysKnown(known);
                 }
                 ByteString current = found(result, 0);
-                yield current == null ? request.missing() : KeyValueRequest.found(value(current));
+                yield current == null ? KeyValueRequest.missing() : KeyValueRequest.found(value(current));
             }
             case WRITE -> {
                 if (!result.getSucceeded()) {
@@ -158,7 +158,7 @@ final class EtcdCall {
     private ObjectNode failed(TxnResponse result) throws IOException {
         ByteString current = found(result, 0);
         if (current == null && !request.create()) {
-            return request.missing();
+            return KeyValueRequest.missing();
         }
         if (current != null && !current.equals(from)) {
             return request.mismatch(value(current));

@@ -6,10 +6,11 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A read, write or CAS of one key in a key-value store. Keys and values are compared as JSON values, so the order of
- * fields does not matter. Immutable.
+ * fields does not matter. The texts of errors are Maelstrom's, because nodes read them. Immutable.
  *
  * @param keys the idempotency keys of the adds in a CAS, with their deltas; usually empty. The CAS succeeds only if all
  *             of them are new, and then stores them. A read with keys makes the same test, and stores nothing
@@ -32,10 +33,10 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
         String type = body.path("type").asText();
         return switch (type) {
             case "read" ->
-                new KeyValueRequest(Kind.READ, need(body, "key"), null, null, false, keys(body.path("keys")));
+                new KeyValueRequest(Kind.READ, field(body, "key"), null, null, false, keys(body.path("keys")));
             case "write" ->
-                new KeyValueRequest(Kind.WRITE, need(body, "key"), null, need(body, "value"), false, Map.of());
-            case "cas" -> new KeyValueRequest(Kind.CAS, need(body, "key"), from(body), need(body, "to"),
+                new KeyValueRequest(Kind.WRITE, field(body, "key"), null, field(body, "value"), false, Map.of());
+            case "cas" -> new KeyValueRequest(Kind.CAS, field(body, "key"), field(body, "from"), field(body, "to"),
                     truthy(body.path("create_if_not_exists")), keys(body.path("keys")));
             default -> throw new ServiceException(ServiceException.NOT_SUPPORTED,
                     "a key-value store understands read, write and cas, but not '" + type + "'");
@@ -68,7 +69,12 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
 
     /** The reply to a CAS that found another value. */
     public ObjectNode mismatch(JsonNode current) {
-        return Answers.error(PRECONDITION_FAILED, "expected " + from + ", found " + current);
+        return mismatch(current, ClojureText.readable(from));
+    }
+
+    static ObjectNode mismatch(JsonNode current, String expected) {
+        return Answers.error(PRECONDITION_FAILED,
+                "current value " + ClojureText.readable(current) + " is not " + expected);
     }
 
     /**
@@ -81,23 +87,13 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
     }
 
     /** The reply for a missing key. */
-    public ObjectNode missing() {
-        return Answers.error(NO_SUCH_KEY, "no key " + key + " here");
+    public static ObjectNode missing() {
+        return Answers.error(NO_SUCH_KEY, "key does not exist");
     }
 
-    private static JsonNode need(ObjectNode body, String field) throws ServiceException {
-        JsonNode value = body.get(field);
-        if (value == null) {
-            throw new ServiceException(ServiceException.MALFORMED,
-                    "a " + body.path("type").asText() + " needs a " + field);
-        }
-        return value;
-    }
-
-    /** A missing {@code from} is read as null, because nodes leave it out when they expect to create the key. */
-    private static JsonNode from(ObjectNode body) {
-        JsonNode from = body.get("from");
-        return from == null ? NullNode.getInstance() : from;
+    /** A missing field is null, as in Maelstrom. Go's {@code omitempty} leaves out a 0, for example. */
+    private static JsonNode field(ObjectNode body, String name) {
+        return Objects.requireNonNullElse(body.get(name), NullNode.getInstance());
     }
 
     private static Map<String, Long> keys(JsonNode keys) throws ServiceException {

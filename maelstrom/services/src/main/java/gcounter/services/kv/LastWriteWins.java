@@ -50,6 +50,9 @@ final class LastWriteWins implements Service {
             KeyValueRequest.Effect effect = request.on(current == null ? null : current.value);
             if (effect.written() != null) {
                 values.put(request.key(), new Stamped(clock++, effect.written()));
+            } else if (current != null && request.kind() == KeyValueRequest.Kind.CAS) {
+                // Maelstrom's lww-kv prints the expected value in another way than its other stores.
+                return KeyValueRequest.mismatch(current.value, ClojureText.plain(request.from()));
             }
             return effect.answer();
         }

@@ -213,7 +213,7 @@ class EtcdIT {
             }
             if (answer != null) {
                 assertThat(answer.path("text").asText()).as("an earlier attempt was carried out")
-                        .isEqualTo("expected " + from + ", found " + (from + 1));
+                        .isEqualTo("current value " + (from + 1) + " is not " + from);
                 assertThat(attempt).isPositive();
                 return;
             }

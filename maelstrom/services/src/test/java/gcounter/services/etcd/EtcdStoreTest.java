@@ -203,7 +203,7 @@ class EtcdStoreTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"{\"type\":\"delete\",\"key\":1|10", "{\"type\":\"read\"|12",
+    @CsvSource(delimiter = '|', value = {"{\"type\":\"delete\",\"key\":1|10",
         "{\"type\":\"write\",\"key\":1,\"value\":1e999|12", "{\"type\":\"cas\",\"key\":[{\"a\":-1e999}],\"to\":1|12"})
     void nonsenseIsRefusedBeforeItGetsToEtcd(String openBody, int code) throws Exception {
         member();

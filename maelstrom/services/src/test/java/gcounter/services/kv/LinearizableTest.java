@@ -76,12 +76,6 @@ class LinearizableTest {
         assertThatThrownBy(() -> ask(body("{'type':'delete','key':1}"))).isInstanceOf(ServiceException.class)
                 .hasMessageContaining("delete");
         assertThatThrownBy(() -> ask(body("{'key':1}"))).isInstanceOf(ServiceException.class);
-        assertThatThrownBy(() -> ask(body("{'type':'read'}"))).isInstanceOf(ServiceException.class)
-                .hasMessageContaining("key");
-        assertThatThrownBy(() -> ask(body("{'type':'write','key':1}"))).isInstanceOf(ServiceException.class)
-                .hasMessageContaining("value");
-        assertThatThrownBy(() -> ask(body("{'type':'cas','key':1,'from':1}"))).isInstanceOf(ServiceException.class)
-                .hasMessageContaining("to");
     }
 
     @Test
@@ -97,12 +91,5 @@ class LinearizableTest {
         store.handle("n1", write(1, 0));
         assertThat(store.handle("n1", cas(1, 0, 1))).isEqualTo(body("{'type':'cas_ok'}"));
         assertThat(store.handle("n2", cas(1, 0, 1)).path("code").intValue()).isEqualTo(22);
-    }
-
-    @Test
-    void errorsSayWhichKeyIsMissingAndWhatWasFoundInPlaceOfWhat() throws ServiceException {
-        assertThat(ask(read("'there'")).path("text").asText()).contains("no key", "\"there\"");
-        ask(write(1, 10));
-        assertThat(ask(cas(1, 9, 11)).path("text").asText()).isEqualTo("expected 9, found 10");
     }
 }

@@ -63,9 +63,7 @@ class MemoryServicesTest {
         assertThat(ask(service, "{'type':'frobnicate','msg_id':1}").path("code").intValue()).isEqualTo(10);
         assertThat(ask(service, "{'msg_id':1}").path("code").intValue()).isEqualTo(10);
         assertThat(ask(service, "{'type':17,'msg_id':1}").path("code").intValue()).isEqualTo(10);
-        assertThat(ask(service, "{'type':'read','msg_id':1}").path("code").intValue()).isEqualTo(12);
-        assertThat(ask(service, "{'type':'write','key':1,'msg_id':2}").path("code").intValue()).isEqualTo(12);
-        assertThat(ask(service, "{'type':'cas','key':1,'msg_id':3}").path("in_reply_to").intValue())
+        assertThat(ask(service, "{'type':'delete','key':1,'msg_id':3}").path("in_reply_to").intValue())
                 .isEqualTo(3);
     }
 }

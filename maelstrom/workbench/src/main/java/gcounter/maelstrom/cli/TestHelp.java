@@ -42,9 +42,9 @@ final class TestHelp {
                         + "operation failed. Maelstrom's g-counter treats every error as indefinite.")
                 + item("Without a successful add or a successful final read, the verdict is \"unknown\" instead of "
                         + "valid.")
-                + item("If a node sends a reply that nobody expects, or prints a line that is not a message, the "
-                        + "test goes on. Maelstrom stops listening to that node. But such a line ends the test if it "
-                        + "comes before all nodes have sent init_ok.")
+                + item("If a node sends a reply that nobody expects, writes to a name that does not exist, or prints "
+                        + "a line that is not a message, the test goes on. Maelstrom stops listening to that node. But "
+                        + "such a line ends the test if it comes before all nodes have sent init_ok.")
                 + paragraph("Differences from Maelstrom in every test:")
                 + item("--workload defaults to g-counter, not lin-kv. The commands demo and doc do not exist.")
                 + item("results.edn has no :perf, :timeline and :exceptions. jepsen.log lists at most 100,000 "
@@ -55,8 +55,7 @@ final class TestHelp {
                         + "its latency counts from its scheduled time.")
                 + item("When a node exits, the test ends and is not valid. Maelstrom goes on without it and reaches "
                         + "no verdict (255).")
-                + item("A service answers a request that it does not understand with error 10 or 12. Maelstrom's "
-                        + "services do not answer, or read a missing field as null.")
+                + item("A service answers a request of an unknown type with error 10. Maelstrom's do not answer.")
                 + item("A line is not a message if it has no body, a raw control character in a string, or a second "
                         + "JSON value. Maelstrom accepts all three.")
                 + item("With --checks maelstrom, a second init_ok always makes the workbench stop listening to a "
@@ -65,7 +64,8 @@ final class TestHelp {
                 + item("The replicas of lww-kv merge, as Maelstrom's documentation says. In Maelstrom itself, each "
                         + "merge is lost at once.")
                 + item("A large cluster may take long to start, as long as one node answers init every 10 s "
-                        + "(--init-timeout) or uses the processor.");
+                        + "(--init-timeout) or uses the processor.")
+                + item("maelstrom/doc/differences.md has the smaller differences that a node can observe.");
     }
 
     private String paragraph(String text) {

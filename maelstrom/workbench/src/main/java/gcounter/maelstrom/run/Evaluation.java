@@ -76,7 +76,7 @@ final class Evaluation {
         results = new TestResults(worst.valid(), interrupted, nodes, workload, stats, recorded.workload().errors(),
                 availability, net(), latency, rate.results(), nodeCpu(), faults(),
                 options.results(), ProgramVersion.number(), conditions.all(), null);
-        beyondMaelstrom = MaelstromVerdict.remark(recorded, results);
+        beyondMaelstrom = MaelstromVerdict.remark(recorded, results).or(() -> MaelstromVerdict.warning(results));
     }
 
     private RateReport rateReport() {
@@ -155,7 +155,7 @@ final class Evaluation {
         return worst.reason() + " " + ignored;
     }
 
-    /** Says so if the test is not valid only by rules that Maelstrom does not have. */
+    /** Says so if the verdict depends on rules that Maelstrom does not have. */
     Optional<String> beyondMaelstrom() {
         return beyondMaelstrom;
     }

@@ -10,13 +10,27 @@ import gcounter.maelstrom.results.TestResults;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Explains a test that is not valid although Maelstrom's check passes, which looks like a false alarm. Stateless. */
+/** Says where Maelstrom would have judged a test differently. Stateless. */
 final class MaelstromVerdict {
     private static final ProtocolErrors NO_ERRORS = new ProtocolErrors(0, 0, 0, 0, 0);
 
     private MaelstromVerdict() {
     }
 
+    /** Warns of a valid test in which Maelstrom would have stopped listening to a node. */
+    static Optional<String> warning(TestResults results) {
+        ProtocolErrors errors = results.nodes().protocolErrors();
+        long strays = errors.unknownDestinations() + errors.unparsableLines();
+        if (results.valid() != Verdict.VALID || strays == 0 || errors.nodesNoLongerHeard() > 0) {
+            return Optional.empty();
+        }
+        String stray = errors.unknownDestinations() > 0 ? "sends a message to a destination that does not exist"
+                : "prints a line that is not a message";
+        return Optional.of("Maelstrom stops listening to a node that " + stray + ", as in this test. To test by "
+                + "Maelstrom's rules, use --checks maelstrom.");
+    }
+
+    /** Explains a test that is not valid although Maelstrom's check passes, which looks like a false alarm. */
     static Optional<String> remark(TestRecord recorded, TestResults results) {
         Verdict others = results.nodes().orWorse(results.stats()).orWorse(results.availability()).valid();
         if (results.valid() != Verdict.INVALID || results.partial() || others != Verdict.VALID) {

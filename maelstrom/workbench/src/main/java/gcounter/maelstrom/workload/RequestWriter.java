@@ -9,11 +9,12 @@ import java.util.function.UnaryOperator;
 
 /**
  * Writes the clients' requests straight into the buffer for a node's stdin. They bypass the network, because clients
- * have no latency. Conductor's thread only.
+ * have no latency. The fields are in Maelstrom's order. Conductor's thread only.
  */
 public final class RequestWriter {
     private static final byte[] ID = JsonBuffer.utf8("{\"id\":");
     private static final byte[] SRC = JsonBuffer.utf8(",\"src\":\"c");
+    private static final byte[] TYPE_ADD = JsonBuffer.utf8(",\"type\":\"add\"");
     private static final byte[] MSG_ID = JsonBuffer.utf8(",\"msg_id\":");
     private static final byte[] KEY = JsonBuffer.utf8(",\"key\":\"");
     private static final byte[] QUOTE = JsonBuffer.utf8("\"");
@@ -38,14 +39,14 @@ public final class RequestWriter {
         this.network = network;
         this.outgoing = outgoing;
         String all = "[\"" + String.join("\",\"", nodes) + "\"]";
-        add = templates(node -> "\"type\":\"add\",\"delta\":");
+        add = templates(node -> "\"delta\":");
         read = templates(node -> "\"type\":\"read\"");
-        init = templates(node -> "\"type\":\"init\",\"node_ids\":" + all + ",\"node_id\":\"" + node + '"');
+        init = templates(node -> "\"type\":\"init\",\"node_id\":\"" + node + "\",\"node_ids\":" + all);
     }
 
     /** @param keyPrefix forms the add's key together with its row; null for no key */
     void add(ClientState client, long delta, byte[] keyPrefix, long now) {
-        JsonBuffer out = begin(client, "add", add).number(delta);
+        JsonBuffer out = begin(client, "add", add).number(delta).raw(TYPE_ADD);
         if (keyPrefix != null) {
             out.raw(KEY).raw(keyPrefix).number(client.row).raw(QUOTE);
         }

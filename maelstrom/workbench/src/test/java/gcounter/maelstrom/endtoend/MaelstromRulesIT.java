@@ -98,6 +98,13 @@ class MaelstromRulesIT extends WorkbenchTest {
     }
 
     @Test
+    void aValidTestWarnsOfAnUnknownDestination() {
+        assertThat(workbench.run("misaddresses", "--time-limit", "1")).isZero();
+        assertThat(workbench.out.toString().replace('\n', ' '))
+                .containsOnlyOnce("Maelstrom stops listening to a node that sends a message to a destination");
+    }
+
+    @Test
     void aReplyWithAFieldTooManyIsNoReplyThereNorHere() throws Exception {
         assertThat(judge("embellishes", "--time-limit", "1")).isEqualTo(1);
         assertThat(workbench.verdict()).isEqualTo("Not valid: Not one add succeeded.");

@@ -157,6 +157,7 @@ public final class TestNode {
             case "doubles" -> delta = wrong ? 2 * delta : delta;
             case "moves-store" -> move(Path.of(System.getProperty("traces"), "store", "g-counter"));
             case "chatters" -> System.out.println("by the way, this is no message");
+            case "misaddresses" -> send("n99", "\"type\":\"hint\"");
             case "prints-script" -> {
                 System.out.println("<script>document.title='ran'</script>");
                 System.err.println("<script>document.title='ran'</script>");
