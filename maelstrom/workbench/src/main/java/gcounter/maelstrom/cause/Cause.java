@@ -15,12 +15,11 @@ import java.util.stream.Stream;
 /**
  * A cause during the search. {@link CauseResult} describes the components. Immutable.
  *
- * @param steps at most six, so that the text has at most a dozen lines
+ * @param steps at most six, so that the text has about a dozen lines
  */
 record Cause(CauseKind kind, String finding, List<Step> steps, String advice, boolean ambiguous, Integer operation,
              NextTest next) {
     private static final int WIDTH = 80;
-    private static final int LINES_PER_PARAGRAPH = 2;
     private static final double MICROS = 1e6;
     /** A search ends after this many ambiguous findings, because a busy test has thousands. */
     private static final int MAX_AMBIGUOUS = 50;
@@ -65,14 +64,14 @@ record Cause(CauseKind kind, String finding, List<Step> steps, String advice, bo
     private List<String> lines() {
         String opening = ambiguous ? "A possible cause: " : "";
         String closing = steps.isEmpty() ? "." : ":";
-        List<String> lines = new ArrayList<>(Text.wrap(opening + finding + closing, WIDTH, LINES_PER_PARAGRAPH));
+        List<String> lines = new ArrayList<>(Text.wrap(opening + finding + closing, WIDTH));
         String format = "%8.3f s  %-" + widest(Step::who) + "s  %-" + widest(Step::what) + "s  %s";
         for (Step step : steps) {
             String line = String.format(Locale.ROOT, format, step.time() / MICROS, step.who(), step.what(),
                     step.note());
             lines.add(line.stripTrailing());
         }
-        lines.addAll(Text.wrap(advice, WIDTH, LINES_PER_PARAGRAPH));
+        lines.addAll(Text.wrap(advice, WIDTH));
         if (next != null) {
             lines.add(next.reason());
             lines.add("  " + next.command());

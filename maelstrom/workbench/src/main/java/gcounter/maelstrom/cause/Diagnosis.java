@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 public final class Diagnosis {
     /** Damage in the store comes first, because it makes a read wrong however the node reads. */
     private static final List<Evidence> OF_LOW_READS = List.of(EarlyAck::ofWrite, FailedCas::find, Overwrite::find,
-            StaleAnswer::find, UnreachablePeer::find, Restart::find, LateGossip::find, LostGossip::find,
-            EarlyAck::inMemory);
+            StaleAnswer::find, StaleAnswer::passedOn, UnreachablePeer::find, Restart::find, LateGossip::find,
+            LostGossip::find, EarlyAck::inMemory);
     private static final List<Evidence> OF_HIGH_READS =
             List.of(ErrorButApplied::find, AppliedTwice::inStore, AppliedTwice::atPeer);
     private static final int MAX_FAILURES = 20;
@@ -158,7 +158,8 @@ public final class Diagnosis {
                 .filter(call -> trace.history().code(call.row()) == History.TIMED_OUT)
                 .map(call -> NoTimeout.find(trace, call));
         Stream<Optional<Cause>> keys = begun.stream().map(call -> StuckKey.find(trace, call));
-        Optional<Cause> found = Cause.clearest(Stream.concat(waits, keys))
+        // A stuck key stops all nodes, and a lost request only its own operation.
+        Optional<Cause> found = Cause.clearest(Stream.concat(keys, waits))
                 .or(() -> Cause.clearest(recorded.stream().map(call -> LastFault.beforeFailure(trace, call))));
 
         boolean mayShowMore = recorded.size() < failures.size() && results.net().servers().msgCount() > 0

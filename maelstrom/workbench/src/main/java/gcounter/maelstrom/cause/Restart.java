@@ -18,8 +18,10 @@ import java.util.stream.Collectors;
 
 /** Evidence that a node lost its state in a kill: the last value before it, and the first write or read after it. */
 final class Restart {
-    private static final String ADVICE = "A kill erases the memory. Store each add before add_ok, and load the stored "
-            + "value in init.";
+    private static final String STORE_AND_LOAD = "A kill erases the memory. Store each add before add_ok, and load the "
+            + "stored value in init.";
+    private static final String LOAD = "A kill erases the memory. A restarted node gets init again, and has to "
+            + "recover the counter's value before it answers a read.";
 
     private Restart() {
     }
@@ -90,11 +92,11 @@ final class Restart {
         }
         if (!fell) {
             String finding = node + " was killed with acknowledged adds that it had not written to a store";
-            return Optional.of(new Cause(CauseKind.RESTART, finding, steps, ADVICE).ambiguousIf(true));
+            return Optional.of(new Cause(CauseKind.RESTART, finding, steps, STORE_AND_LOAD).ambiguousIf(true));
         }
 
         String finding = node + " had a lower value after its restart than before";
-        return Optional.of(new Cause(CauseKind.RESTART, finding, steps, ADVICE));
+        return Optional.of(new Cause(CauseKind.RESTART, finding, steps, unstored ? STORE_AND_LOAD : LOAD));
     }
 
     /**

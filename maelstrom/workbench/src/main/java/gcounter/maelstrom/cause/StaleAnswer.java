@@ -62,6 +62,17 @@ final class StaleAnswer {
         return Optional.empty();
     }
 
+    /** Finds a stale answer whose number the client got, whether or not its key is known to hold the counter. */
+    static Optional<Cause> passedOn(Trace trace, WrongRead read) {
+        ClientCall call = read.call();
+        return trace.sentDuring(call).stream().filter(request -> request.type().equals("read"))
+                .flatMap(request -> request.replies().stream())
+                .filter(answer -> answer.isStale() && answer.id() < call.reply().id() && answer.isDelivered())
+                .filter(answer -> answer.field("value").asLong() == call.value())
+                .filter(answer -> read.isOffBy(answer.message().newest().asLong() - call.value()))
+                .findFirst().map(stale -> cause(trace.store(), List.of(), stale, read));
+    }
+
     private static boolean addsUp(StoreLog store, Collection<Packet> answers, WrongRead read) {
         long lag = answers.stream().mapToLong(store::lagOf).sum();
         long sum = answers.stream().mapToLong(store::amountIn).sum();

@@ -3,6 +3,7 @@ package gcounter.maelstrom.cause;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Streams;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Downtime;
 import gcounter.maelstrom.cause.trace.Packet;
@@ -74,15 +75,15 @@ final class StuckKey {
                 .findFirst();
         long end = kill.map(Downtime::time).orElse(call.end());
         Optional<FailedRequest> unconfirmed = FailedRequest.of(trace, write, end);
-        Optional<FailedRequest> lostChange = lostChangeAfter(trace, write, end);
+        Optional<FailedRequest> lost = lostAfter(trace, write, end);
         if (unconfirmed.isPresent()) {
             write.replies().stream().limit(2).map(Steps::ofArrival).forEach(steps::add);
             finding += unconfirmed.get().isUnanswered() ? ". The network lost the reply to that request"
                     : ". The network duplicated that request, and " + writer + " got an error first";
             advice = "A CAS may have been applied even if its reply is lost or an error.";
-        } else if (lostChange.isPresent()) {
-            steps.addAll(lostChange.get().steps());
-            finding += ". Then " + lostChange.get().clause();
+        } else if (lost.isPresent()) {
+            steps.addAll(lost.get().steps());
+            finding += ". Then " + lost.get().clause();
         } else if (kill.isPresent()) {
             steps.add(Steps.of(kill.get()));
             finding += ". Then " + writer + " was killed";
@@ -90,12 +91,22 @@ final class StuckKey {
         return new Cause(CauseKind.STUCK_KEY, finding, steps, advice).about(call);
     }
 
-    /** The writer's next request to change the key, if the network lost it. */
-    private static Optional<FailedRequest> lostChangeAfter(Trace trace, Packet write, long time) {
-        return trace.sentBy(write.src()).stream()
-                .filter(request -> request.id() > write.id() && !request.type().equals("read"))
-                .filter(request -> StoreLog.Key.of(request).equals(StoreLog.Key.of(write)))
-                .findFirst().filter(request -> !request.isDelivered())
+    /**
+     * The request at which the writer stopped, if the network lost it: its next change of the key, or else its last
+     * request. Its attempts to take the lock again for other clients don't count.
+     */
+    private static Optional<FailedRequest> lostAfter(Trace trace, Packet write, long time) {
+        List<Packet> later = trace.sentBy(write.src()).stream()
+                .filter(request -> request.id() > write.id() && request.sent() <= time && trace.isRequest(request))
+                .filter(request -> !isAttemptLike(write, request)).toList();
+        Optional<Packet> nextChange = later.stream().filter(request -> !request.type().equals("read"))
+                .filter(request -> StoreLog.Key.of(request).equals(StoreLog.Key.of(write))).findFirst();
+        return nextChange.or(() -> Streams.findLast(later.stream())).filter(Packet::isExchangeLost)
                 .flatMap(request -> FailedRequest.of(trace, request, time));
+    }
+
+    private static boolean isAttemptLike(Packet write, Packet request) {
+        return request.type().equals("cas") && StoreLog.Key.of(request).equals(StoreLog.Key.of(write))
+                && request.field("from").equals(write.field("from"));
     }
 }

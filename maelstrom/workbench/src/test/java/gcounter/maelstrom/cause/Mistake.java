@@ -26,6 +26,12 @@ public enum Mistake {
     RESENDS_OLD_TOTAL(Design.GOSSIP, CauseKind.LATE_GOSSIP, "arrives later", FaultKind.PARTITION),
     LOCK_WITHOUT_OWNER(Design.LOCK, CauseKind.STUCK_KEY, "the key lock", FaultKind.DUPLICATE),
     LOCK_WITHOUT_LEASE(Design.LOCK, CauseKind.STUCK_KEY, "is killed", FaultKind.KILL),
+    /** Other nodes lose requests too, but each of those blocks only one operation. */
+    LOCK_WITHOUT_TIMEOUT(Design.LOCK, CauseKind.STUCK_KEY, "never arrived", FaultKind.LOSS),
+    /** Its reads fetch the sum of all keys from one more key, which does not grow by the deltas. */
+    SUM_WITHOUT_BARRIER(Design.OWN_KEY, CauseKind.STALE_ANSWER, "stale: the newest value is"),
+    STORES_BUT_NEVER_LOADS(Design.GOSSIP, CauseKind.RESTART, "recover the counter's value", FaultKind.KILL,
+            FaultKind.PARTITION),
     INIT_PASSES_ON_ERROR(Design.SHARED_KEY, CauseKind.AFTER_FAULT, "is killed", FaultKind.KILL),
     CRASHES_ON_TIMEOUT(Design.SHARED_KEY, CauseKind.AFTER_FAULT, "the network lost", FaultKind.LOSS),
     FALLS_SILENT_ON_ERROR(Design.SHARED_KEY, CauseKind.AFTER_FAULT, "with error 22"),
@@ -52,6 +58,11 @@ public enum Mistake {
         this.kind = kind;
         this.evidence = evidence;
         this.faults = ImmutableSet.copyOf(faults);
+    }
+
+    /** Whether the messages often don't show it: the sum also lags, and a key that nobody reads may be anything. */
+    boolean isOftenHidden() {
+        return this == SUM_WITHOUT_BARRIER || this == STORES_BUT_NEVER_LOADS;
     }
 
     /** Whether it only makes operations fail, which takes {@code --availability total} to notice. */

@@ -128,6 +128,8 @@ public final class ModelNode {
         }
         if (setup.design() == Design.GOSSIP) {
             gossip();
+        } else if (makes(Mistake.SUM_WITHOUT_BARRIER) && name.equals("n0")) {
+            storeSum();
         } else if (setup.design() == Design.PLAIN_READS) {
             refresh();
         } else if (setup.design() == Design.WRITE_BEHIND) {
@@ -153,6 +155,8 @@ public final class ModelNode {
         } else if (makes(Mistake.APPLIES_AFTER_ACKNOWLEDGING)) {
             timers.after(RACE_MILLIS, () -> addInMemory(delta, () -> { }));
             done.run();
+        } else if (makes(Mistake.STORES_BUT_NEVER_LOADS)) {
+            addInMemory(delta, () -> callUntilAnswered(write(name, own()), written -> done.run()));
         } else if (makes(Mistake.WAITS_WHILE_IT_POLLS)) {
             addUntilLoss(delta, done);
         } else {
@@ -264,11 +268,18 @@ public final class ModelNode {
 
     private void readAllKeys(LongConsumer done) {
         Runnable readKeys = () -> load(name, own -> sum(peers, own, this::load, done));
-        if (makes(Mistake.OWN_KEYS_WITHOUT_BARRIER)) {
+        if (makes(Mistake.SUM_WITHOUT_BARRIER)) {
+            load("sum", done);
+        } else if (makes(Mistake.OWN_KEYS_WITHOUT_BARRIER)) {
             readKeys.run();
         } else {
             barrier(readKeys);
         }
+    }
+
+    private void storeSum() {
+        LongConsumer store = total -> callUntilAnswered(write("sum", total), written -> storeSum());
+        timers.after(FLUSH_MILLIS, () -> barrier(() -> load(name, own -> sum(peers, own, this::load, store))));
     }
 
     private void refresh() {

@@ -48,6 +48,6 @@ record Setup(Design design, Set<Mistake> mistakes, Set<FaultKind> faults, long s
         boolean losesMessages = faults.contains(FaultKind.LOSS) || faults.contains(FaultKind.KV_OUTAGE)
                 || design == Design.ASKS_PEERS || mistakes.contains(Mistake.RESENDS_OLD_TOTAL);
         return losesMessages && Collections.disjoint(mistakes,
-                Set.of(Mistake.WAITS_FOR_EVER, Mistake.FLUSHES_WITHOUT_TIMEOUT));
+                Set.of(Mistake.WAITS_FOR_EVER, Mistake.FLUSHES_WITHOUT_TIMEOUT, Mistake.LOCK_WITHOUT_TIMEOUT));
     }
 }
