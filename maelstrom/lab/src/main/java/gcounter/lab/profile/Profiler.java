@@ -12,6 +12,9 @@ import java.util.Locale;
  * @param library the profiler's native library
  */
 public record Profiler(Profile profile, Path library) {
+    /** A node's rehearsal runs the same code as its work, but before the test. Stacks with this frame are left out. */
+    private static final String REHEARSAL = "gcounter/node/rehearsal/*";
+
     /** Copies the native library for this platform to the path of a {@link ScratchDirectory}. */
     public static Profiler unpack(Profile profile, Path directory) throws IOException, Recorder.UnsupportedException {
         if (!ScratchDirectory.isSuitable(directory)) {
@@ -36,7 +39,7 @@ public record Profiler(Profile profile, Path library) {
     /** Returns the JVM option that writes a flame graph with this title to a file. */
     public String option(String title, Path file) {
         // By default the profiler logs to stdout, which a node reserves for messages.
-        return "-agentpath:" + library + "=start," + profile.options() + ",log=stderr,loglevel=error,title=" + title
-                + ",file=" + file;
+        return "-agentpath:" + library + "=start," + profile.options() + ",exclude=" + REHEARSAL
+                + ",log=stderr,loglevel=error,title=" + title + ",file=" + file;
     }
 }

@@ -188,9 +188,11 @@ public final class TestRun {
             throw new InterruptedException();
         } else if (!interrupted && crash != null) {
             String log = store.directory().resolve("node-logs").resolve(crash.node() + ".log").toString();
-            console.line(crash.stderr().isEmpty() ? "Node " + crash.node() + " wrote nothing to stderr (" + log + ")."
+            // A node that has missed a deadline still runs, and may have written more since.
+            List<String> stderr = cluster.lastStderr(options.nodes().names().indexOf(crash.node()));
+            console.line(stderr.isEmpty() ? "Node " + crash.node() + " wrote nothing to stderr (" + log + ")."
                     : "The end of node " + crash.node() + "'s stderr, from " + log + ":\n  "
-                            + String.join("\n  ", crash.stderr()));
+                            + String.join("\n  ", stderr));
         }
     }
 

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 
 /**
  * Parses EDN into a JSON tree. Keywords and symbols become strings without the colon, ratios become decimals, sets
- * become arrays, and tags are dropped.
+ * become arrays, and tags are dropped. The library edn-java rejects ratios and {@code ##NaN}, which Clojure prints.
  */
 public final class EdnReader {
     /** White space, commas, comments and tags, which are all skipped. */
-    private static final Pattern BLANK = Pattern.compile("(?:[\\s,]|;[^\\n]*|#[\\p{L}][^\\s,{(\\[\"]*)+");
+    private static final Pattern BLANK = Pattern.compile("[\\s,]+|;[^\\n]*|#[\\p{L}][^\\s,{(\\[\"]*");
     private static final Pattern ATOM = Pattern.compile("(?:##|\\\\.)?[^\\s,;\"(){}\\[\\]]*");
     private static final Pattern NUMBER = Pattern.compile("([+-]?\\d+(?:\\.\\d*)?(?:[eE][+-]?\\d+)?)(?:/(\\d+))?[NM]?");
     private static final int DEEPEST = 200;
@@ -120,8 +120,11 @@ public final class EdnReader {
     }
 
     private void skipBlank() {
-        Matcher blank = BLANK.matcher(text).region(position, text.length());
-        position = blank.lookingAt() ? blank.end() : position;
+        // One at a time, because a repeated group takes a frame of the stack for each repetition.
+        Matcher blank = BLANK.matcher(text);
+        while (blank.region(position, text.length()).lookingAt()) {
+            position = blank.end();
+        }
     }
 
     private IllegalArgumentException wrong() {

@@ -52,6 +52,12 @@ class EdnTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"; note\n", " ", ",\n", "#tag "})
+    void skipsAnyAmountBeforeAValue(String blank) {
+        assertThat(EdnReader.read(blank.repeat(100_000) + "{:a 1}")).hasToString("{\"a\":1}");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "{:a\n", "{:a\n1", "[1\n 2}", "\n\"open", "\n(]"})
     void namesTheLineThatIsWrong(String text) {
         assertThatThrownBy(() -> EdnReader.read(text)).isInstanceOf(IllegalArgumentException.class)
