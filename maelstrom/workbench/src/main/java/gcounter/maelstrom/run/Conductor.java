@@ -118,8 +118,12 @@ final class Conductor implements AutoCloseable {
                 int work = bed.doWork() + clients.issue(schedule, now) + bed.nemesis.doWork(now);
                 boolean free = clients.anyFree();
                 boolean starving = !free && schedule.next() <= now;
+                boolean areAllDown = !free && clients.outstanding() == 0;
                 endCycle(work, Math.min(Math.min(end, bed.nemesis.nextDue()), free ? schedule.next() : NEVER));
                 saturation.passed(clock.now() - now, starving);
+                if (areAllDown) {
+                    saturation.wereAllDown(clock.now() - now);
+                }
                 cpuPhases.update(bed.history.count(Outcome.OK));
                 cpuWindows.update(clock.now());
             }

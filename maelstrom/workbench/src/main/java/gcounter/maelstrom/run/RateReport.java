@@ -18,10 +18,11 @@ import java.util.stream.IntStream;
  * first of these that applies:
  * <ol>
  * <li>the nodes, when clients spent most of their waiting on requests that got no answer;
+ * <li>the nodes, when all of them were down for at least half as long as the test fell behind;
  * <li>the workbench, when one of its threads kept a core busy;
  * <li>a node, when it kept a core busy, or left messages unread half of the time or more;
- * <li>the machine, when all of its cores were busy, and the test used most of them or the workbench kept asking
- * for one;
+ * <li>the machine, when all of its cores were busy, and the test used most of them; or when the workbench kept
+ * asking for one, and an idle machine could have reached the rate;
  * <li>the node whose answers took longest, when the network's latency does not explain it;
  * <li>the workbench, when the test ended further behind than its clients had ever been waiting;
  * <li>concurrency: all clients were waiting for replies. One test can't show whether more would help, because a node
@@ -135,6 +136,9 @@ final class RateReport {
         if (wentUnanswered()) {
             return new Bottleneck(Limit.NODE, text("the wait for %s that got no answer within %d s",
                     Text.count(waits.timeouts(), "request"), TimeUnit.NANOSECONDS.toSeconds(Clients.TIMEOUT)));
+        } else if (2 * saturation.down() >= missing) {
+            return new Bottleneck(Limit.NODE, text("the %.0f %% of the time in which all nodes were down",
+                    saturation.down() * 100));
         } else if (cpu.thread() >= FULL) {
             return new Bottleneck(Limit.WORKBENCH,
                     text("the workbench, one of whose threads kept %.2f of a core busy", cpu.thread()));
@@ -146,7 +150,7 @@ final class RateReport {
         }
         List<Double> means = waits.meanMillis();
         int latest = means.indexOf(Collections.max(means));
-        if (means.get(latest) > QUICK + HOPS * options.network().latency().mean()) {
+        if (means.get(latest) > normalMillis()) {
             return new Bottleneck(Limit.NODE, text("node %s, which took %s ms for an answer on average and kept %.1f "
                     + "cores busy%s", nodes.get(latest), Numbers.format(means.get(latest)), cores(latest),
                     whySlow(latest)));
@@ -172,7 +176,22 @@ final class RateReport {
     private boolean lackedProcessors() {
         boolean usedMost = cpu.workbench() + cpu.ofNodes() >= MOST_CORES * cores;
         boolean workbenchKeptAsking = cpu.workbench() + cpu.waits().workbench() >= FULL;
-        return noCoreLeft() && (usedMost || workbenchKeptAsking);
+        return noCoreLeft() && (usedMost || (workbenchKeptAsking && couldIdleMachineKeepUp()));
+    }
+
+    /**
+     * An idle machine makes answers about as quick as the quickest now, and the clients have to reach the rate with
+     * those (Little's law). It does not help a node that gives fewer than one answer in the time of a normal one.
+     */
+    private boolean couldIdleMachineKeepUp() {
+        int clients = options.load().concurrency();
+        double clientsNeeded = options.load().rate() * waits.quickMillis() / TimeUnit.SECONDS.toMillis(1);
+        double millisBetweenAnswers = Collections.max(waits.meanMillis()) * nodes.size() / clients;
+        return clientsNeeded <= clients * (1 - saturation.down()) && millisBetweenAnswers <= normalMillis();
+    }
+
+    private double normalMillis() {
+        return QUICK + HOPS * options.network().latency().mean();
     }
 
     private boolean noCoreLeft() {

@@ -11,6 +11,7 @@ final class Saturation {
     private final IntPredicate hasBacklog;
     private long total;
     private long starved;
+    private long down;
 
     /** @param hasBacklog whether a node has unread messages now; this counts for the whole last duty cycle */
     Saturation(int nodes, IntPredicate hasBacklog) {
@@ -29,6 +30,16 @@ final class Saturation {
         for (int node = 0; node < backlogged.length; node++) {
             backlogged[node] += hasBacklog.test(node) ? time : 0;
         }
+    }
+
+    /** Marks time that has {@link #passed} as one in which all nodes were down. */
+    void wereAllDown(long time) {
+        down += time;
+    }
+
+    /** The fraction of the time in which all nodes were down. */
+    double down() {
+        return fraction(down);
     }
 
     /** The fraction of the time in which every client was waiting and an operation was due. */

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RateReportTest {
     private static final int CORES = 4;
@@ -29,7 +31,7 @@ class RateReportTest {
     }
 
     private static Waits answered(Double... meanMillis) {
-        return new Waits(List.of(meanMillis), 0, 0);
+        return new Waits(List.of(meanMillis), 0, 0, 1);
     }
 
     /** Ten seconds at 1000 operations a second, with 20 clients and two nodes. */
@@ -73,7 +75,7 @@ class RateReportTest {
     @Test
     void requestsWithoutAnAnswerAreNotBlamedOnABusyMachine() {
         CpuUse busy = cpu(1.5, 0.98, List.of(0.3, 0.3), 1.9);
-        Waits lost = new Waits(List.of(3.0, 5001.0), 40, 0.99);
+        Waits lost = new Waits(List.of(3.0, 5001.0), 40, 0.99, 1);
         RateReport report = new RateReport(options(), 500, 10, 9, saturation(1, 0), busy, CORES, lost);
         assertThat(report.remark()).isEqualTo("The rate fell short by 95.0 %: 50 operations a second of 1,000. "
                 + "The limit was the wait for 40 requests that got no answer within 5 s.");
@@ -135,6 +137,26 @@ class RateReportTest {
         assertThat(report.results().limit()).isEqualTo(Limit.MACHINE);
         assertThat(report.remark()).endsWith("The limit was the machine. The machine's 4 cores were busy: the "
                 + "workbench used 0.5, the nodes 0.6, other programs 2.9.");
+    }
+
+    /** Twenty clients need answers within 20 ms. The second node is slow in all answers, or in a few. */
+    @ParameterizedTest
+    @CsvSource({"30, 25", "250, 1"})
+    void otherProgramsAreNotTheLimitIfAnIdleMachineWouldNotHelp(double meanMillis, double quickMillis) {
+        Waits waits = new Waits(List.of(3.0, meanMillis), 0, 0, quickMillis);
+
+        RateReport report = new RateReport(options(), 5000, 10, 5, saturation(1, 0), crowded(0.6, 0.1), CORES, waits);
+
+        assertThat(report.remark()).contains("The limit was node n1").doesNotContain("machine");
+    }
+
+    @Test
+    void nodesThatWereAllDownAreTheLimitOnABusyMachineToo() {
+        Saturation saturation = saturation(0.5, 0);
+        saturation.wereAllDown(40);
+
+        assertThat(report(5, saturation, crowded(0.6, 0.1)).remark())
+                .contains("The limit was the 40 % of the time in which all nodes were down.");
     }
 
     @Test
