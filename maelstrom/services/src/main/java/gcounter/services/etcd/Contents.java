@@ -1,23 +1,23 @@
 package gcounter.services.etcd;
 
-import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import java.security.SecureRandom;
-import java.util.Objects;
 
 /**
  * What a probe has found at a member of etcd. Immutable.
  *
  * @param cluster    the id of etcd's cluster
- * @param id         the store id: the time at which the data began, a hyphen, and a random part
- * @param idRevision the revision at which the id was written; 0 if there is none
+ * @param id         the store id
+ * @param idRevision the revision at which the id was written, or 0 if there is none. So an operator who writes the
+ *                   same id again makes new contents, which no node has ruled out yet
  * @param hasSlots   whether a node has stored a total there
  */
 record Contents(long cluster, ByteString id, long idRevision, boolean hasSlots) {
+    /** Stands for a member that has not answered yet, and for our store before there is one. */
     static final Contents UNKNOWN = new Contents(0, ByteString.EMPTY, 0, false);
 
-    /** The time in an id for slots that a release without store ids has written. They are older than any other data. */
-    private static final long UPGRADED = 0;
+    /** Begins the id of a store that had slots before it had an id, so that its early snapshots have none. */
+    private static final ByteString UPGRADED = ByteString.copyFromUtf8("upgraded-");
 
     boolean hasId() {
         return idRevision != 0;
@@ -31,17 +31,21 @@ record Contents(long cluster, ByteString id, long idRevision, boolean hasSlots) 
         return hasId() && other.hasId() && id.equals(other.id);
     }
 
-    /** Returns when the data began, in milliseconds since 1970. Upgraded slots come before slots without an id. */
-    long since() {
-        if (hasId()) {
-            return Objects.requireNonNullElse(Longs.tryParse(id.toStringUtf8().split("-", -1)[0]), UPGRADED);
-        }
-        return hasSlots ? UPGRADED + 1 : Long.MAX_VALUE;
+    /** Returns whether this is that store, or may be a snapshot of it. */
+    boolean isCopyOf(Contents store) {
+        boolean mayBeEarlySnapshot = hasSlots && !hasId() && store.id.startsWith(UPGRADED);
+        return equals(store) || hasIdOf(store) || mayBeEarlySnapshot;
     }
 
     /** Returns a new id for these contents. */
     ByteString newId() {
-        long since = hasSlots ? UPGRADED : System.currentTimeMillis();
-        return ByteString.copyFromUtf8(since + "-" + Long.toHexString(new SecureRandom().nextLong()));
+        ByteString random = ByteString.copyFromUtf8(Long.toHexString(new SecureRandom().nextLong()));
+        return hasSlots ? UPGRADED.concat(random) : random;
+    }
+
+    @Override
+    public String toString() {
+        String store = hasId() ? "the store " + id.toStringUtf8() : "no store id";
+        return store + " in etcd's cluster " + Long.toHexString(cluster);
     }
 }

@@ -68,6 +68,16 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
         }
     }
 
+    /** Returns the start of a command line that reaches a member with these options. It asks for the password. */
+    String etcdctl(URI member) {
+        return "etcdctl --endpoints " + label(member) + flag("--cacert", credentials.authority())
+                + flag("--cert", credentials.certificate()) + flag("--key", credentials.key()) + flag("--user", user);
+    }
+
+    private static String flag(String name, Object value) {
+        return value == null ? "" : " " + name + " '" + value + "'";
+    }
+
     /** Without the password. */
     @Override
     public String toString() {

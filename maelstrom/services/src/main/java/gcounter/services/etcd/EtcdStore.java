@@ -36,7 +36,7 @@ public final class EtcdStore implements Backend {
     }
 
     /**
-     * Checks that etcd serves, and closes the store again.
+     * Opens the store, which may create its id, and closes it again.
      *
      * @return null if a member has answered, or else what the last one said
      */

@@ -5,6 +5,8 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import java.net.InetAddress;
+import java.net.URI;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -29,6 +31,7 @@ final class Member {
     }
 
     private final String label;
+    private final String etcdctl;
     private final MemberConnection connection;
     private final Login login;
     private final LongSupplier clock;
@@ -37,9 +40,8 @@ final class Member {
     private final Patience probePatience;
 
     private Health health = Health.UNKNOWN;
-    /** What the last probe has found, and at which revision of etcd. */
+    /** What the last probe has found. */
     private Contents contents = Contents.UNKNOWN;
-    private long revision;
     /** How long the last call took, and whether it got an answer. */
     private long callNanos;
     private boolean wasAnswered = true;
@@ -50,8 +52,9 @@ final class Member {
     private long roundTrip;
     private long roundTripExpiresAt;
 
-    Member(String label, EtcdNetwork.Link link, EtcdOptions options, LongSupplier clock) {
-        this.label = label;
+    Member(URI name, InetAddress address, EtcdNetwork.Link link, EtcdOptions options, LongSupplier clock) {
+        label = EtcdOptions.label(name, address);
+        etcdctl = options.etcdctl(name);
         this.clock = clock;
         connection = new MemberConnection(link, options.timeout(), clock);
         login = new Login(connection, options);
@@ -111,7 +114,6 @@ final class Member {
             return;
         }
         contents = StoreKey.contents(result.answer());
-        revision = result.header().getRevision();
         if (isProbeTimed) {
             roundTrip = clock.getAsLong() - probedAt;
             roundTripExpiresAt = clock.getAsLong() + freshNanos;
@@ -140,8 +142,14 @@ final class Member {
         return contents;
     }
 
-    long revision() {
-        return revision;
+    /** Returns whether the probe that has found its contents was sent after a moment, and no other is in flight. */
+    boolean wasProbedAfter(long moment) {
+        return !isProbing && probedAt - moment > 0;
+    }
+
+    /** Returns the start of a command line that reaches this member as the client does. */
+    String etcdctl() {
+        return etcdctl;
     }
 
     boolean isProbing() {

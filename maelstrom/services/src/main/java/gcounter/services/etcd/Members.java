@@ -10,12 +10,10 @@ import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -38,6 +36,8 @@ final class Members {
     /** The least time from one round of probes to the next, in timeouts too: in trouble, and otherwise. */
     private static final double SHORT_PAUSE = 0.5;
     private static final double LONG_PAUSE = 5;
+    /** How long a choice of the store waits for a name server, in timeouts too. */
+    private static final double LOOK_UP = 2;
     /** A member loses its turn if a probe takes so many times as long as at the fastest, and 0.1 s more. */
     private static final int FASTER = 2;
 
@@ -49,7 +49,8 @@ final class Members {
     private final StoreChoice store;
     private final long slowNanos;
     private final Map<URI, List<InetAddress>> addresses = new HashMap<>();
-    private final Set<URI> resolving = new HashSet<>();
+    /** The names that are being looked up, and since when. */
+    private final Map<URI, Long> resolving = new HashMap<>();
     private final Queue<Request> waiting = new ArrayDeque<>();
     /** In the order of the options. */
     private Map<Endpoint, Member> all = new LinkedHashMap<>();
@@ -75,7 +76,7 @@ final class Members {
         this.clock = clock;
         this.log = log;
         key = new StoreKey(options.prefix());
-        store = new StoreChoice(key, options, this::probe, log);
+        store = new StoreChoice(key, options, (member, id) -> probe(member, key.create(id), Map.of()), log);
         slowNanos = (long) (SLOW * options.timeout().toNanos());
         probedAt = clock.getAsLong();
     }
@@ -125,19 +126,21 @@ final class Members {
         log.accept("etcd " + failure.member() + failure.text(), failure.sentence());
     }
 
-    private boolean servesUs(Member member) {
-        return member.serves() && store.isOurs(member.contents());
+    /** A look-up is awaited no longer than a probe, because a name server may take many seconds to fail. */
+    private boolean isResolving() {
+        long now = clock.getAsLong();
+        return resolving.values().stream().anyMatch(since -> now - since < LOOK_UP * options.timeout().toNanos());
     }
 
     /** Until a store is ours, all members are probed together, and calls wait for the results. */
     private boolean isStarting() {
-        boolean isProbing = !resolving.isEmpty() || all.values().stream().anyMatch(Member::isProbing);
+        boolean isProbing = isResolving() || all.values().stream().anyMatch(Member::isProbing);
         return !store.ours().hasId() && isProbing;
     }
 
     private void probeIfDue() {
         boolean isCalm = current != null && !current.isInTrouble(slowNanos)
-                && all.values().stream().allMatch(this::servesUs);
+                && all.values().stream().allMatch(store::isServedBy);
         double pause = (isCalm ? LONG_PAUSE : SHORT_PAUSE) * options.timeout().toNanos();
         boolean isDue = clock.getAsLong() - probedAt >= pause || (current == null && !store.ours().hasId());
         if (!isDue || isClosed || isStarting()) {
@@ -145,14 +148,13 @@ final class Members {
         }
         probedAt = clock.getAsLong();
         for (URI name : options.members()) {
-            if (resolving.add(name)) {
+            if (resolving.putIfAbsent(name, probedAt) == null) {
                 network.resolve(name, found -> onResolved(name, found));
             }
         }
-        Map<Member, Contents> others = all.values().stream()
-                .filter(member -> store.ours().hasId() && member.serves() && !member.isProbing() && !servesUs(member))
+        Map<Member, Contents> strangers = all.values().stream().filter(store::isStranger)
                 .collect(Collectors.toMap(member -> member, Member::contents));
-        all.values().forEach(member -> probe(member, key.probe(), others));
+        all.values().forEach(member -> probe(member, key.probe(), strangers));
     }
 
     /** A name that can't be looked up keeps the addresses that it had. */
@@ -184,38 +186,39 @@ final class Members {
     }
 
     private Member open(URI name, InetAddress address) {
-        Member member = new Member(EtcdOptions.label(name, address), network.link(name, address), options, clock);
-        probe(member, key.probe());
+        Member member = new Member(name, address, network.link(name, address), options, clock);
+        probe(member, key.probe(), Map.of());
         return member;
     }
 
-    private void probe(Member member, TxnRequest request) {
-        probe(member, request, Map.of());
-    }
-
-    /** @param others what members have shown instead of our store; they are refused if this one shows that it lives */
-    private void probe(Member member, TxnRequest request, Map<Member, Contents> others) {
+    /** @param strangers what other members have shown; it is ruled out if this probe shows that our store serves */
+    private void probe(Member member, TxnRequest request, Map<Member, Contents> strangers) {
         Health before = member.health();
         member.probe(request, result -> {
             if (result.answer() == null && member.health() != before && all.containsValue(member)) {
                 report(result);
             } else if (result.answer() == null) {
                 lastFailure = result; // the log has it already
-            } else if (servesUs(member)) {
-                others.forEach(store::refuse);
+            } else if (store.isServedBy(member)) {
+                strangers.forEach(store::ruleOut);
             }
             onNews();
-            boolean isOtherStore = result.answer() != null && store.ours().hasId();
-            boolean isRefusal = isOtherStore || (result.blamesTheMember() && !result.isTooLate());
-            if (isRefusal && !member.isProbing() && all.values().stream().noneMatch(this::servesUs)) {
-                member.reconnect(); // a balancer may give the next connection to another member
-            }
+            reconnectIfUseless(member, result);
         });
+    }
+
+    /** While no member serves us, one that answers gets a new connection, which a balancer may give to another. */
+    private void reconnectIfUseless(Member member, EtcdResult<?> probed) {
+        boolean isUseless = probed.answer() != null ? store.ours().hasId()
+                : probed.blamesTheMember() && !probed.isTooLate();
+        if (isUseless && !member.isProbing() && all.values().stream().noneMatch(store::isServedBy)) {
+            member.reconnect();
+        }
     }
 
     private void onNews() {
         if (!isClosed) {
-            store.update(all.values(), resolving.isEmpty() && !isStarting(), clock.getAsLong());
+            store.update(all.values(), isResolving() || isStarting(), clock.getAsLong());
         }
         choose();
         serveWaiting();

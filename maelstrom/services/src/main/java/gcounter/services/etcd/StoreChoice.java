@@ -1,7 +1,7 @@
 package gcounter.services.etcd;
 
+import com.google.protobuf.ByteString;
 import gcounter.services.etcd.Member.Health;
-import io.etcd.jetcd.api.TxnRequest;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,23 +21,23 @@ final class StoreChoice {
 
     private final StoreKey key;
     private final long searchNanos;
-    private final BiConsumer<Member, TxnRequest> probe;
+    private final BiConsumer<Member, ByteString> writeId;
     private final BiConsumer<String, String> log;
-    /** What has answered beside our store. It is no restore of that store, which has served after it. */
-    private final Set<Contents> refused = new HashSet<>();
-    /** The members that have answered since our store was chosen. */
-    private final Set<Member> heard = new HashSet<>();
-    /** It never falls, because a name may lose addresses in an outage. */
-    private int mostHeard;
+    /** What has answered beside our store. It is no restore of that store, because the store has served after it. */
+    private final Set<Contents> ruledOut = new HashSet<>();
+    /** The most members that have held our store. It does not fall, because a name may lose addresses in an outage. */
+    private long mostHolders;
     private long searchEndsAt;
+    /** The last moment at which no member served our store. */
+    private long missedAt;
     private volatile Contents ours = Contents.UNKNOWN;
 
-    /** @param probe sends a member a probe, or a transaction that ends as one */
-    StoreChoice(StoreKey key, EtcdOptions options, BiConsumer<Member, TxnRequest> probe,
+    /** @param writeId gives a member an id, unless it has one; an {@link #update} follows */
+    StoreChoice(StoreKey key, EtcdOptions options, BiConsumer<Member, ByteString> writeId,
             BiConsumer<String, String> log) {
         this.key = key;
         this.searchNanos = SEARCH_TIMEOUTS * options.timeout().toNanos();
-        this.probe = probe;
+        this.writeId = writeId;
         this.log = log;
     }
 
@@ -49,102 +49,99 @@ final class StoreChoice {
         return contents.hasIdOf(ours) && contents.cluster() == ours.cluster();
     }
 
+    boolean isServedBy(Member member) {
+        return member.serves() && isOurs(member.contents());
+    }
+
     /**
      * Decides anew.
      *
      * @param members   in the order of the options
-     * @param areAllNew whether no name is being looked up; without a store, also whether no probe is in flight
+     * @param isWaiting whether a look-up or a probe that is in flight may still find the store
      */
-    void update(Collection<Member> members, boolean areAllNew, long now) {
+    void update(Collection<Member> members, boolean isWaiting, long now) {
         List<Member> serving = members.stream().filter(Member::serves).toList();
-        // After a power cut, a wiped member may be up first, because it needs no quorum.
-        if (ours.hasId() && serving.stream().anyMatch(this::bringsOlderData)) {
-            log.accept("etcd older", "A member of etcd has come up with older data of this counter, so this node "
-                    + "leaves " + describe(ours) + ". What was added there may be lost.");
-            ours = Contents.UNKNOWN;
+        long holders = members.stream().map(Member::contents).filter(this::isOurs).count();
+        mostHolders = Math.max(mostHolders, holders);
+        boolean isServed = serving.stream().anyMatch(this::isServedBy);
+        if (!isServed) {
+            missedAt = now;
         }
-        heard.retainAll(members);
-        heard.addAll(serving);
-        mostHeard = Math.max(mostHeard, heard.size());
-        if (serving.isEmpty() || serving.stream().map(Member::contents).anyMatch(this::isOurs)) {
+        if (isServed || serving.isEmpty()) {
             searchEndsAt = now + searchNanos;
-        } else if (ours.hasId()) {
-            findAgain(serving, areAllNew && now - searchEndsAt >= 0);
-        } else if (areAllNew) {
-            // A wiped member asks for no password, so it must not win because the others refuse ours.
-            long refusing = members.stream().filter(member -> member.health() == Health.REFUSES).count();
-            Member best = best(serving);
-            if (!best.contents().isEmpty() || serving.size() > refusing) {
-                take(best, serving);
-            }
         }
-    }
-
-    private boolean bringsOlderData(Member member) {
-        return !heard.contains(member) && member.contents().since() < ours.since();
-    }
-
-    /** Looks for the store when no member serves it any more. */
-    private void findAgain(List<Member> serving, boolean isSearchOver) {
-        List<Member> fresh = serving.stream().filter(member -> !refused.contains(member.contents())).toList();
-        List<Member> restored = fresh.stream().filter(member -> member.contents().hasIdOf(ours)).toList();
-        List<Member> restoredWithoutId = fresh.stream()
-                .filter(member -> member.contents().hasSlots() && !member.contents().hasId()).toList();
-        if (!restored.isEmpty()) {
-            take(best(restored), serving);
-        } else if (isSearchOver && serving.size() >= mostHeard) {
-            take(best(serving), serving);
-        } else if (isSearchOver && !restoredWithoutId.isEmpty()) {
-            take(best(restoredWithoutId), serving);
-        } else if (isSearchOver) {
-            log.accept("etcd waiting", "This node waits for the members of etcd that hold " + describe(ours) + ". If "
-                    + "they are lost, and it is to go on with etcd at " + best(serving) + ", run there: etcdctl put "
-                    + key + " " + ours.id().toStringUtf8());
-        }
-    }
-
-    /** Prefers the oldest data, then its copy with the most writes, then the one at most addresses, then the first. */
-    private static Member best(List<Member> members) {
-        List<Contents> all = members.stream().map(Member::contents).toList();
-        Contents best = Collections.min(members, Comparator.<Member>comparingLong(member -> member.contents().since())
-                .thenComparingLong(member -> member.contents().isEmpty() ? 0 : -member.revision())
-                .thenComparingInt(member -> -Collections.frequency(all, member.contents()))).contents();
-        return members.get(all.indexOf(best));
-    }
-
-    /** Makes a member's contents ours. If they have no id, it writes one, and the next update takes them. */
-    private void take(Member member, List<Member> serving) {
-        Contents found = member.contents();
-        if (!found.hasId()) {
-            if (ours.hasId()) {
-                log.accept("etcd id", "No member of etcd has the store id any more, as after a loss of its data or "
-                        + "with an old snapshot. This node writes the id again, at " + member + ".");
-            }
-            probe.accept(member, key.create(ours.hasId() ? ours.id() : found.newId()));
+        if (serving.isEmpty()) {
             return;
         }
+        Member best = best(serving);
+        Contents found = best.contents();
+        if (!ours.hasId()) {
+            // A wiped member asks for no password, so it must not win because the others refuse ours.
+            long refusing = members.stream().filter(member -> member.health() == Health.REFUSES).count();
+            if (!isWaiting && (!found.isEmpty() || serving.size() > refusing)) {
+                take(best, found.newId());
+            }
+        } else if (!found.isEmpty() && !found.isCopyOf(ours) && countCopies(found, serving) > mostHolders) {
+            // After a power cut, a wiped member may be up first, because it needs no quorum. The node has begun there.
+            take(best, found.newId());
+        } else if (!isServed) {
+            findAgain(serving, holders > 0, !isWaiting && now - searchEndsAt >= 0);
+        }
+    }
+
+    /** @param isHolderSilent whether a member that had our store at its last answer may come back */
+    private void findAgain(List<Member> serving, boolean isHolderSilent, boolean isSearchOver) {
+        List<Member> possible = serving.stream().filter(member -> !ruledOut.contains(member.contents())).toList();
+        List<Member> restored = possible.stream().filter(member -> member.contents().isCopyOf(ours)).toList();
+        if (!restored.isEmpty() && (isSearchOver || best(restored).contents().hasId())) {
+            take(best(restored), ours.id());
+        } else if (isSearchOver && !isHolderSilent && possible.size() >= mostHolders) {
+            take(best(possible), ours.id());
+        } else if (isSearchOver) {
+            log.accept("etcd waiting", "This node waits for the members of etcd that hold " + ours + ". If they are "
+                    + "lost, this command lets it go on with another: " + best(serving).etcdctl() + " put " + key + " "
+                    + ours.id().toStringUtf8());
+        }
+    }
+
+    /** Prefers data to none, then the store that most members have, then a copy with its id, then the first member. */
+    private static Member best(List<Member> members) {
+        return Collections.min(members, Comparator.comparing(Member::contents, Comparator.comparing(Contents::isEmpty)
+                .thenComparingLong(contents -> -countCopies(contents, members))
+                .thenComparing(contents -> !contents.hasId())));
+    }
+
+    private static long countCopies(Contents store, List<Member> members) {
+        return members.stream().filter(member -> member.contents().isCopyOf(store)).count();
+    }
+
+    /** Makes a member's contents ours. If they have no id, it writes this one, and the next update takes them. */
+    private void take(Member member, ByteString id) {
+        Contents found = member.contents();
         if (ours.hasId()) {
-            log.accept("etcd store", "This node now uses " + describe(found) + " in place of " + describe(ours)
-                    + ", as after a restore.");
+            log.accept("etcd store", "This node leaves " + ours + ", and goes on with etcd at " + member
+                    + ", which holds " + found + ".");
+        }
+        if (!found.hasId()) {
+            writeId.accept(member, id);
+            return;
         }
         ours = found;
-        heard.retainAll(serving);
-        // Their answers may be from before the id was written.
-        serving.stream().filter(other -> !isOurs(other.contents())).forEach(other -> probe.accept(other, key.probe()));
+        mostHolders = 1;
     }
 
-    /** Refuses what a member has shown before our store answered again. */
-    void refuse(Member member, Contents contents) {
-        refused.add(contents);
-        String advice = contents.hasIdOf(ours)
-                ? "Two copies of the counter are running: stop and wipe the members of the one that is out of date."
+    /** Returns whether a member has shown something else while our store seemed to serve. */
+    boolean isStranger(Member member) {
+        return member.serves() && !isOurs(member.contents()) && member.wasProbedAfter(missedAt);
+    }
+
+    /** Rules out what a {@linkplain #isStranger stranger} has shown, now that our store has answered after it. */
+    void ruleOut(Member member, Contents contents) {
+        ruledOut.add(contents);
+        String advice = contents.isCopyOf(ours)
+                ? "Two copies of the counter may be running: stop and wipe the members of the one that is out of date."
                 : "Check --store: a member that has lost its disk has to join its cluster again.";
-        log.accept("etcd refused " + member, "etcd at " + member + " is refused, because it holds "
-                + describe(contents) + ", and this node uses " + describe(ours) + ". " + advice);
-    }
-
-    private static String describe(Contents contents) {
-        String store = contents.hasId() ? "the store " + contents.id().toStringUtf8() : "no store id";
-        return store + " in etcd's cluster " + Long.toHexString(contents.cluster());
+        log.accept("etcd refused " + member, "etcd at " + member + " is refused, because it holds " + contents
+                + ", and this node uses " + ours + ". " + advice);
     }
 }

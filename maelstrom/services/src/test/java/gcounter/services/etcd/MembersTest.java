@@ -35,8 +35,8 @@ class MembersTest {
     private static final long OUR_CLUSTER = 0xC1;
     private static final long OTHER_CLUSTER = 0xF0;
     private static final String ID_KEY = "p/store-id";
-    private static final String ID = "2000-b";
-    private static final String OLDER_ID = "1000-a";
+    private static final String ID = "upgraded-b";
+    private static final String FOREIGN_ID = "a";
     private static final String SLOT = "p/seq-kv/n0";
     private static final TxnRequest COMMIT = TxnRequest.newBuilder()
             .addSuccess(EtcdCall.put(ByteString.copyFromUtf8(SLOT), ByteString.EMPTY, KeyLeases.NONE)).build();
@@ -60,8 +60,8 @@ class MembersTest {
 
     enum Fault { HANGS, DIES, IS_CUT_OFF, SLOWS_DOWN, IS_REPLACED }
 
-    /** What a cluster holds: nothing, slots from before store ids, our store, or an older store of the same name. */
-    enum Data { NOTHING, SLOTS, OURS, OLDER }
+    /** What a cluster holds: nothing, slots from before store ids, our store, or another store of the same name. */
+    enum Data { NOTHING, SLOTS, OURS, FOREIGN }
 
     private record Answer(long calledAt, long took, long clusterId) {}
 
@@ -127,8 +127,8 @@ class MembersTest {
         if (held != Data.NOTHING) {
             data.put(SLOT, "");
         }
-        if (held == Data.OURS || held == Data.OLDER) {
-            data.put(ID_KEY, held == Data.OURS ? ID : OLDER_ID);
+        if (held == Data.OURS || held == Data.FOREIGN) {
+            data.put(ID_KEY, held == Data.OURS ? ID : FOREIGN_ID);
         }
         return new Cluster(id, data);
     }
@@ -230,7 +230,7 @@ class MembersTest {
 
         assertThat(load(10_000)).hasSize(100);
 
-        assertThat(first.data().get(ID_KEY)).matches(before == Data.SLOTS ? "0-\\w+" : "\\d{13}-\\w+");
+        assertThat(first.data().get(ID_KEY)).matches(before == Data.SLOTS ? "upgraded-\\w+" : "\\w+");
         assertThat(servers).extracting(server -> server.transactions).containsExactly(100, 0, 0);
         assertThat(log).isEmpty();
     }
@@ -254,7 +254,7 @@ class MembersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, OURS", "2, OURS", "3, OURS", "1, SLOTS", "2, SLOTS", "3, SLOTS", "3, NOTHING", "3, OLDER"})
+    @CsvSource({"1, OURS", "2, OURS", "3, OURS", "1, SLOTS", "2, SLOTS", "3, SLOTS", "3, NOTHING", "3, FOREIGN"})
     void goesOnAfterARestore(int members, Data snapshot) {
         connect(3);
         load(2000);
@@ -264,8 +264,9 @@ class MembersTest {
         restart(3 - members, 3, restored);
 
         assertServedBy(restored);
-        assertThat(client.store().id().toStringUtf8()).isEqualTo(snapshot == Data.OLDER ? OLDER_ID : ID);
-        assertThat(log).filteredOn(line -> line.contains("as after a restore")).hasSize(1);
+        assertThat(client.store().id().toStringUtf8()).isEqualTo(snapshot == Data.FOREIGN ? FOREIGN_ID : ID);
+        assertThat(log).anyMatch(line -> line.startsWith("This node leaves"))
+                .noneMatch(line -> line.contains("is refused"));
     }
 
     @Test
@@ -282,7 +283,7 @@ class MembersTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"NOTHING", "OLDER", "OURS"})
+    @EnumSource(names = {"NOTHING", "FOREIGN", "OURS"})
     void theCommandInTheLogEndsTheWait(Data held) {
         Cluster other = cluster(OTHER_CLUSTER, held);
         connect(3);
@@ -291,7 +292,8 @@ class MembersTest {
         load(2 * RECOVERY);
         servers.subList(0, 2).forEach(server -> server.isDead = true);
         assertThat(load(10_000)).isEmpty();
-        assertThat(log).anyMatch(line -> line.endsWith("(192.0.2.2), run there: etcdctl put " + ID_KEY + " " + ID));
+        assertThat(log).anyMatch(line ->
+                line.endsWith("etcdctl --endpoints http://etcd2:2379 put " + ID_KEY + " " + ID));
 
         other.data().put(ID_KEY, ID);
 
@@ -328,18 +330,56 @@ class MembersTest {
 
         assertServedBy(restored);
         assertThat(servers.subList(0, 2)).allMatch(server -> server.transactions == 0);
-        assertThat(log).anyMatch(line -> line.contains("Two copies of the counter are running"));
+        assertThat(log).anyMatch(line -> line.contains("Two copies of the counter"));
+    }
+
+    /** A snapshot from before the upgrade has no id, and neither have the old members then. */
+    @ParameterizedTest
+    @EnumSource(names = {"OURS", "SLOTS"})
+    void startsWithTheFirstOfTwoCopiesAndStaysThere(Data old) {
+        Cluster restored = cluster(OTHER_CLUSTER, Data.OURS);
+        connect(3);
+        restart(0, 1, restored);
+        restart(1, 3, cluster(OUR_CLUSTER, old));
+
+        assertServedBy(restored);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 2})
-    void startsWithTheCopyThatHasMostWrites(int member) {
-        Cluster restored = cluster(OTHER_CLUSTER, Data.OURS);
-        restored.data().put(SLOT, "later");
-        connect(3);
-        servers.get(member).cluster = restored;
+    @CsvSource({"FOREIGN, false", "FOREIGN, true", "SLOTS, false", "SLOTS, true"})
+    void anotherCounterAtAListedAddressDoesNotTakeOver(Data held, boolean atTheStart) {
+        connect(Layout.ONE_NAME, Security.PLAIN, 4, 1, new Random(1));
+        servers.get(0).cluster = cluster(OTHER_CLUSTER, held);
+        servers.get(0).isUnlisted = !atTheStart;
+        load(2000);
 
-        assertServedBy(restored);
+        servers.get(0).isUnlisted = false;
+        load(2 * RECOVERY);
+
+        assertServedBy(ours);
+        assertThat(servers.get(0).transactions).isZero();
+    }
+
+    @Test
+    void aNameServerThatHangsDoesNotHoldUpTheStart() {
+        connect(3);
+        servers.get(2).lookUp = 20_000;
+
+        assertThat(load(3000)).hasSize(30);
+    }
+
+    @Test
+    void idsThatAnotherNodeWritesAfterALossRaiseNoAlarm() {
+        connect(3);
+        load(2000);
+        Cluster wiped = cluster(OUR_CLUSTER, Data.NOTHING);
+        restart(0, 3, wiped);
+        load(2000);
+
+        wiped.data().put(ID_KEY, ID);
+
+        assertServedBy(wiped);
+        assertThat(log).noneMatch(line -> line.contains("is refused"));
     }
 
     /** A wiped founder has our cluster id. In an upgrade, our store has no id yet. */

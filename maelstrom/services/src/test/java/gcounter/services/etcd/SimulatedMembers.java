@@ -45,6 +45,8 @@ final class SimulatedMembers implements EtcdNetwork {
         int roundTrip;
         /** TCP and HTTP/2 take two; TLS takes two more. */
         int handshakeTrips = 2;
+        /** The time that a look-up of its name takes at least. */
+        int lookUp;
         boolean needsLogin;
         /** A proxy gives each error the code UNKNOWN. */
         boolean isProxied;
@@ -100,7 +102,8 @@ final class SimulatedMembers implements EtcdNetwork {
     public void resolve(URI name, Consumer<List<InetAddress>> to) {
         List<InetAddress> found = hosts.get(name.getHost()).stream().filter(server -> !server.isUnlisted)
                 .map(server -> server.address).toList();
-        time.after(random.nextInt(1, 20), () -> later(() -> to.accept(found)));
+        long millis = hosts.get(name.getHost()).get(0).lookUp + random.nextLong(1, 20);
+        time.after(millis, () -> later(() -> to.accept(found)));
     }
 
     @Override
