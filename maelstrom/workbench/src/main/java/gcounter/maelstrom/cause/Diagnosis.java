@@ -1,6 +1,7 @@
 package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
@@ -158,8 +159,9 @@ public final class Diagnosis {
                 .filter(call -> trace.history().code(call.row()) == History.TIMED_OUT)
                 .map(call -> NoTimeout.find(trace, call));
         Stream<Optional<Cause>> keys = begun.stream().map(call -> StuckKey.find(trace, call));
-        // A stuck key stops all nodes, and a lost request only its own operation.
-        Optional<Cause> found = Cause.clearest(Stream.concat(keys, waits))
+        // A key that stops all nodes explains more than a lost request, which stops only its own operation.
+        Stream<Optional<Cause>> stops = begun.stream().map(call -> StuckKey.findStop(trace, call));
+        Optional<Cause> found = Cause.clearest(Streams.concat(stops, waits, keys))
                 .or(() -> Cause.clearest(recorded.stream().map(call -> LastFault.beforeFailure(trace, call))));
 
         boolean mayShowMore = recorded.size() < failures.size() && results.net().servers().msgCount() > 0

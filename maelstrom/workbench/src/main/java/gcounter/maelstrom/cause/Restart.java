@@ -96,7 +96,16 @@ final class Restart {
         }
 
         String finding = node + " had a lower value after its restart than before";
-        return Optional.of(new Cause(CauseKind.RESTART, finding, steps, unstored ? STORE_AND_LOAD : LOAD));
+        String advice = storesEachAdd(trace, node) ? LOAD : STORE_AND_LOAD;
+        return Optional.of(new Cause(CauseKind.RESTART, finding, steps, advice));
+    }
+
+    /** Whether a store has answered a change during each acknowledged add that is not 0. */
+    private static boolean storesEachAdd(Trace trace, String node) {
+        return trace.addsAt(node).stream().filter(add -> add.isAcknowledged() && add.value() > 0)
+                .allMatch(add -> trace.sentDuring(add).stream().filter(Restart::isChange)
+                        .flatMap(change -> change.replies().stream())
+                        .anyMatch(answer -> answer.id() < add.reply().id()));
     }
 
     /**

@@ -12,11 +12,13 @@ import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.report.lamport.MessageLabels;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.maelstrom.workload.Outcome;
 import gcounter.services.message.Names;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Evidence that an operation failed because every CAS on one key fails from some write on. That happens to a lock that
@@ -33,14 +35,24 @@ final class StuckKey {
 
     /** @param call an operation that did not succeed, and whose request is in the journal */
     static Optional<Cause> find(Trace trace, ClientCall call) {
+        return find(trace, call, lastWrite -> true);
+    }
+
+    /** Finds only a key after whose last write no operation of that kind has succeeded, at any node. */
+    static Optional<Cause> findStop(Trace trace, ClientCall call) {
+        return find(trace, call, lastWrite -> trace.allCalls().noneMatch(other -> other.begin() > lastWrite.sent()
+                && other.operation() == call.operation() && other.outcome() == Outcome.OK));
+    }
+
+    private static Optional<Cause> find(Trace trace, ClientCall call, Predicate<Packet> counts) {
         Multiset<StoreLog.Key> attempts = trace.sentDuring(call).stream()
                 .filter(request -> request.type().equals("cas") && Names.isService(request.dest()))
                 .map(StoreLog.Key::of).collect(ImmutableMultiset.toImmutableMultiset());
         return Cause.clearest(attempts.elementSet().stream().filter(key -> attempts.count(key) >= FEWEST_ATTEMPTS)
-                .map(key -> examine(trace, key, call)));
+                .map(key -> examine(trace, key, call, counts)));
     }
 
-    private static Optional<Cause> examine(Trace trace, StoreLog.Key key, ClientCall call) {
+    private static Optional<Cause> examine(Trace trace, StoreLog.Key key, ClientCall call, Predicate<Packet> counts) {
         Packet lastWrite = null;
         List<Packet> failures = new ArrayList<>();
         for (Packet answer : trace.sentBy(key.store())) {
@@ -59,7 +71,7 @@ final class StuckKey {
         if (lastWrite == null || lastWrite.sent() > call.end() || failures.size() < FEWEST_FAILURES) {
             return Optional.empty();
         }
-        return Optional.of(cause(trace, lastWrite, failures, call));
+        return Optional.of(lastWrite).filter(counts).map(write -> cause(trace, write, failures, call));
     }
 
     private static Cause cause(Trace trace, Packet write, List<Packet> failures, ClientCall call) {
@@ -93,7 +105,7 @@ final class StuckKey {
 
     /**
      * The request at which the writer stopped, if the network lost it: its next change of the key, or else its last
-     * request. Its attempts to take the lock again for other clients don't count.
+     * request. Neither its attempts to take the lock again for other clients count, nor a request that it repeats.
      */
     private static Optional<FailedRequest> lostAfter(Trace trace, Packet write, long time) {
         List<Packet> later = trace.sentBy(write.src()).stream()
@@ -101,7 +113,9 @@ final class StuckKey {
                 .filter(request -> !isAttemptLike(write, request)).toList();
         Optional<Packet> nextChange = later.stream().filter(request -> !request.type().equals("read"))
                 .filter(request -> StoreLog.Key.of(request).equals(StoreLog.Key.of(write))).findFirst();
-        return nextChange.or(() -> Streams.findLast(later.stream())).filter(Packet::isExchangeLost)
+        Optional<Packet> last = Streams.findLast(later.stream())
+                .filter(request -> later.stream().filter(other -> RequestShape.areAlike(other, request)).count() == 1);
+        return nextChange.or(() -> last).filter(Packet::isExchangeLost)
                 .flatMap(request -> FailedRequest.of(trace, request, time));
     }
 

@@ -20,14 +20,15 @@ final class MaelstromVerdict {
     /** Warns of a valid test in which Maelstrom would have stopped listening to a node. */
     static Optional<String> warning(TestResults results) {
         ProtocolErrors errors = results.nodes().protocolErrors();
-        long strays = errors.unknownDestinations() + errors.unparsableLines();
+        long strays = errors.unknownDestinations() + errors.unparsableLines() + errors.falseSources();
         if (results.valid() != Verdict.VALID || strays == 0 || errors.nodesNoLongerHeard() > 0) {
             return Optional.empty();
         }
-        String stray = errors.unknownDestinations() > 0 ? "sends a message to a destination that does not exist"
-                : "prints a line that is not a message";
-        return Optional.of("Maelstrom stops listening to a node that " + stray + ", as in this test. To test by "
-                + "Maelstrom's rules, use --checks maelstrom.");
+        // Maelstrom accepts some lines that are no messages here, and the name of another node as the source.
+        String warning = errors.unknownDestinations() > 0
+                ? "Maelstrom stops listening to a node that sends a message to a destination that does not exist"
+                : "Maelstrom may stop listening to a node that prints a line that is not a message in its own name";
+        return Optional.of(warning + ", as in this test. To test by Maelstrom's rules, use --checks maelstrom.");
     }
 
     /** Explains a test that is not valid although Maelstrom's check passes, which looks like a false alarm. */

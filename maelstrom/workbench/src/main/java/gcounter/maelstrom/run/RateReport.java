@@ -18,12 +18,13 @@ import java.util.stream.IntStream;
  * first of these that applies:
  * <ol>
  * <li>the nodes, when clients spent most of their waiting on requests that got no answer;
- * <li>the nodes, when all of them were down for at least half as long as the test fell behind;
+ * <li>the nodes, when those with clients were all down for at least half as long as the test fell behind, and
+ * their answers were otherwise quick enough;
  * <li>the workbench, when one of its threads kept a core busy;
  * <li>a node, when it kept a core busy, or left messages unread half of the time or more;
  * <li>the machine, when all of its cores were busy, and the test used most of them; or when the workbench kept
  * asking for one, and an idle machine could have reached the rate;
- * <li>the node whose answers took longest, when the network's latency does not explain it;
+ * <li>the node whose answers took longest, when neither the network's latency nor a busy machine may explain it;
  * <li>the workbench, when the test ended further behind than its clients had ever been waiting;
  * <li>concurrency: all clients were waiting for replies. One test can't show whether more would help, because a node
  * may limit its own rate.
@@ -136,8 +137,8 @@ final class RateReport {
         if (wentUnanswered()) {
             return new Bottleneck(Limit.NODE, text("the wait for %s that got no answer within %d s",
                     Text.count(waits.timeouts(), "request"), TimeUnit.NANOSECONDS.toSeconds(Clients.TIMEOUT)));
-        } else if (2 * saturation.down() >= missing) {
-            return new Bottleneck(Limit.NODE, text("the %.0f %% of the time in which all nodes were down",
+        } else if (2 * saturation.down() >= missing && wereClientsEnough()) {
+            return new Bottleneck(Limit.NODE, text("the %.0f %% of the time in which the clients' nodes were down",
                     saturation.down() * 100));
         } else if (cpu.thread() >= FULL) {
             return new Bottleneck(Limit.WORKBENCH,
@@ -145,12 +146,12 @@ final class RateReport {
         } else if (load(slowest) >= 1) {
             return new Bottleneck(Limit.NODE, text("node %s, which kept %.1f cores busy and left messages unread %.0f "
                     + "%% of the time", nodes.get(slowest), cores(slowest), saturation.backlogged(slowest) * 100));
-        } else if (lackedProcessors()) {
+        } else if (lackedProcessors() && (usedMostCores() || couldIdleMachineKeepUp())) {
             return new Bottleneck(Limit.MACHINE, cpu.quota() == null ? "the machine" : "the CPU quota");
         }
         List<Double> means = waits.meanMillis();
         int latest = means.indexOf(Collections.max(means));
-        if (means.get(latest) > normalMillis()) {
+        if (means.get(latest) > normalMillis() && !lackedProcessors()) {
             return new Bottleneck(Limit.NODE, text("node %s, which took %s ms for an answer on average and kept %.1f "
                     + "cores busy%s", nodes.get(latest), Numbers.format(means.get(latest)), cores(latest),
                     whySlow(latest)));
@@ -174,20 +175,24 @@ final class RateReport {
 
     /** A node's waits don't count, because they may be those of a thread that no request depends on. */
     private boolean lackedProcessors() {
-        boolean usedMost = cpu.workbench() + cpu.ofNodes() >= MOST_CORES * cores;
         boolean workbenchKeptAsking = cpu.workbench() + cpu.waits().workbench() >= FULL;
-        return noCoreLeft() && (usedMost || (workbenchKeptAsking && couldIdleMachineKeepUp()));
+        return noCoreLeft() && (usedMostCores() || workbenchKeptAsking);
     }
 
-    /**
-     * An idle machine makes answers about as quick as the quickest now, and the clients have to reach the rate with
-     * those (Little's law). It does not help a node that gives fewer than one answer in the time of a normal one.
-     */
+    private boolean usedMostCores() {
+        return cpu.workbench() + cpu.ofNodes() >= MOST_CORES * cores;
+    }
+
+    /** A node that gives less than one answer in the time of a normal one may be as slow on an idle machine. */
     private boolean couldIdleMachineKeepUp() {
-        int clients = options.load().concurrency();
-        double clientsNeeded = options.load().rate() * waits.quickMillis() / TimeUnit.SECONDS.toMillis(1);
-        double millisBetweenAnswers = Collections.max(waits.meanMillis()) * nodes.size() / clients;
-        return clientsNeeded <= clients * (1 - saturation.down()) && millisBetweenAnswers <= normalMillis();
+        double millisBetweenAnswers = Collections.max(waits.meanMillis()) * nodes.size() / options.load().concurrency();
+        return wereClientsEnough() && millisBetweenAnswers <= normalMillis();
+    }
+
+    /** Whether the clients could reach the rate if all answers were as quick as the quickest (Little's law). */
+    private boolean wereClientsEnough() {
+        double needed = options.load().rate() * waits.quickMillis() / TimeUnit.SECONDS.toMillis(1);
+        return needed <= options.load().concurrency();
     }
 
     private double normalMillis() {

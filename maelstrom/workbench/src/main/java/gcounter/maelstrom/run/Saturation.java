@@ -32,12 +32,12 @@ final class Saturation {
         }
     }
 
-    /** Marks time that has {@link #passed} as one in which all nodes were down. */
+    /** Marks time that has {@link #passed} as one in which all nodes with clients were down. */
     void wereAllDown(long time) {
         down += time;
     }
 
-    /** The fraction of the time in which all nodes were down. */
+    /** The fraction of the time in which all nodes with clients were down. */
     double down() {
         return fraction(down);
     }

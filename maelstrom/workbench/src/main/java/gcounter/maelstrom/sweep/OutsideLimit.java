@@ -74,7 +74,8 @@ enum OutsideLimit {
         double clientsNeeded = ResultFigure.THROUGHPUT.of(test) * quickest / MILLIS;
         boolean wereEnough = test.test() != null && clientsNeeded < ROOM * test.test().concurrency();
         boolean workbenchHadRoom = rate.cores() != null && rate.cores().workbenchThread() < ROOM;
-        return wereEnough && workbenchHadRoom ? Optional.empty() : Optional.of(CLIENTS);
+        boolean othersLeftRoom = rate.cores() != null && rate.cores().others() < ROOM * rate.cores().available();
+        return wereEnough && workbenchHadRoom && othersLeftRoom ? Optional.empty() : Optional.of(CLIENTS);
     }
 
     /** The limit of a test that kept up with its rate, but was too slow. */

@@ -69,6 +69,15 @@ class FaultIT extends WorkbenchTest {
     }
 
     @Test
+    void aNodeThatIsDownLimitsTheRate() throws Exception {
+        // With this seed the node is down from 0.9 s to the end.
+        workbench.execute("test", "--bin", ClassPathNode.writeTo(directory).toString(), "--node-count", "1",
+                "--concurrency", "100", "--rate", "50", "--time-limit", "2", "--recovery-time", "0", "--no-report",
+                "--nemesis", "kill", "--nemesis-interval", "2", "--seed", "1");
+        assertThat(workbench.out.toString().replace('\n', ' ')).contains("in which the clients' nodes were down");
+    }
+
+    @Test
     void pausedNodesGoOn() throws Exception {
         // With this seed the pauses are long enough to be seen.
         assertThat(workbench.run("correct", "--nemesis", "pause", "--nemesis-interval", "0.5", "--time-limit",

@@ -22,6 +22,14 @@ class ProfileIT extends WorkbenchTest {
     }
 
     @Test
+    void leavesOutTheRehearsal() throws Exception {
+        workbench.execute("test", "--bin", ClassPathNode.writeTo(directory).toString(), "--node-count", "1",
+                "--time-limit", "1", "--recovery-time", "0", "--no-report", "--profile", "alloc");
+        assertThat(workbench.store().resolve("profile/n0-alloc.html")).content().contains("CounterNode")
+                .doesNotContainIgnoringCase("rehearsal");
+    }
+
+    @Test
     void namesTheNodesWithoutAFlameGraph() throws Exception {
         Path shell = Programs.write(directory.resolve("node"), """
                 #!/bin/sh

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
-import gcounter.testkit.Programs;
+import gcounter.maelstrom.endtoend.ClassPathNode;
 import gcounter.testkit.Release;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,13 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ResultsIT {
     @TempDir
     private Path directory;
-
-    /** The node from the class path, as a program. */
-    private Path node() throws IOException {
-        return Programs.write(directory.resolve("node"), "#!/bin/sh\nexec '" + System.getProperty("java.home")
-                + "/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '" + System.getProperty("java.class.path")
-                + "' gcounter.node.CounterNode\n");
-    }
 
     /** The paths of all fields, except those inside lists. */
     private static Stream<String> fields(String at, JsonNode part) {
@@ -52,7 +45,8 @@ class ResultsIT {
     void haveEachField() throws IOException {
         StringWriter out = new StringWriter();
         int status = Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(
-                "test", "--bin", node().toString(), "--node-count", "2", "--rate", "50", "--time-limit", "2",
+                "test", "--bin", ClassPathNode.writeTo(directory).toString(),
+                "--node-count", "2", "--rate", "50", "--time-limit", "2",
                 "--recovery-time", "0", "--nemesis", "loss");
         assertThat(status).as(out.toString()).isBetween(0, 2);
         assertEachFileIsInTheManual(directory.resolve("store/latest"));

@@ -142,12 +142,13 @@ class RateReportTest {
     /** Twenty clients need answers within 20 ms. The second node is slow in all answers, or in a few. */
     @ParameterizedTest
     @CsvSource({"30, 25", "250, 1"})
-    void otherProgramsAreNotTheLimitIfAnIdleMachineWouldNotHelp(double meanMillis, double quickMillis) {
+    void namesNobodyIfAnIdleMachineMightNotHelp(double meanMillis, double quickMillis) {
         Waits waits = new Waits(List.of(3.0, meanMillis), 0, 0, quickMillis);
 
         RateReport report = new RateReport(options(), 5000, 10, 5, saturation(1, 0), crowded(0.6, 0.1), CORES, waits);
 
-        assertThat(report.remark()).contains("The limit was node n1").doesNotContain("machine");
+        assertThat(report.remark()).contains("The limit was the wait for answers", "other programs 2.9")
+                .doesNotContain("sleeps");
     }
 
     @Test
@@ -156,7 +157,10 @@ class RateReportTest {
         saturation.wereAllDown(40);
 
         assertThat(report(5, saturation, crowded(0.6, 0.1)).remark())
-                .contains("The limit was the 40 % of the time in which all nodes were down.");
+                .contains("The limit was the 40 % of the time in which the clients' nodes were down.");
+        Waits slow = new Waits(List.of(3.0, 100.0), 0, 0, 50);
+        assertThat(new RateReport(options(), 5000, 10, 5, saturation, RESTING, CORES, slow).remark())
+                .contains("The limit was node n1");
     }
 
     @Test
