@@ -14,10 +14,14 @@ import java.security.SecureRandom;
  */
 record Contents(long cluster, ByteString id, long idRevision, boolean hasSlots) {
     /** Stands for a member that has not answered yet, and for our store before there is one. */
-    static final Contents UNKNOWN = new Contents(0, ByteString.EMPTY, 0, false);
+    static final Contents UNKNOWN = empty(0);
 
     /** Begins the id of a store that had slots before it had an id, so that its early snapshots have none. */
     private static final ByteString UPGRADED = ByteString.copyFromUtf8("upgraded-");
+
+    static Contents empty(long cluster) {
+        return new Contents(cluster, ByteString.EMPTY, 0, false);
+    }
 
     boolean hasId() {
         return idRevision != 0;

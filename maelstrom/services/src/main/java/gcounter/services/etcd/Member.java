@@ -42,6 +42,7 @@ final class Member {
     private Health health = Health.UNKNOWN;
     /** What the last probe has found. */
     private Contents contents = Contents.UNKNOWN;
+    private long id;
     /** How long the last call took, and whether it got an answer. */
     private long callNanos;
     private boolean wasAnswered = true;
@@ -114,6 +115,7 @@ final class Member {
             return;
         }
         contents = StoreKey.contents(result.answer());
+        id = result.header().getMemberId();
         if (isProbeTimed) {
             roundTrip = clock.getAsLong() - probedAt;
             roundTripExpiresAt = clock.getAsLong() + freshNanos;
@@ -136,6 +138,11 @@ final class Member {
     /** Returns whether it answers, and its contents are known. */
     boolean serves() {
         return health == Health.SERVES && !contents.equals(Contents.UNKNOWN);
+    }
+
+    /** Returns etcd's id of the member, which is the same at all its addresses. */
+    long id() {
+        return id;
     }
 
     Contents contents() {

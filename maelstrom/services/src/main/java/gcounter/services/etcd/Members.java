@@ -76,7 +76,7 @@ final class Members {
         this.clock = clock;
         this.log = log;
         key = new StoreKey(options.prefix());
-        store = new StoreChoice(key, options, (member, id) -> probe(member, key.create(id), Map.of()), log);
+        store = new StoreChoice(key, options, (member, id) -> probe(member, key.create(id), () -> { }), log);
         slowNanos = (long) (SLOW * options.timeout().toNanos());
         probedAt = clock.getAsLong();
     }
@@ -154,7 +154,7 @@ final class Members {
         }
         Map<Member, Contents> strangers = all.values().stream().filter(store::isStranger)
                 .collect(Collectors.toMap(member -> member, Member::contents));
-        all.values().forEach(member -> probe(member, key.probe(), strangers));
+        all.values().forEach(member -> probe(member, key.probe(), () -> store.ruleOut(strangers)));
     }
 
     /** A name that can't be looked up keeps the addresses that it had. */
@@ -187,12 +187,12 @@ final class Members {
 
     private Member open(URI name, InetAddress address) {
         Member member = new Member(name, address, network.link(name, address), options, clock);
-        probe(member, key.probe(), Map.of());
+        probe(member, key.probe(), () -> { });
         return member;
     }
 
-    /** @param strangers what other members have shown; it is ruled out if this probe shows that our store serves */
-    private void probe(Member member, TxnRequest request, Map<Member, Contents> strangers) {
+    /** @param onServed runs if the probe shows that our store serves */
+    private void probe(Member member, TxnRequest request, Runnable onServed) {
         Health before = member.health();
         member.probe(request, result -> {
             if (result.answer() == null && member.health() != before && all.containsValue(member)) {
@@ -200,7 +200,7 @@ final class Members {
             } else if (result.answer() == null) {
                 lastFailure = result; // the log has it already
             } else if (store.isServedBy(member)) {
-                strangers.forEach(store::ruleOut);
+                onServed.run();
             }
             onNews();
             reconnectIfUseless(member, result);

@@ -7,8 +7,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Decides where the counter's store is, from the {@link Contents} of etcd's members. The store id shows whose data a
@@ -61,7 +63,7 @@ final class StoreChoice {
      */
     void update(Collection<Member> members, boolean isWaiting, long now) {
         List<Member> serving = members.stream().filter(Member::serves).toList();
-        long holders = members.stream().map(Member::contents).filter(this::isOurs).count();
+        long holders = count(members, this::isOurs);
         mostHolders = Math.max(mostHolders, holders);
         boolean isServed = serving.stream().anyMatch(this::isServedBy);
         if (!isServed) {
@@ -81,12 +83,20 @@ final class StoreChoice {
             if (!isWaiting && (!found.isEmpty() || serving.size() > refusing)) {
                 take(best, found.newId());
             }
-        } else if (!found.isEmpty() && !found.isCopyOf(ours) && countCopies(found, serving) > mostHolders) {
-            // After a power cut, a wiped member may be up first, because it needs no quorum. The node has begun there.
+        } else if (isRealStore(found, serving)) {
             take(best, found.newId());
         } else if (!isServed) {
             findAgain(serving, holders > 0, !isWaiting && now - searchEndsAt >= 0);
         }
+    }
+
+    /**
+     * Returns whether this node has begun at a wiped member, and these contents are the store that it has missed. After
+     * a power cut such a member may be up first, because it needs no quorum.
+     */
+    private boolean isRealStore(Contents found, List<Member> serving) {
+        boolean wasEmpty = found.isEmpty() || ruledOut.contains(Contents.empty(found.cluster()));
+        return !wasEmpty && !found.isCopyOf(ours) && countCopies(found, serving) > mostHolders;
     }
 
     /** @param isHolderSilent whether a member that had our store at its last answer may come back */
@@ -112,15 +122,20 @@ final class StoreChoice {
     }
 
     private static long countCopies(Contents store, List<Member> members) {
-        return members.stream().filter(member -> member.contents().isCopyOf(store)).count();
+        return count(members, contents -> contents.isCopyOf(store));
+    }
+
+    /** A member counts once, however many addresses it has. */
+    private static long count(Collection<Member> members, Predicate<Contents> holds) {
+        return members.stream().filter(member -> holds.test(member.contents())).map(Member::id).distinct().count();
     }
 
     /** Makes a member's contents ours. If they have no id, it writes this one, and the next update takes them. */
     private void take(Member member, ByteString id) {
         Contents found = member.contents();
         if (ours.hasId()) {
-            log.accept("etcd store", "This node leaves " + ours + ", and goes on with etcd at " + member
-                    + ", which holds " + found + ".");
+            log.accept("etcd store " + found, "This node leaves " + ours + ", and goes on with etcd at "
+                    + member + ", which holds " + found + ".");
         }
         if (!found.hasId()) {
             writeId.accept(member, id);
@@ -135,9 +150,15 @@ final class StoreChoice {
         return member.serves() && !isOurs(member.contents()) && member.wasProbedAfter(missedAt);
     }
 
-    /** Rules out what a {@linkplain #isStranger stranger} has shown, now that our store has answered after it. */
-    void ruleOut(Member member, Contents contents) {
-        ruledOut.add(contents);
+    /** Rules out what {@linkplain #isStranger strangers} have shown, now that our store has answered after them. */
+    void ruleOut(Map<Member, Contents> strangers) {
+        // A copy that has stopped is forgotten, because a later restore on its machines looks the same.
+        ruledOut.removeIf(contents -> !contents.isEmpty());
+        ruledOut.addAll(strangers.values());
+        strangers.forEach(this::report);
+    }
+
+    private void report(Member member, Contents contents) {
         String advice = contents.isCopyOf(ours)
                 ? "Two copies of the counter may be running: stop and wipe the members of the one that is out of date."
                 : "Check --store: a member that has lost its disk has to join its cluster again.";

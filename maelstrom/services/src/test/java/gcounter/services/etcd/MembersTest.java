@@ -404,6 +404,47 @@ class MembersTest {
     }
 
     @Test
+    void aWipedMemberWithTwoAddressesCountsOnce() {
+        connect(4);
+        servers.get(1).id = servers.get(0).id;
+        servers.forEach(server -> server.isDead = true);
+        restart(0, 2, cluster(OTHER_CLUSTER, Data.NOTHING));
+        assertThat(load(5000)).isNotEmpty();
+
+        restart(2, 4, ours);
+
+        assertServedBy(ours);
+    }
+
+    @Test
+    void staysWithARestoredMemberWhenAnotherNodeBeginsAtTheWipedOnes() {
+        Cluster wiped = cluster(OTHER_CLUSTER, Data.NOTHING);
+        connect(3);
+        restart(1, 3, wiped);
+        load(3000);
+
+        wiped.data().put(ID_KEY, FOREIGN_ID);
+
+        assertServedBy(ours);
+    }
+
+    @Test
+    void goesOnAfterARestoreOnTheMachinesOfACopyThatWasStopped() {
+        Cluster old = cluster(OTHER_CLUSTER, Data.OURS);
+        connect(3);
+        restart(1, 3, old);
+        load(3000);
+        servers.subList(1, 3).forEach(server -> server.isDead = true);
+        load(3000);
+        killAll();
+
+        Cluster restored = cluster(OTHER_CLUSTER, Data.OURS);
+        restart(0, 3, restored);
+
+        assertServedBy(restored);
+    }
+
+    @Test
     void aWipedFounderIsLeftAtOnce() {
         connect(3);
         load(2000);

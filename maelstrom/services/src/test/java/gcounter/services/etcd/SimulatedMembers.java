@@ -42,6 +42,7 @@ final class SimulatedMembers implements EtcdNetwork {
     static final class Server {
         InetAddress address;
         Cluster cluster;
+        long id;
         int roundTrip;
         /** TCP and HTTP/2 take two; TLS takes two more. */
         int handshakeTrips = 2;
@@ -70,6 +71,7 @@ final class SimulatedMembers implements EtcdNetwork {
 
         Server(String address, Cluster cluster, int roundTrip) {
             this.address = InetAddresses.forString(address);
+            this.id = address.hashCode();
             this.cluster = cluster;
             this.roundTrip = roundTrip;
         }
@@ -257,7 +259,7 @@ final class SimulatedMembers implements EtcdNetwork {
                 server.transactions++;
             }
             return response.toBuilder().setHeader(ResponseHeader.newBuilder().setClusterId(server.cluster.id())
-                    .setRevision(data.revision())).build();
+                    .setMemberId(server.id)).build();
         }
 
         /** As in gRPC, calls that wait for the handshake start another. */
