@@ -134,8 +134,10 @@ final class Members {
 
     /** Until a store is ours, all members are probed together, and calls wait for the results. */
     private boolean isStarting() {
-        boolean isProbing = isResolving() || all.values().stream().anyMatch(Member::isProbing);
-        return !store.ours().hasId() && isProbing;
+        if (store.ours().hasId()) {
+            return false;
+        }
+        return isResolving() || all.values().stream().anyMatch(Member::isProbing);
     }
 
     private void probeIfDue() {

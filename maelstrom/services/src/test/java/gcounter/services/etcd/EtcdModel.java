@@ -143,8 +143,9 @@ final class EtcdModel {
     }
 
     void put(String key, String value) {
-        values.put(key, KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key))
-                .setValue(ByteString.copyFromUtf8(value)).setModRevision(++revision).build());
+        PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFromUtf8(value)).build();
+        values.put(key, stored(put, ++revision));
     }
 
     /** Returns null if there is no such key. */
