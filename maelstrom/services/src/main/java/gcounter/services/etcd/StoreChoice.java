@@ -25,7 +25,7 @@ final class StoreChoice {
     private final long searchNanos;
     private final BiConsumer<Member, ByteString> writeId;
     private final BiConsumer<String, String> log;
-    /** What has answered beside our store. It is no restore of that store, because the store has served after it. */
+    /** What has answered beside our store. It stays, because a copy that is down may return out of date. */
     private final Set<Contents> ruledOut = new HashSet<>();
     /** The most members that have held our store. It does not fall, because a name may lose addresses in an outage. */
     private long mostHolders;
@@ -152,8 +152,6 @@ final class StoreChoice {
 
     /** Rules out what {@linkplain #isStranger strangers} have shown, now that our store has answered after them. */
     void ruleOut(Map<Member, Contents> strangers) {
-        // A copy that has stopped is forgotten, because a later restore on its machines looks the same.
-        ruledOut.removeIf(contents -> !contents.isEmpty());
         ruledOut.addAll(strangers.values());
         strangers.forEach(this::report);
     }

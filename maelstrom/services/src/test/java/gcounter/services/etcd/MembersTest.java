@@ -428,8 +428,26 @@ class MembersTest {
         assertServedBy(ours);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {300, 700, 1500, 3000})
+    void aRefusedCopyStaysRefusedWhileOurStoreStallsAgainAndAgain(int uptime) {
+        connect(3);
+        restart(1, 3, cluster(OTHER_CLUSTER, Data.OURS));
+        load(3000);
+
+        for (int stall = 0; stall < 5; stall++) {
+            servers.get(0).isPaused = true;
+            load(4000);
+            servers.get(0).isPaused = false;
+            load(uptime);
+        }
+
+        assertServedBy(ours);
+    }
+
+    /** A later restore on its machines looks the same, so that needs the command in the log. */
     @Test
-    void goesOnAfterARestoreOnTheMachinesOfACopyThatWasStopped() {
+    void aRefusedCopyStaysRefusedAfterItWasDown() {
         Cluster old = cluster(OTHER_CLUSTER, Data.OURS);
         connect(3);
         restart(1, 3, old);
@@ -438,10 +456,11 @@ class MembersTest {
         load(3000);
         killAll();
 
-        Cluster restored = cluster(OTHER_CLUSTER, Data.OURS);
-        restart(0, 3, restored);
+        restart(1, 3, old);
 
-        assertServedBy(restored);
+        assertThat(load(10_000)).isEmpty();
+        old.data().put(ID_KEY, ID);
+        assertServedBy(old);
     }
 
     @Test
