@@ -108,10 +108,16 @@ final class StoreChoice {
         } else if (isSearchOver && !isHolderSilent && possible.size() >= mostHolders) {
             take(best(possible), ours.id());
         } else if (isSearchOver) {
-            log.accept("etcd waiting", "This node waits for the members of etcd that hold " + ours + ". If they are "
-                    + "lost, this command lets it go on with another: " + best(serving).etcdctl() + " put " + key + " "
-                    + ours.id().toStringUtf8());
+            offerToGoOn(best(serving));
         }
+    }
+
+    private void offerToGoOn(Member member) {
+        String warning = !ruledOut.contains(member.contents()) ? "" : "What etcd at " + member + " holds was refused "
+                + "before, and may be out of date. Unless it is the one you want, change --endpoints in the command. ";
+        log.accept("etcd waiting", "This node waits for the members of etcd that hold " + ours + ". " + warning
+                + "If its members are lost, this command lets the node go on with others: " + member.etcdctl()
+                + " put " + key + " " + ours.id().toStringUtf8());
     }
 
     /** Prefers data to none, then the store that most members have, then a copy with its id, then the first member. */

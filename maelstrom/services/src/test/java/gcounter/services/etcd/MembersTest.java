@@ -459,6 +459,8 @@ class MembersTest {
         restart(1, 3, old);
 
         assertThat(load(10_000)).isEmpty();
+        assertThat(log).filteredOn(line -> line.contains("this command")).isNotEmpty()
+                .allMatch(line -> line.contains("was refused before, and may be out of date"));
         old.data().put(ID_KEY, ID);
         assertServedBy(old);
     }
