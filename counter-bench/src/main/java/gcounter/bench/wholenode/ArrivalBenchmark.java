@@ -15,13 +15,15 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.util.Statistics;
 
 /**
  * Measures the latency of adds with a slow store, for clients that arrive independently, as Maelstrom's do. In
  * {@link StoreBenchmark}, clients that are acknowledged together return together, and never wait for another commit.
  *
- * <p>The counters {@code p50} and {@code p99} are microseconds from the time at which an add was due. JMH's own score
- * means nothing here.
+ * <p>The counters {@code p50} and {@code p99} are microseconds from the time at which an add was due, over the
+ * {@code samples} of all iterations so far. JMH's own score means nothing here.
  *
  * <p>Run with {@code counter-bench/bench run ArrivalBenchmark}.
  */
@@ -31,7 +33,6 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 3, time = 1)
 public class ArrivalBenchmark extends DrivenBenchmark {
     private static final double SECOND = TimeUnit.SECONDS.toNanos(1);
-    private static final double MICRO = TimeUnit.MICROSECONDS.toNanos(1);
     private static final double ITERATION_SECONDS = 0.5;
     /** The share of an iteration's adds that do not count, because the node has been idle before them. */
     private static final double RAMP = 0.25;
@@ -48,6 +49,7 @@ public class ArrivalBenchmark extends DrivenBenchmark {
     public int rate;
 
     private final Random random = new Random(1);
+    private final ForkLatencies measured = new ForkLatencies();
 
     /** The counters of one iteration. */
     @AuxCounters(AuxCounters.Type.EVENTS)
@@ -55,6 +57,7 @@ public class ArrivalBenchmark extends DrivenBenchmark {
     public static class Latency {
         public double p50;
         public double p99;
+        public long samples;
     }
 
     @Override
@@ -66,7 +69,7 @@ public class ArrivalBenchmark extends DrivenBenchmark {
     }
 
     @Benchmark
-    public void adds(Latency latency) {
+    public void adds(Latency latency, IterationParams iteration) {
         int count = (int) Math.ceil(rate * ITERATION_SECONDS);
         long[] answeredAt = driver.timeReplies(count);
         long[] dueAt = sendAdds(count);
@@ -75,9 +78,10 @@ public class ArrivalBenchmark extends DrivenBenchmark {
         int first = (int) (count * RAMP);
         long[] latencies = new long[count - first];
         Arrays.setAll(latencies, i -> answeredAt[first + i] - dueAt[first + i]); // nodes acknowledge in order
-        Arrays.sort(latencies);
-        latency.p50 = latencies[latencies.length / 2] / MICRO;
-        latency.p99 = latencies[(int) (latencies.length * 0.99)] / MICRO;
+        Statistics all = measured.add(currentNode(), iteration, latencies);
+        latency.p50 = all.getPercentile(50);
+        latency.p99 = all.getPercentile(99);
+        latency.samples = all.getN();
     }
 
     private long[] sendAdds(int count) {

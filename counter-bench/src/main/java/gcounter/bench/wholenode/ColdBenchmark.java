@@ -1,7 +1,6 @@
 package gcounter.bench.wholenode;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.util.Statistics;
 
 /**
  * Measures the cost of a node's first requests. As under Maelstrom, they come one at a time at a steady rate, a third
@@ -29,7 +29,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * <li>{@code cpu}: microseconds of CPU time per request;
  * <li>{@code started}: the same, with the start spread over the requests;
  * <li>{@code start}: milliseconds of CPU time until the node has answered init;
- * <li>{@code p50}: the median latency in microseconds.
+ * <li>{@code p50}: the median latency in microseconds, over the {@code samples} of all iterations so far.
  * </ul>
  *
  * <p>Run with {@code counter-bench/bench run ColdBenchmark}.
@@ -57,6 +57,7 @@ public class ColdBenchmark extends DrivenBenchmark {
     private final Map<Driver, Long> startNanos = new HashMap<>();
     /** The CPU time of each node at the end of its last turn. Its compiler may go on while others have theirs. */
     private final Map<Driver, Long> cpuNanos = new HashMap<>();
+    private final ForkLatencies measured = new ForkLatencies();
 
     /** The counters of one iteration. */
     @AuxCounters(AuxCounters.Type.EVENTS)
@@ -66,6 +67,7 @@ public class ColdBenchmark extends DrivenBenchmark {
         public double started;
         public double start;
         public double p50;
+        public long samples;
     }
 
     @Override
@@ -109,7 +111,8 @@ public class ColdBenchmark extends DrivenBenchmark {
         cost.cpu = (cpu - cpuNanos.put(driver, cpu)) / MICRO / latencies.length;
         cost.started = cost.cpu + startNanos.get(driver) / MICRO / requests;
         cost.start = startNanos.get(driver) / MICRO / TimeUnit.MILLISECONDS.toMicros(1);
-        Arrays.sort(latencies);
-        cost.p50 = latencies[latencies.length / 2] / MICRO;
+        Statistics all = measured.add(currentNode(), parts, latencies);
+        cost.p50 = all.getPercentile(50);
+        cost.samples = all.getN();
     }
 }

@@ -18,6 +18,8 @@ public record AuxCounter(String name, String meaning, String unit, Combination c
     public static final String COLD_CPU = "coldCpu";
     /** The number of requests in an iteration: the weight for {@link Combination#PER_REQUEST}. */
     public static final String ANSWERED = "answered";
+    /** The number of latencies behind a {@link Combination#CUMULATIVE} percentile. */
+    public static final String SAMPLES = "samples";
     /** The unit of CPU time divided by elapsed time. */
     public static final String CORES = "cores";
 
@@ -26,11 +28,20 @@ public record AuxCounter(String name, String meaning, String unit, Combination c
         /** The iterations have equal weights. */
         MEAN,
         /** The total cost divided by all requests. An iteration with a pause has few requests, and weighs less. */
-        PER_REQUEST
+        PER_REQUEST,
+        /**
+         * Each iteration reports a percentile of all samples so far, so the last one counts. A run without
+         * {@link #SAMPLES} is older: it has a percentile of each iteration alone, and these can only be averaged.
+         */
+        CUMULATIVE
     }
 
     static AuxCounter mean(String name, String meaning, String unit) {
         return new AuxCounter(name, meaning, unit, Combination.MEAN);
+    }
+
+    static AuxCounter percentile(String name) {
+        return new AuxCounter(name, name + " latency", "us", Combination.CUMULATIVE);
     }
 
     static AuxCounter microsPerRequest(String name, String meaning) {

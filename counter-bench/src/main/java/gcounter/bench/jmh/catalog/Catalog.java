@@ -8,9 +8,10 @@ import java.util.Optional;
 public final class Catalog {
     private static final String ROOT = "gcounter.bench.";
     private static final AuxCounter NODE_CPU = AuxCounter.microsPerRequest(AuxCounter.NODE_CPU, "CPU time per request");
-    private static final AuxCounter P50 = AuxCounter.mean(Description.P50, "p50 latency", "us");
+    private static final AuxCounter P50 = AuxCounter.percentile(Description.P50);
 
     static final Description ADD_PATH = part("addpath", "AddPathBenchmark", Baselines.PATHS);
+    static final Description DELAY = part("addpath", "DelayBenchmark", Baselines.PATHS);
     static final Description PARSER = part("parser", "ParserBenchmark", Baselines.PARSERS);
     static final Description FLOOD = node("FloodBenchmark", Kind.DRIVEN_NODE, Baselines.NODES,
             NODE_CPU,
@@ -22,7 +23,7 @@ public final class Catalog {
     static final Description ONE_ADD = node("OneAddBenchmark", Kind.DRIVEN_NODE, Baselines.NODES);
     static final Description ARRIVAL = node("ArrivalBenchmark", Kind.PACED_NODE, Baselines.NODES,
             P50,
-            AuxCounter.mean(Description.P99, "p99 latency", "us"));
+            AuxCounter.percentile(Description.P99));
     static final Description COLD = node("ColdBenchmark", Kind.PACED_NODE, Baselines.NODES,
             AuxCounter.mean(AuxCounter.CPU, "CPU time per request", "us/op"),
             AuxCounter.mean(AuxCounter.STARTED, "CPU time including the start", "us/op"),
@@ -33,7 +34,7 @@ public final class Catalog {
             AuxCounter.mean(AuxCounter.CPU, "idle CPU time", AuxCounter.CORES));
 
     private static final List<Description> ALL =
-            List.of(ADD_PATH, PARSER, FLOOD, NODE, STORE, ONE_ADD, ARRIVAL, COLD, WAKE_UP, NAP);
+            List.of(ADD_PATH, DELAY, PARSER, FLOOD, NODE, STORE, ONE_ADD, ARRIVAL, COLD, WAKE_UP, NAP);
 
     /** {@code bench full} stores the daemon's figures in JMH's format. */
     private static final Description LOAD = new Description("", "maelstrom.load", Kind.IN_PROCESS, Baselines.NONE,

@@ -127,12 +127,21 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
     }
 
     private Figure counted(AuxCounter counter, JmhMetric metric) {
-        ForkValues forks = metric.means();
-        if (counter.combination() == AuxCounter.Combination.PER_REQUEST && metric.iterations() > 0) {
-            forks = new ForkValues(IntStream.range(0, metric.rawData().size())
-                    .mapToDouble(fork -> perRequest(metric.rawData().get(fork).iterations(), fork)).toArray());
+        return new Figure(counter.unit(), combined(counter, metric).map(conversion(counter, metric.scoreUnit())));
+    }
+
+    private ForkValues combined(AuxCounter counter, JmhMetric metric) {
+        if (metric.iterations() == 0) {
+            return metric.means();
         }
-        return new Figure(counter.unit(), forks.map(conversion(counter, metric.scoreUnit())));
+        List<JmhMetric.Fork> forks = metric.rawData();
+        return switch (counter.combination()) {
+            case MEAN -> metric.means();
+            case PER_REQUEST -> new ForkValues(IntStream.range(0, forks.size())
+                    .mapToDouble(fork -> perRequest(forks.get(fork).iterations(), fork)).toArray());
+            case CUMULATIVE -> secondaryMetrics.containsKey(AuxCounter.SAMPLES)
+                    ? new ForkValues(forks.stream().mapToDouble(JmhMetric.Fork::last).toArray()) : metric.means();
+        };
     }
 
     private double perRequest(List<Double> costs, int fork) {
@@ -171,15 +180,8 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
     private Figure percentile(String name, double tick, Description description) {
         double rank = Double.parseDouble(name.substring(1));
         double written = primaryMetric.scorePercentiles().getOrDefault(Double.toString(rank), Double.NaN);
-        ForkValues forks;
-        if (primaryMetric.rawDataHistogram().isEmpty()) {
-            forks = new ForkValues(written);
-        } else if (name.equals(Description.P50) && description.isWholeNode()) {
-            // A shared machine may switch between two speeds, and the median of a whole fork would land in either.
-            forks = primaryMetric.ofSampledForks(fork -> fork.meanOfPercentiles(rank));
-        } else {
-            forks = primaryMetric.ofSampledForks(fork -> fork.merged().getPercentile(rank));
-        }
+        ForkValues forks = primaryMetric.rawDataHistogram().isEmpty() ? new ForkValues(written)
+                : primaryMetric.ofSampledForks(fork -> fork.merged().getPercentile(rank));
         return figure(primaryMetric.scoreUnit(), forks.withTick(tick), written, Double.NaN, description);
     }
 }

@@ -2,6 +2,7 @@ package gcounter.bench.jmh.results;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import gcounter.lab.measurement.Unit;
 import gcounter.lab.stats.ForkValues;
@@ -38,6 +39,10 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
         double mean() {
             return iterations.stream().mapToDouble(Double::doubleValue).average().orElse(Double.NaN);
         }
+
+        double last() {
+            return Iterables.getLast(iterations, Double.NaN);
+        }
     }
 
     /** The samples of each iteration of a fork. */
@@ -53,11 +58,6 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
 
         DoubleStream means() {
             return iterations.stream().mapToDouble(one -> one.statistics().getMean());
-        }
-
-        double meanOfPercentiles(double rank) {
-            return iterations.stream().mapToDouble(one -> one.statistics().getPercentile(rank)).average()
-                    .orElse(Double.NaN);
         }
     }
 
