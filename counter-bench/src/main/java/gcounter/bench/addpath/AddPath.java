@@ -54,6 +54,7 @@ public interface AddPath {
         int total = Math.multiplyExact(handlers, capacity);
         return switch (name) {
             case "node" -> new NodeAddPath(handlers, capacity);
+            case "striped" -> new StripedAddPath(handlers, capacity);
             case "adder+queue" -> new QueueAddPath(total);
             case "lock" -> new LockedAddPath(total);
             case "synchronized" -> new SynchronizedAddPath(total);

@@ -5,9 +5,9 @@ import gcounter.node.wire.Client;
 
 /**
  * Two sets of columns that take turns: handlers fill one while the flusher empties the other. The caller holds a lock
- * for {@link #put} and {@link #exchange}.
+ * for {@link #put} and {@link #exchange}. For handlers that share a buffer, this is faster than a {@link Ring}.
  */
-public final class DoubleBuffer {
+final class DoubleBuffer {
     private static final class Columns {
         final Client[] clients;
         final long[] messageIds;
@@ -27,13 +27,13 @@ public final class DoubleBuffer {
     private Columns taken;
     private long total;
 
-    public DoubleBuffer(int capacity) {
+    DoubleBuffer(int capacity) {
         filling = new Columns(capacity);
         taken = new Columns(capacity);
     }
 
     /** Puts an add; false when there is no room. Holds the lock. */
-    public boolean put(Client client, long messageId, long readAt, long delta) {
+    boolean put(Client client, long messageId, long readAt, long delta) {
         Columns columns = filling;
         int place = columns.length;
         if (place == columns.clients.length) {
@@ -51,7 +51,7 @@ public final class DoubleBuffer {
     }
 
     /** Exchanges the two sets of columns, and returns the sum of all adds so far. Flusher, with the lock. */
-    public long exchange() {
+    long exchange() {
         Columns emptied = taken;
         taken = filling;
         filling = emptied;
@@ -59,7 +59,7 @@ public final class DoubleBuffer {
     }
 
     /** Drains the columns that the last exchange has taken. Flusher, without the lock. */
-    public void drain(Lane.Sink sink) {
+    void drain(Lane.Sink sink) {
         Columns columns = taken;
         for (int i = 0; i < columns.length; i++) {
             sink.onRequest(columns.clients[i], columns.messageIds[i], columns.readAts[i], columns.deltas[i]);

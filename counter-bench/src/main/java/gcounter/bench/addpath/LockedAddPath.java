@@ -1,6 +1,5 @@
 package gcounter.bench.addpath;
 
-import gcounter.node.intake.Doorbell;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 import java.util.concurrent.locks.Condition;
@@ -10,11 +9,10 @@ import java.util.concurrent.locks.ReentrantLock;
  * Groups under one {@link ReentrantLock}, held as briefly as possible: by a handler for a few stores, and by the
  * flusher only to exchange the filled columns for empty ones.
  */
-final class LockedAddPath implements AddPath {
+final class LockedAddPath extends DoorbellAddPath {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition room = lock.newCondition();
     private final DoubleBuffer adds;
-    private final Doorbell doorbell = new Doorbell();
 
     LockedAddPath(int capacity) {
         adds = new DoubleBuffer(capacity);
@@ -47,15 +45,5 @@ final class LockedAddPath implements AddPath {
         }
         adds.drain(sink);
         return sum;
-    }
-
-    @Override
-    public void rest(long nanos) {
-        doorbell.sleep(nanos, () -> false);
-    }
-
-    @Override
-    public void wake() {
-        doorbell.ring();
     }
 }

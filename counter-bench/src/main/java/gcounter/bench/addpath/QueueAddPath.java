@@ -1,6 +1,5 @@
 package gcounter.bench.addpath;
 
-import gcounter.node.intake.Doorbell;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 import java.util.concurrent.atomic.LongAdder;
@@ -9,14 +8,13 @@ import org.jctools.queues.MessagePassingQueue;
 import org.jctools.queues.atomic.MpscAtomicArrayQueue;
 
 /** A {@code LongAdder}, and a JCTools MPSC queue with an object for each add: the obvious lock-free path. */
-final class QueueAddPath implements AddPath {
+final class QueueAddPath extends DoorbellAddPath {
     private static final long PAUSE_NANOS = 20_000;
 
     private record Add(Client client, long messageId, long readAt, long delta) {}
 
     private final LongAdder adder = new LongAdder();
     private final MessagePassingQueue<Add> adds;
-    private final Doorbell doorbell = new Doorbell();
 
     QueueAddPath(int capacity) {
         adds = new MpscAtomicArrayQueue<>(capacity);
@@ -38,15 +36,5 @@ final class QueueAddPath implements AddPath {
     public long drain(Lane.Sink sink) {
         adds.drain(add -> sink.onRequest(add.client, add.messageId, add.readAt, add.delta), GROUP);
         return adder.sum();
-    }
-
-    @Override
-    public void rest(long nanos) {
-        doorbell.sleep(nanos, () -> false);
-    }
-
-    @Override
-    public void wake() {
-        doorbell.ring();
     }
 }

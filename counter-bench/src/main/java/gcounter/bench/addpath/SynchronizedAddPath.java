@@ -1,13 +1,11 @@
 package gcounter.bench.addpath;
 
-import gcounter.node.intake.Doorbell;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 
 /** The same as {@link LockedAddPath}, with {@code synchronized}. */
-final class SynchronizedAddPath implements AddPath {
+final class SynchronizedAddPath extends DoorbellAddPath {
     private final DoubleBuffer adds;
-    private final Doorbell doorbell = new Doorbell();
 
     SynchronizedAddPath(int capacity) {
         adds = new DoubleBuffer(capacity);
@@ -42,15 +40,5 @@ final class SynchronizedAddPath implements AddPath {
         }
         adds.drain(sink);
         return sum;
-    }
-
-    @Override
-    public void rest(long nanos) {
-        doorbell.sleep(nanos, () -> false);
-    }
-
-    @Override
-    public void wake() {
-        doorbell.ring();
     }
 }

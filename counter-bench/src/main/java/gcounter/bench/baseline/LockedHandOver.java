@@ -1,133 +1,46 @@
 package gcounter.bench.baseline;
 
-import gcounter.bench.addpath.DoubleBuffer;
+import gcounter.bench.addpath.LockedLane;
 import gcounter.node.intake.Event;
 import gcounter.node.intake.HandOver;
 import gcounter.node.intake.Lane;
-import gcounter.node.wire.Client;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.jctools.queues.MessagePassingQueue;
 
 /**
- * Hands one handler's requests to the flusher under a lock, in place of lane, adder and queue. The handler takes the
- * lock once for a batch. The flusher takes it once for a turn, to exchange the filled buffers for empty ones.
+ * Hands one handler's requests to the flusher through a {@link LockedLane}, and its events through a queue with a lock.
+ * The handler holds no lock while it parses.
  */
-final class LockedHandOver extends HandOver implements HandOver.Writer {
+final class LockedHandOver extends HandOver {
     private static final int MOST_EVENTS = 1 << 10;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition room = lock.newCondition();
-    private final DoubleBuffer requests = new DoubleBuffer(Lane.CAPACITY);
-    // Under the lock.
-    private List<Event> events = new ArrayList<>();
-    private long put;
-    private long putAdds;
-    private long putSum;
-    private volatile boolean empty = true;
-    // The handler's.
-    private boolean inBatch;
-    // The flusher's.
-    private long drained;
-    private long drainedAdds;
-    private long drainedSum;
+    final LockedLane lane = new LockedLane(Lane.CAPACITY, doorbell());
+    /** It knows without its lock whether it is empty. */
+    private final BlockingQueue<Event> events = new LinkedBlockingQueue<>(MOST_EVENTS);
+    /** The sum of the deferred adds. Flusher. */
     private long admittedSum;
-    private volatile long released;
-    private volatile long releasedAdds;
-
-    @Override
-    public void startBatch() {
-        // The first request takes the lock.
-    }
-
-    @Override
-    public void add(Client client, long messageId, long readAt, long delta) {
-        put(client, messageId, readAt, delta);
-        putAdds++;
-        putSum += delta;
-    }
-
-    @Override
-    public void put(Client client, long messageId, long readAt, long kind) {
-        enter();
-        while (!requests.put(client, messageId, readAt, kind)) {
-            awaitFlusher();
-        }
-        put++;
-    }
 
     @Override
     public void offer(Event event) {
-        enter();
-        while (events.size() == MOST_EVENTS) {
-            awaitFlusher();
+        if (events.offer(event)) {
+            return;
         }
-        events.add(event);
-    }
-
-    private void enter() {
-        if (!inBatch) {
-            inBatch = true;
-            lock.lock();
-        }
-    }
-
-    @SuppressWarnings("WaitNotInLoop") // both callers loop
-    private void awaitFlusher() {
-        empty = false;
         doorbell().ring();
-        room.awaitUninterruptibly();
-    }
-
-    @Override
-    public void publish() {
-        if (inBatch) {
-            inBatch = false;
-            empty = false;
-            lock.unlock();
+        try {
+            events.put(event);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("nobody interrupts the handler", e);
         }
     }
 
-    @Override
-    public long onTheWay() {
-        return put - released;
-    }
-
-    @Override
-    public long addsOnTheWay() {
-        return putAdds - releasedAdds;
-    }
-
-    /** Takes all there is: the buffers bound it. */
     @Override
     public int drain(MessagePassingQueue.Consumer<Event> onEvent, Lane.Sink onRequest, int atMost) {
-        if (empty) {
-            return 0;
+        int count = Math.min(events.size(), atMost);
+        for (int i = 0; i < count; i++) {
+            onEvent.accept(events.remove());
         }
-        List<Event> taken = null;
-        lock.lock();
-        try {
-            requests.exchange();
-            drained = put;
-            drainedAdds = putAdds;
-            drainedSum = putSum;
-            if (!events.isEmpty()) {
-                taken = events;
-                events = new ArrayList<>();
-            }
-            empty = true;
-            room.signalAll();
-        } finally {
-            lock.unlock();
-        }
-        int count = 0;
-        while (taken != null && count < taken.size()) {
-            onEvent.accept(taken.get(count++));
-        }
-        requests.drain(onRequest);
-        return count + (int) (drained - released);
+        return count + lane.drain(onRequest, atMost);
     }
 
     @Override
@@ -137,18 +50,17 @@ final class LockedHandOver extends HandOver implements HandOver.Writer {
 
     @Override
     public long sum() {
-        return drainedSum + admittedSum;
+        return lane.sum() + admittedSum;
     }
 
     @Override
     public void release() {
-        released = drained;
-        releasedAdds = drainedAdds;
+        lane.release();
     }
 
     @Override
     public boolean isEmpty() {
-        return empty;
+        return lane.isEmpty() && events.isEmpty();
     }
 
     @Override

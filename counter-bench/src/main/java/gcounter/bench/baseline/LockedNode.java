@@ -10,7 +10,7 @@ public final class LockedNode {
         if (!VersionFlag.answer("locked-node", args, System.out)) {
             LockedHandOver handOver = new LockedHandOver();
             LockedHandOver spare = new LockedHandOver();
-            CounterNode.run(args, handOver, handOver, spare, spare);
+            CounterNode.run(args, handOver, handOver.lane, spare, spare.lane);
         }
     }
 }

@@ -15,6 +15,8 @@ import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /** Group commit under a mutex: the node's protocol and timers, with one slot and plain fields. */
@@ -26,6 +28,9 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
     private final WaitingRequests pending = new WaitingRequests(replies, ErrorCode.TIMED_OUT,
             "seq-kv has not confirmed the add for 4 s; it may still be counted");
     private final Deadlines deadlines = new Deadlines(replies, kv, clock);
+    private final boolean hasGroups;
+    /** Without groups, each add waits here for its own commit. */
+    private final Queue<Commit> ungrouped = new ArrayDeque<>();
     private String self;
     private Owner owner;
     private GCounter counter;
@@ -37,23 +42,34 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
     private long total;
     private long committed;
 
-    MutexCounter(Outbox outbox) {
+    private record Commit(long total, long ticket) {}
+
+    /** @param hasGroups false to give each add a commit of its own, which shows what group commit gains */
+    MutexCounter(Outbox outbox, boolean hasGroups) {
         super(outbox);
+        this.hasGroups = hasGroups;
     }
 
     @Override
     void turn() throws IOException {
         replies.expire();
         if (ready && slot.isIdle()) {
-            if (total == committed) {
-                pending.acknowledge(pending.ticket()); // only adds of 0
-            } else {
-                slot.commit(new SlotValue(total, 0), pending.ticket());
-            }
+            commit();
         }
         deadlines.runDue();
         deadlines.planNextTurn(true);
         outbox.flush();
+    }
+
+    private void commit() {
+        if (!ungrouped.isEmpty()) {
+            Commit next = ungrouped.remove();
+            slot.commit(new SlotValue(next.total, 0), next.ticket);
+        } else if (total != committed) {
+            slot.commit(new SlotValue(total, 0), pending.ticket());
+        } else {
+            pending.acknowledge(pending.ticket()); // only adds of 0
+        }
     }
 
     @Override
@@ -86,6 +102,9 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
         } else {
             total += delta;
             pending.add(client, messageId, now);
+            if (!hasGroups && delta > 0) {
+                ungrouped.add(new Commit(total, pending.ticket()));
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -29,12 +30,14 @@ public final class MutexNode implements Runnable {
         this.clock = clock;
     }
 
-    /** @param args {@code mutex} for group commit; {@code cas-per-add} */
+    /** @param args {@code mutex} or {@code cas-per-add}, and then the user's options */
     public static void main(String[] args) throws IOException {
         String name = args[0] + "-node";
+        boolean isMutex = args[0].equals("mutex");
+        boolean hasGroups = !Arrays.asList(args).contains("--no-groups");
         BaselineProgram.run(name, args, (in, out, clock) -> {
             Outbox outbox = new StreamOutbox(out);
-            GuardedCounter counter = args[0].equals("mutex") ? new MutexCounter(outbox) : new CasPerAddCounter(outbox);
+            GuardedCounter counter = isMutex ? new MutexCounter(outbox, hasGroups) : new CasPerAddCounter(outbox);
             String failure = new MutexNode(counter, clock).serve(in);
             if (failure != null) {
                 System.err.println(name + ": " + failure);

@@ -20,7 +20,9 @@ public enum NodeKind {
     locked("counter-bench/locked-node"),
     /** Group commit under one mutex. */
     mutex("counter-bench/mutex-node"),
-    /** One CAS for each add, and one add at a time. */
+    /** The same with a commit for each add. */
+    no_groups("counter-bench/mutex-node", "--no-groups"),
+    /** A read and a CAS of one shared number for each add, and one add at a time. */
     cas_per_add("counter-bench/cas-per-add-node"),
     /** The least that keeps the promise: it stores each add before it acknowledges it. */
     commit("counter-bench/commit-node"),

@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class StoreBenchmark extends DrivenBenchmark {
     private static final int WINDOW = 128;
 
-    @Param({"counter", "mutex", "cas_per_add"})
+    @Param({"counter", "mutex", "no_groups", "cas_per_add"})
     public NodeKind node;
 
     /** The store's round trip in microseconds, without the pipes between store and node. */

@@ -1,12 +1,15 @@
 package gcounter.bench.addpath;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import gcounter.node.wire.Client;
 import gcounter.testkit.Await;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openjdk.jmh.annotations.Param;
 
@@ -14,20 +17,23 @@ import org.openjdk.jmh.annotations.Param;
 class AddPathTest {
     private static final int HANDLERS = 3;
     private static final int ADDS = 100_000;
-    private static final int BURST = 2;
+    private static final int BURST = 25;
+    private static final int SMALL_CAPACITY = 64;
     private static final int DELTAS = 4;
 
     private long drained;
     private long adds;
 
-    static String[] contenders() throws ReflectiveOperationException {
-        return AddPathBenchmark.class.getField("path").getAnnotation(Param.class).value();
+    /** With the small capacity, handlers often wait for room, also in the middle of a burst. */
+    static Stream<Arguments> contenders() throws ReflectiveOperationException {
+        return Stream.of(AddPathBenchmark.class.getField("path").getAnnotation(Param.class).value())
+                .flatMap(name -> Stream.of(arguments(name, AddPath.CAPACITY), arguments(name, SMALL_CAPACITY)));
     }
 
     @ParameterizedTest
     @MethodSource("contenders")
-    void theTotalCoversEveryDrainedAdd(String name) throws InterruptedException {
-        AddPath path = AddPath.named(name, HANDLERS);
+    void theTotalCoversEveryDrainedAdd(String name, int capacity) throws InterruptedException {
+        AddPath path = AddPath.named(name, HANDLERS, capacity);
         List<Thread> handlers = new ArrayList<>();
         for (int i = 0; i < HANDLERS; i++) {
             int handler = i;

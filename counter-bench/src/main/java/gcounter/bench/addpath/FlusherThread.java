@@ -1,0 +1,58 @@
+package gcounter.bench.addpath;
+
+import gcounter.node.intake.Lane;
+import gcounter.node.wire.Client;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Drains an add path, and reads every column as the node's flusher does. It counts in fields of its own: next to those
+ * that the handlers read for each add, every count would cost the handlers a cache miss, which no node has.
+ */
+class FlusherThread extends Thread implements Lane.Sink {
+    /** How long the flusher rests when a drain yields little. It stands for the remainder of a real turn. */
+    private static final long REST = TimeUnit.MICROSECONDS.toNanos(20);
+
+    private final AddPath addPath;
+    private volatile boolean ended;
+    private int drained;
+    private long sum;
+    private long total;
+    /** Keeps the compiler from dropping the loads of clients, ids and times. */
+    private long checksum;
+
+    FlusherThread(AddPath addPath) {
+        super("flusher");
+        this.addPath = addPath;
+        setDaemon(true);
+    }
+
+    @Override
+    public void run() {
+        boolean isLast;
+        do {
+            isLast = ended; // read before the drain, so that the last drain sees all adds
+            drained = 0;
+            total = addPath.drain(this);
+            if (drained < AddPath.GROUP && !isLast) {
+                addPath.rest(REST);
+            }
+        } while (!isLast || drained > 0);
+    }
+
+    @Override
+    public void onRequest(Client client, long messageId, long readAt, long delta) {
+        drained++;
+        sum += delta;
+        checksum += client.hashCode() + messageId + readAt;
+    }
+
+    /** Ends the thread after it has drained every add, and checks their sum. */
+    void finish() throws InterruptedException {
+        ended = true;
+        join();
+        if (sum != total) {
+            throw new IllegalStateException("the drained adds sum up to " + sum + ", but the total is " + total
+                    + " (checksum " + checksum + ")");
+        }
+    }
+}
