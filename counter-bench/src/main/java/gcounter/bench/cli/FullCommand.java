@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
 final class FullCommand implements Callable<Integer> {
     /** The files of a run that are committed. */
     private static final List<String> KEPT = List.of(Results.FILE, "results.environment.json", "report.txt",
-            "report.html", "plots/add-path.svg", "plots/flood.svg", "plots/node.svg");
+            "report.html", "plots/add-path.svg", "plots/flood.svg", "plots/node.svg", "workbench.json",
+            "workbench.environment.json", "daemon.json", "daemon.environment.json");
 
     @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
     private Path wanted;
@@ -52,7 +53,9 @@ final class FullCommand implements Callable<Integer> {
         Path kept = context.home().resolve(Readmes.RESULTS);
         Files.createDirectories(kept.resolve("plots"));
         for (String file : KEPT) {
-            Files.copy(directory.path().resolve(file), kept.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+            if (Files.exists(directory.path().resolve(file))) { // a table that no page has is not measured
+                Files.copy(directory.path().resolve(file), kept.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+            }
         }
         context.out().println("Kept: " + kept);
         return 0;

@@ -57,6 +57,10 @@ public class FloodBenchmark extends DrivenBenchmark {
     @Param("64")
     public int clients;
 
+    /** Empty for the nodes as they ship; {@code c2} gives each of them the optimising compiler. */
+    @Param("")
+    public String compiler;
+
     private List<RequestBlock> blocks;
     private int nextBlock;
 
@@ -93,7 +97,17 @@ public class FloodBenchmark extends DrivenBenchmark {
             throw new IllegalArgumentException("a flood needs a window of at least " + RequestBlock.REQUESTS + ", not "
                     + window + "; NodeBenchmark measures smaller ones");
         }
-        return new Driver(settings.kind(node).start(settings), window, 0);
+        return new Driver(settings.kind(node).start(withCompiler(settings)), window, 0);
+    }
+
+    private NodeSettings withCompiler(NodeSettings settings) {
+        return switch (compiler) {
+            case "" -> settings;
+            case "c2" -> new NodeSettings(settings.params(), settings.counter(),
+                    settings.jvm().with("-XX:TieredStopAtLevel=4"));
+            default -> throw new IllegalArgumentException("-p compiler takes c2, or nothing for the nodes as they ship,"
+                    + " not \"" + compiler + '"');
+        };
     }
 
     @Override

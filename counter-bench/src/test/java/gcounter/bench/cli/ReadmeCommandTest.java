@@ -33,8 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** From canned results to the tables of the READMEs in a repository of its own. */
 class ReadmeCommandTest {
     /** The figure of each variant in the picture; the others have 2. */
-    private static final Map<String, Double> FIGURES =
-            Map.of("counter", 1.0, "node", 1.0, "one_slot", 3.0, "own_thread", 6.0, "locked", 8.0, "cas_per_add", 0.4);
+    private static final Map<String, Double> FIGURES = Map.of("counter", 1.0, "node", 1.0, "one_slot", 3.0,
+            "own_thread", 6.0, "locked", 8.0, "no_groups", 0.4, "cas_per_add", 0.1, "striped", 7.0);
 
     @TempDir
     private Path home;
@@ -74,7 +74,7 @@ class ReadmeCommandTest {
         for (PictureRow row : PictureRow.ALL) {
             Question question = row.question();
             String param = question.baselines().param();
-            for (String variant : param.equals("node") ? List.of(nodes) : List.of("node", "lock", "synchronized")) {
+            for (String variant : param.equals("node") ? List.of(nodes) : List.of("node", "striped", "lock")) {
                 Map<String, String> params = new HashMap<>(row.params());
                 params.putAll(question.cases().only());
                 params.put(param, variant);
@@ -84,7 +84,7 @@ class ReadmeCommandTest {
                 ResultKey key = new ResultKey(benchmark, "thrpt", threads, params);
                 double value = FIGURES.getOrDefault(variant, 2.0);
                 Figure figure = new Figure("ops/s", new ForkValues(value, value, value));
-                sides.computeIfAbsent(key, unseen -> new HashMap<>()).put(question.figures().get(0), figure);
+                sides.computeIfAbsent(key, unseen -> new HashMap<>()).put(row.figure(), figure);
             }
         }
         sides.forEach((key, figures) -> scores.add(new Score(key, Conditions.NONE, figures)));
@@ -99,7 +99,7 @@ class ReadmeCommandTest {
         Path first = write("README.md", "Before `<!-- figures: none -->`\n\n" + place("speed") + "\nAfter\n");
         Path second = write("a module/README.md", place("speed"));
         Path other = write("another/README.md", "No figures.\n");
-        speed("floor", "counter", "one_slot", "own_thread", "locked", "mutex", "cas_per_add");
+        speed("floor", "counter", "one_slot", "own_thread", "locked", "mutex", "no_groups", "cas_per_add");
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(first).content()
                 .startsWith("Before `<!-- figures: none -->`\n\n<!-- figures: speed -->\n<picture>")
@@ -111,10 +111,11 @@ class ReadmeCommandTest {
                 .endsWith("\n<!-- end -->\n\nAfter\n").doesNotContain("STALE");
         assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
-                .containsSubsequence("Group commit", "5.00× better", "Further slots", "3.00× better",
-                        "locked-node against mutex-node", "4.00× better", "Flat combining", "6.00× better",
-                        "our node against locked-node", "8.00× worse",
-                        "the best mutex", "1 handler, bursts of 64", "2.00× worse", "All together", "2.00× worse",
+                .containsSubsequence("A slot for each node", "4.00× better", "Group commit", "5.00× better",
+                        "Further slots", "3.00× better", "Flat combining", "6.00× better",
+                        "A buffer for each handler", "3.50× better",
+                        "against a lock for each handler", "7.00× worse", "p99 delay", "7.00× better",
+                        "itself with a lock", "8.00× worse", "All together", "2.00× worse",
                         "CPU time in a flood", "2.00× better")
                 .doesNotContain("floor-node");
         assertThat(other).content().isEqualTo("No figures.\n");
@@ -154,6 +155,33 @@ class ReadmeCommandTest {
                 "| A flood through a whole node: mixed, one core |",
                 "| The node's CPU time in a flood: mixed, all cores |",
                 "| The node's CPU time in a flood: mixed, one core |");
+    }
+
+    @Test
+    void ourOwnOptionsHaveATableOfTheirOwn() throws Exception {
+        Path baselines = write("README.md", place("questions"));
+        Path options = write("options.md", place("options"));
+        Map.of("shapes", 10, "scanner", 30, "databind", 150).forEach((parser, nanos) -> scores.add(Sample.score(
+                new ResultKey("gcounter.bench.parser.ParserBenchmark.lines", "avgt", 1, Map.of("parser", parser)),
+                "ns/op", nanos, nanos)));
+        Map.of("park", 1.0, "spin", 5000.0).forEach((idle, cpu) ->
+                add("IdleBenchmark.nap", 1, Map.of("idle", idle), Map.of("cpu", cpu)));
+        assertThat(readme("--from", results())).as(err::toString).isZero();
+        assertThat(baselines).content().containsPattern("15× better.*`databind`").doesNotContain("scanner", "spin");
+        assertThat(options).content().containsPattern("3.00× better.*`scanner`").contains("`spin`")
+                .doesNotContain("databind");
+    }
+
+    @Test
+    void aFloodWithTheOptimisingCompilerSaysSo() throws Exception {
+        Path file = write("README.md", place("questions"));
+        flood("counter", "mixed", "all");
+        flood("mutex", "mixed", "all");
+        Map.of("counter", 6, "mutex", 3).forEach((node, rate) -> add("FloodBenchmark.requests", rate,
+                Map.of("node", node, "mix", "mixed", "cores", "all", "compiler", "c2"), Map.of()));
+        assertThat(readme("--from", results())).as(err::toString).isZero();
+        assertThat(file).content().containsPattern("A flood through a whole node.* \\| 1 \\| 1 \\| ops/s")
+                .containsPattern("with the optimising compiler on all sides.* \\| 6 \\| 3 \\| ops/s");
     }
 
     private void flood(String node, String mix, String cores) {
@@ -196,7 +224,7 @@ class ReadmeCommandTest {
         speed("floor", "counter", "mutex");
         assertThat(readme("--from", results())).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("bench: the table speed lacks a figure:"
-                + " Adds per second, store 1 ms away, mutex against cas_per_add;"
+                + " Adds per second, store 1 ms away, no_groups against cas_per_add;"
                 + " measure it with 'bench readme --table speed'\n");
         assertThat(file).content().isEqualTo(place("speed"));
     }
@@ -204,7 +232,7 @@ class ReadmeCommandTest {
     @Test
     void leavesFilesAloneOutsideOfARepository() throws Exception {
         Path file = write("another clone/README.md", place("speed"));
-        speed("floor", "counter", "one_slot", "own_thread", "locked", "mutex", "cas_per_add");
+        speed("floor", "counter", "one_slot", "own_thread", "locked", "mutex", "no_groups", "cas_per_add");
         fails("no README has a line", "--from", results());
         assertThat(file).content().isEqualTo(place("speed"));
     }

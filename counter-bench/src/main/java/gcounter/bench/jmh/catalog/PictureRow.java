@@ -4,62 +4,67 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A row of the README's picture. The picture is a ladder: on each step, the two sides differ in one idea. The list is
- * fixed, so a result can't decide whether it is shown. Immutable.
+ * A row of the README's picture. The picture is a ladder: on each step but the last, the two sides differ in one thing.
+ * The list is fixed, so a result can't decide whether it is shown. Immutable.
  *
  * @param params the case of the question
  */
-public record PictureRow(Step step, String label, Question question, Map<String, String> params) {
+public record PictureRow(Step step, String label, Question question, String figure, Map<String, String> params) {
     /** Each row gets at least this many rounds. From seven on, a disturbed round is trimmed. */
     public static final int ROUNDS = 7;
 
+    private static final Step OWN_SLOT =
+            new Step("A slot for each node: a CAS for each add against a read and a CAS", "no_groups", "cas_per_add");
     private static final Step GROUP_COMMIT =
-            new Step("Group commit: mutex-node against one CAS for each add", "mutex", List.of("cas_per_add"));
+            new Step("Group commit: mutex-node against itself with a CAS for each add", "mutex", "no_groups");
     private static final Step FURTHER_SLOTS =
-            new Step("Further slots: our node against itself with one slot", "counter", List.of("one_slot"));
-    private static final Step FLUSHER_THREAD =
-            new Step("The flusher's thread: locked-node against mutex-node", "locked", List.of("mutex"));
+            new Step("Further slots: our node against itself with one slot", "counter", "one_slot");
     private static final Step FLAT_COMBINING =
-            new Step("Flat combining: our node against --flusher thread", "counter", List.of("own_thread"));
-    private static final Step NO_LOCK =
-            new Step("No lock: our node against locked-node", "counter", List.of("locked"));
+            new Step("Flat combining: our node against itself with --flusher thread", "counter", "own_thread");
+    private static final Step STRIPING =
+            new Step("A buffer for each handler: against one buffer, both with locks", "striped", "lock");
     private static final Step NO_LOCK_ALONE =
-            new Step("No lock: the add path alone against the best mutex", "node", Baselines.PATHS.names());
+            new Step("No lock: the add path alone against a lock for each handler", "node", "striped");
+    private static final Step NO_LOCK = new Step("No lock: our node against itself with a lock", "counter", "locked");
     private static final Step ALL_TOGETHER =
-            new Step("All together: our node against mutex-node", "counter", List.of("mutex"));
+            new Step("All together: our node against mutex-node", "counter", "mutex");
+
+    private static final Map<String, String> STORE_AT_1_MS = Map.of("storeMicros", "1000");
+    private static final Map<String, String> ONE_HANDLER = Map.of("threads", "1");
+    private static final Map<String, String> FOUR_HANDLERS = Map.of("threads", "4");
+    private static final Map<String, String> ALL_CORES = Map.of("mix", "mixed", "cores", "all");
+    private static final Map<String, String> ONE_CORE = Map.of("mix", "mixed", "cores", "one");
 
     public static final List<PictureRow> ALL = List.of(
-            new PictureRow(GROUP_COMMIT, "Adds per second, store 1 ms away", Questions.STORE,
-                    Map.of("storeMicros", "1000")),
-            new PictureRow(FURTHER_SLOTS, "Latency, store 20 ms away", Questions.ARRIVAL,
-                    Map.of("storeMicros", "20000")),
-            flood(FLUSHER_THREAD, "Flood, all cores", "all"),
-            new PictureRow(FLAT_COMBINING, "CPU time of the first requests", Questions.COLD, Map.of()),
-            flood(NO_LOCK, "Flood, all cores", "all"),
-            addPath("1 handler, bursts of 64", Questions.BURSTS, 1),
-            addPath("1 handler, one add at a time", Questions.ADD_PATH, 1),
-            addPath("4 handlers, bursts of 64", Questions.BURSTS, 4),
-            addPath("4 handlers, one add at a time", Questions.ADD_PATH, 4),
-            flood(ALL_TOGETHER, "Flood, all cores", "all"),
-            flood(ALL_TOGETHER, "Flood, one core", "one"),
-            new PictureRow(ALL_TOGETHER, "CPU time in a flood, all cores", Questions.FLOOD_CPU,
-                    Map.of("mix", "mixed", "cores", "all")),
-            new PictureRow(ALL_TOGETHER, "CPU time of the first requests", Questions.COLD, Map.of()));
+            OWN_SLOT.row("Adds per second, store 1 ms away", Questions.STORE, STORE_AT_1_MS),
+            GROUP_COMMIT.row("Adds per second, 128 in flight", Questions.STORE, STORE_AT_1_MS),
+            FURTHER_SLOTS.row("Latency, store 20 ms away", Questions.ARRIVAL, Map.of("storeMicros", "20000")),
+            FLAT_COMBINING.row("CPU time of the first requests", Questions.COLD, Map.of()),
+            STRIPING.row("4 handlers, one add at a time", Questions.ADD_PATH, FOUR_HANDLERS),
+            STRIPING.row("4 handlers, bursts of 64", Questions.BURSTS, FOUR_HANDLERS),
+            NO_LOCK_ALONE.row("1 handler, one add at a time", Questions.ADD_PATH, ONE_HANDLER),
+            NO_LOCK_ALONE.row("1 handler, bursts of 64", Questions.BURSTS, ONE_HANDLER),
+            NO_LOCK_ALONE.row("4 handlers, one add at a time", Questions.ADD_PATH, FOUR_HANDLERS),
+            NO_LOCK_ALONE.row("4 handlers, bursts of 64", Questions.BURSTS, FOUR_HANDLERS),
+            new PictureRow(NO_LOCK_ALONE, "p99 delay beside busy handlers", Questions.DELAY, Description.P99, Map.of()),
+            NO_LOCK.row("Flood", Questions.FLOOD, ALL_CORES),
+            NO_LOCK.row("Flood, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
+            ALL_TOGETHER.row("Flood", Questions.FLOOD, ALL_CORES),
+            ALL_TOGETHER.row("Flood, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
+            ALL_TOGETHER.row("Flood, one core", Questions.FLOOD, ONE_CORE),
+            ALL_TOGETHER.row("CPU time in a flood", Questions.FLOOD_CPU, ALL_CORES),
+            ALL_TOGETHER.row("CPU time of the first requests", Questions.COLD, Map.of()));
 
     /**
      * A step of the ladder.
      *
-     * @param subject the variant that has the idea
-     * @param rivals  the variants that lack it; a row shows the best of them
+     * @param variant   has the idea
+     * @param reference lacks it
      */
-    public record Step(String heading, String subject, List<String> rivals) {}
-
-    private static PictureRow flood(Step step, String label, String cores) {
-        return new PictureRow(step, label, Questions.FLOOD, Map.of("mix", "mixed", "cores", cores));
-    }
-
-    private static PictureRow addPath(String label, Question question, int handlers) {
-        return new PictureRow(NO_LOCK_ALONE, label, question, Map.of("threads", String.valueOf(handlers)));
+    public record Step(String heading, String variant, String reference) {
+        private PictureRow row(String label, Question question, Map<String, String> params) {
+            return new PictureRow(this, label, question, question.figures().get(0), params);
+        }
     }
 
     /** Returns whether a result is a side of any row. */
@@ -69,8 +74,8 @@ public record PictureRow(Step step, String label, Question question, Map<String,
 
     /** Returns whether a result is one of this row's sides. */
     public boolean needs(ResultKey key) {
-        String variant = key.param(question.baselines().param());
-        boolean isSide = variant.equals(step.subject) || step.rivals.contains(variant);
+        String name = key.param(question.baselines().param());
+        boolean isSide = name.equals(step.variant) || name.equals(step.reference);
         return isSide && question.asks(key) && key.has(params);
     }
 }

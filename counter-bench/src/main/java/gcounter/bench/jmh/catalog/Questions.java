@@ -27,11 +27,18 @@ public final class Questions {
                     .headline(Map.of("threads", "1"))
                     .headline(Map.of("threads", "2"))
                     .headline(Map.of("threads", "16")));
+    static final Question DELAY = new Question("add-path-delay", "An add's way to the flusher, beside busy handlers",
+            "Delay beside busy handlers, %s", Catalog.DELAY, TAIL, "us/op", Cases.ONE);
     /** The rate of a whole node in a flood. */
     public static final Question FLOOD = new Question("flood", "A flood through a whole node", "Rate in a flood: %s",
-            Catalog.FLOOD, SCORE, "ops/s", FLOODS);
+            Catalog.FLOOD, SCORE, "ops/s", FLOODS.where("compiler", ""));
     static final Question FLOOD_CPU = new Question("flood-cpu", "The node's CPU time in a flood", "CPU in a flood: %s",
-            Catalog.FLOOD, NODE_CPU, "", FLOODS);
+            Catalog.FLOOD, NODE_CPU, "", FLOODS.where("compiler", ""));
+    static final Question C2_FLOOD = new Question("flood-c2", "A flood with the optimising compiler on all sides",
+            "Rate in a flood with C2: %s", Catalog.FLOOD, SCORE, "ops/s", FLOODS.where("compiler", "c2"));
+    static final Question C2_FLOOD_CPU = new Question("flood-c2-cpu",
+            "The node's CPU time in a flood, with the optimising compiler on all sides", "CPU in a flood with C2: %s",
+            Catalog.FLOOD, NODE_CPU, "", FLOODS.where("compiler", "c2"));
     static final Question NODE = new Question("node", "Requests through a whole node", "Rate: %s",
             Catalog.NODE, SCORE, "ops/s", WINDOWS);
     static final Question STORE = new Question("group-commit", "128 adds in flight, by the store's round trip",
@@ -48,8 +55,11 @@ public final class Questions {
     public static final List<Question> ALL = List.of(
             ADD_PATH,
             BURSTS,
+            DELAY,
             FLOOD,
             FLOOD_CPU,
+            C2_FLOOD,
+            C2_FLOOD_CPU,
             NODE,
             new Question("node-cpu", "The node's CPU time for a request", "CPU: %s",
                     Catalog.NODE, NODE_CPU, "", WINDOWS),

@@ -1,5 +1,6 @@
 package gcounter.bench.jmh.readme;
 
+import gcounter.bench.jmh.catalog.Baselines;
 import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Questions;
 import gcounter.bench.jmh.catalog.ResultKey;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,10 +31,15 @@ public enum FigureTable {
     /** A picture in place of a table. */
     SPEED("gcounter.bench"),
     ADD_PATH("AddPathBenchmark"),
+    /** The product against the best baseline. */
     QUESTIONS("gcounter.bench"),
+    /** The product against itself in another mode. */
+    OPTIONS("gcounter.bench"),
     WORKBENCH(WorkbenchRuns.TEST),
     DAEMON(WorkbenchRuns.LOAD),
     CALIBRATION(Calibration.NAME);
+
+    private static final String C2_FLOOD = "FloodBenchmark -p cores=all -p mix=mixed -p compiler=c2";
 
     /** A pattern for the benchmarks that it needs. */
     private final String benchmarks;
@@ -57,6 +64,9 @@ public enum FigureTable {
         if (this == SPEED) {
             return scores(results).stream().map(Score::key).anyMatch(FigureTable::isPicturedFlood);
         }
+        if (this == OPTIONS) {
+            return comparisons(scores(results), FigureTable::againstOwnOptions).size() > 1; // the first is the head
+        }
         return results.stream().anyMatch(this::isIn);
     }
 
@@ -68,17 +78,22 @@ public enum FigureTable {
     public List<String> selections() {
         return switch (this) {
             case ADD_PATH -> List.of("AddPathBenchmark -p burst=1");
-            case SPEED -> List.of("StoreBenchmark -p storeMicros=1000 -p node=mutex,cas_per_add",
-                    "ArrivalBenchmark -p node=counter,one_slot", "FloodBenchmark -p cores=all -p mix=mixed",
-                    "AddPathBenchmark.handlers(1|4)$ -p path=node,lock,synchronized",
+            case SPEED -> List.of("StoreBenchmark -p storeMicros=1000 -p node=mutex,no_groups,cas_per_add",
+                    "ArrivalBenchmark -p node=counter,one_slot",
+                    "AddPathBenchmark.handlers1$ -p path=node,striped",
+                    "AddPathBenchmark.handlers4$ -p path=node,striped,lock",
+                    "DelayBenchmark -p path=node,striped",
+                    "FloodBenchmark -p cores=all -p mix=mixed", C2_FLOOD,
                     "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex",
                     "ColdBenchmark -p requests=3000 -p node=counter,own_thread,mutex");
             case QUESTIONS -> List.of("AddPathBenchmark -p burst=1",
-                    "AddPathBenchmark.handlers(1|4)$ -p burst=64 -p path=node,lock,synchronized",
-                    "FloodBenchmark -p mix=mixed", "ArrivalBenchmark",
+                    "AddPathBenchmark.handlers(1|4)$ -p burst=64 -p path=node,striped,lock,synchronized",
+                    "DelayBenchmark -p path=node,striped", "FloodBenchmark -p mix=mixed", C2_FLOOD, "ArrivalBenchmark",
                     "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex,locked",
                     "StoreBenchmark -p storeMicros=1000", "OneAddBenchmark -p node=counter,mutex,floor",
                     "ColdBenchmark -p requests=3000", "ParserBenchmark", "IdleBenchmark");
+            case OPTIONS -> List.of("ArrivalBenchmark -p node=counter,one_slot",
+                    "ColdBenchmark -p requests=3000 -p node=counter,own_thread", "ParserBenchmark", "IdleBenchmark");
             case WORKBENCH, DAEMON, CALIBRATION -> List.of();
         };
     }
@@ -99,7 +114,8 @@ public enum FigureTable {
         String table = switch (this) {
             case SPEED -> picture(scores, plots);
             case ADD_PATH -> table(ranges(ChartData.of(Questions.ADD_PATH, scores)));
-            case QUESTIONS -> table(headlines(ChartData.of(scores)));
+            case QUESTIONS -> table(comparisons(scores, FigureTable::againstBestBaseline));
+            case OPTIONS -> table(comparisons(scores, FigureTable::againstOwnOptions));
             case WORKBENCH -> table(WorkbenchRuns.testRows(scores));
             case DAEMON -> table(WorkbenchRuns.daemonRows(scores));
             case CALIBRATION -> table(Calibration.rows(scores));
@@ -154,20 +170,30 @@ public enum FigureTable {
         return row(variant, Stream.concat(ranges, Stream.of(new ForkValues(rounds).range())));
     }
 
-    private static List<List<String>> headlines(List<ChartData> charts) {
+    /** @param select picks the comparisons of a chart's case */
+    private static List<List<String>> comparisons(List<Score> scores,
+            BiFunction<ChartData, String, Stream<Comparison>> select) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("question", "ours is", "against", "ours", "theirs", "unit", "rounds"));
-        for (ChartData chart : charts) {
+        for (ChartData chart : ChartData.of(scores)) {
             String ours = chart.question().baselines().ours();
             for (String caseName : chart.mainCases()) {
-                chart.againstBest(caseName).filter(best -> best.variant().name().equals(ours))
-                        .ifPresent(best -> rows.add(headlineRow(chart, caseName, best)));
+                select.apply(chart, caseName).filter(comparison -> comparison.variant().name().equals(ours))
+                        .forEach(comparison -> rows.add(comparisonRow(chart, caseName, comparison)));
             }
         }
         return rows;
     }
 
-    private static List<String> headlineRow(ChartData chart, String caseName, Comparison comparison) {
+    private static Stream<Comparison> againstBestBaseline(ChartData chart, String caseName) {
+        return chart.againstBest(caseName).filter(best -> !Baselines.isOwnOption(best.reference().name())).stream();
+    }
+
+    private static Stream<Comparison> againstOwnOptions(ChartData chart, String caseName) {
+        return chart.comparisons(caseName).stream().filter(one -> Baselines.isOwnOption(one.reference().name()));
+    }
+
+    private static List<String> comparisonRow(ChartData chart, String caseName, Comparison comparison) {
         String question = chart.question().heading();
         if (!caseName.isEmpty()) {
             question += ": " + caseName;

@@ -1,9 +1,11 @@
 package gcounter.bench.jmh.readme;
 
 import gcounter.bench.jmh.catalog.PictureRow;
-import gcounter.bench.jmh.report.ChartData;
 import gcounter.bench.jmh.report.Overview;
+import gcounter.bench.jmh.results.Axes;
+import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Score;
+import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.report.RatioLabel;
@@ -49,12 +51,11 @@ final class SpeedPicture {
 
     private static RatioLabel ratio(PictureRow row, List<Score> scores) throws IOException {
         List<Score> sides = scores.stream().filter(score -> row.needs(score.key())).toList();
-        ChartData chart = ChartData.of(row.question(), sides);
-        PictureRow.Step step = row.step();
-        if (chart.variants().size() <= step.rivals().size()) {
-            throw FigureTable.SPEED.missing(row.label() + ", " + step.subject() + " against "
-                    + String.join(" and ", step.rivals()));
-        }
-        return RatioLabel.of(chart.againstBest(step.subject(), step.rivals(), chart.headline()).orElseThrow());
+        String variant = row.step().variant();
+        String reference = row.step().reference();
+        return Axes.cases(sides, Criteria.USUAL).stream()
+                .map(one -> one.pair(variant, reference).compare(row.figure()))
+                .filter(Comparison::hasBothSides).findFirst().map(RatioLabel::of)
+                .orElseThrow(() -> FigureTable.SPEED.missing(row.label() + ", " + variant + " against " + reference));
     }
 }

@@ -29,7 +29,7 @@ public final class ChartData {
     private static final double CLOSE = 1.25;
 
     private final Question question;
-    /** By case. */
+    /** By case, with the figure in {@link #unit}. */
     private final Map<String, Case<Score>> cells = new LinkedHashMap<>();
     private final List<Score> scores = new ArrayList<>();
     /** As JMH spells it. */
@@ -85,7 +85,8 @@ public final class ChartData {
                 .toList();
         String caseName = question.caseOf(key(one), figure);
         if (!measured.isEmpty() && !cells.containsKey(caseName)) {
-            cells.put(caseName, new Case<>(one.axis(), one.coordinates(), measured));
+            List<Score> converted = measured.stream().map(score -> score.in(figure, unit)).toList();
+            cells.put(caseName, new Case<>(one.axis(), one.coordinates(), converted));
             scores.addAll(measured);
         }
     }
@@ -144,11 +145,13 @@ public final class ChartData {
         return ranked.stream().filter(name -> !comparisons(name).isEmpty()).findFirst().orElse(ranked.get(0));
     }
 
-    /** The cases that the README's picture shows of this benchmark, or else the headline. */
+    /** Each percentile, or the cases that the README's picture shows of this benchmark, or else the headline. */
     public List<String> mainCases() {
+        if (question.figures().size() > 1) {
+            return cases();
+        }
         List<String> pictured = cases().stream().filter(this::isPictured).toList();
-        boolean casesAreFigures = question.figures().size() > 1;
-        return pictured.isEmpty() || casesAreFigures ? List.of(headline()) : pictured;
+        return pictured.isEmpty() ? List.of(headline()) : pictured;
     }
 
     private boolean isPictured(String caseName) {
@@ -179,36 +182,28 @@ public final class ChartData {
     }
 
     /** The subject against each other variant that was measured in a case. */
-    List<Comparison> comparisons(String caseName) {
-        return comparisons(subject(), caseName);
+    public List<Comparison> comparisons(String caseName) {
+        return variants().stream().flatMap(other -> comparison(other, caseName).stream()).toList();
     }
 
-    private List<Comparison> comparisons(String subject, String caseName) {
-        ForkValues own = forks(subject, caseName);
-        List<Comparison> comparisons = new ArrayList<>();
-        for (String other : variants()) {
-            ForkValues theirs = forks(other, caseName);
-            if (own != null && theirs != null && !other.equals(subject)) {
-                comparisons.add(new Comparison(quantity(caseName), Phase.UNNAMED, new Comparison.Side(subject, own),
-                        new Comparison.Side(other, theirs)));
-            }
-        }
-        return comparisons;
+    /** The subject against another variant; empty if either was not measured. */
+    Optional<Comparison> comparison(String other, String caseName) {
+        Comparison comparison = cells.get(caseName).pair(subject(), other).compare(figure(caseName));
+        boolean exists = !other.equals(subject()) && comparison.hasBothSides();
+        return exists ? Optional.of(comparison.in(Phase.UNNAMED)) : Optional.empty();
     }
 
     /** The subject against the best of its usual baselines, or of any others if the run has none of those. */
     public Optional<Comparison> againstBest(String caseName) {
-        return againstBest(subject(), question.baselines().names(), caseName)
-                .or(() -> againstBest(subject(), variants(), caseName));
+        return againstBest(question.baselines().names(), caseName).or(() -> againstBest(variants(), caseName));
     }
 
     /**
-     * One variant against the best of these rivals; empty if none was measured. Ratios decide which is best. Means
+     * The subject against the best of these rivals; empty if none was measured. Ratios decide which is best. Means
      * would mislead, because the variants have run in different numbers of rounds.
      */
-    public Optional<Comparison> againstBest(String subject, List<String> rivals, String caseName) {
-        List<Comparison> ranked = comparisons(subject, caseName).stream()
-                .filter(pair -> rivals.contains(pair.reference().name()))
+    private Optional<Comparison> againstBest(List<String> rivals, String caseName) {
+        List<Comparison> ranked = rivals.stream().flatMap(rival -> comparison(rival, caseName).stream())
                 .sorted(Comparator.comparingDouble(pair -> pair.gain().value())).toList();
         if (ranked.isEmpty()) {
             return Optional.empty();

@@ -68,8 +68,7 @@ record QuestionSection(ChartData data) {
         List<List<?>> rows = new ArrayList<>();
         forEachCell((variant, caseName) -> {
             ForkValues forks = data.forks(variant, caseName);
-            Optional<Comparison> comparison = data.comparisons(caseName).stream()
-                    .filter(pair -> pair.reference().name().equals(variant)).findFirst();
+            Optional<Comparison> comparison = data.comparison(variant, caseName);
             Object verdict = comparison.<Object>map(pair -> RatioLabel.of(pair).cell()).orElse("");
             rows.add(List.of(caseName, variant, verdict, Numbers.format(forks.mean()), forks, forks.forks(),
                     data.score(variant, caseName).allocation(),

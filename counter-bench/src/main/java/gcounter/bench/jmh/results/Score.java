@@ -111,6 +111,13 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
         return figure(figure).in(unit).map(Figure::forks).orElse(new ForkValues()).resized(rounds());
     }
 
+    /** Returns this score with one figure in another unit. It has no values if they can't be converted. */
+    public Score in(String figure, String unit) {
+        Map<String, Figure> converted = new TreeMap<>(figures);
+        converted.put(figure, figure(figure).in(unit).orElse(Figure.NONE));
+        return new Score(key, conditions, converted, run, isWarmingUp);
+    }
+
     @Override
     public List<String> judged() {
         List<String> wanted = key.description().judgedFigures(key.isSampled());

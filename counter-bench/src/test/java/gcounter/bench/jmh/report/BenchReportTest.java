@@ -32,7 +32,7 @@ class BenchReportTest {
         String text = report(new Sample(1, 0.01).addPath("node", 1, 40).addPath("lock", 1, 20)
                 .addPath("node", 4, 40).addPath("lock", 4, 80)
                 .addPath("node", 16, 30).addPath("lock", 16, 30));
-        assertThat(text).containsPattern("Compared with lock, the lock-free add path is between (1.9|2.0)\\d× worse"
+        assertThat(text).containsPattern("Compared with lock, the node's add path is between (1.9|2.0)\\d× worse"
                 + " \\(4 handlers\\) and (1.9|2.0)\\d× better \\(1 handler\\)\\.");
         assertThat(text).containsPattern("4 handlers – node has 0\\.(49|50|51) times the speed of lock \\(")
                 .contains("$ counter-bench/bench run AddPathBenchmark -p path=node,lock -p burst=1\n");
@@ -41,7 +41,7 @@ class BenchReportTest {
     @Test
     void comparesWhateverWasMeasured() throws Exception {
         assertThat(report(new Sample(1, 0).addPath("node", 4, 40).addPath("mine", 4, 4)))
-                .contains("Compared with mine, the lock-free add path is 10× better").doesNotContain("nothing to");
+                .contains("Compared with mine, the node's add path is 10× better").doesNotContain("nothing to");
         assertThat(report(new Sample(1, 0).addPath("lock", 4, 8).addPath("mine", 4, 4)))
                 .contains("Compared with mine, lock is 2.00× better").doesNotContain("nothing to");
         assertThat(report(new Sample(1, 0).addPath("node", 4, 40))).contains("nothing to compare node with");
@@ -51,7 +51,7 @@ class BenchReportTest {
     void theOverviewNamesEachBaselineAndShowsLosses() throws Exception {
         report(new Sample(1, 0).cold("counter", 60).cold("mutex", 60).cold("locked", 90).cold("commit", 20));
         assertThat(directory.resolve("plots/overview.svg")).content().containsSubsequence("mutex-node", ">equal<",
-                "locked hand-over", "1.50× better", "the least that keeps the promise", "3.00× worse");
+                "a lock in its add path", "1.50× better", "the least that keeps the promise", "3.00× worse");
     }
 
     @Test
@@ -74,7 +74,7 @@ class BenchReportTest {
         String text = report(new Sample(1, 0.3).addPath("node", 1, 40).addPath("lock", 1, 40)
                 .addPath("node", 4, 40).addPath("lock", 4, 40));
         assertThat(text).contains("4 handlers – Can't tell")
-                .contains("the lock-free add path is undecided in every case.");
+                .contains("the node's add path is undecided in every case.");
     }
 
     @Test

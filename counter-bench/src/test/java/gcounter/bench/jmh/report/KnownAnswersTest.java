@@ -133,6 +133,29 @@ class KnownAnswersTest {
     }
 
     @Test
+    void aStalledIterationCountsWithItsFewSamples() throws Exception {
+        String stalled = thrice("[[50,1000]],[[50,1000]],[[2000,3]]");
+        assertThat(report(entry("wholenode.IdleBenchmark.add", "idle=park", "sample", "us/op", thrice("[[90,1000]]")),
+                entry("wholenode.IdleBenchmark.add", "idle=yield", "sample", "us/op", stalled)))
+                .contains("p50 yield 1.80× worse (1.80 to 1.80) 50 50 3");
+    }
+
+    @Test
+    void theLastIterationHasThePercentileOfAllSamples() throws Exception {
+        ObjectNode node = with(cold("node=counter", "p50", thrice("900,60,50")), "samples", "#", thrice("3,6,9"));
+        assertThat(report(node)).contains("counter 50 50 3");
+        JmhCorrections.summarize(node);
+        assertThat(node.at("/secondaryMetrics/p50/score").asDouble()).isEqualTo(50);
+    }
+
+    @Test
+    void baselinesInOtherUnitsAreConverted() throws Exception {
+        ObjectNode lock = entry(ADD_PATH, "burst=1 path=lock", "thrpt", "ops/s", "[[2e7],[2e7]]");
+        assertThat(report(path("node", thrice(40)), lock))
+                .contains("lock 2.00× better (2.00 to 2.00) 20 20 2 40 against 20");
+    }
+
+    @Test
     void aTinyRatioKeepsItsDigits() throws Exception {
         assertThat(report(path("node", thrice(1)), path("lock", thrice(4000)))).contains("4,000× worse")
                 .doesNotContain("0.00");
@@ -158,15 +181,16 @@ class KnownAnswersTest {
     void theBestBaselineIsTheBestWithinRounds() throws Exception {
         // The machine became ten times as fast after synchronized had dropped out.
         assertThat(report(path("node", "[[4],[4],[4],[40]]"), path("lock", "[[1],[1],[1],[10]]"),
-                path("synchronized", thrice(2)))).contains("the best mutex, the lock-free add path is 2.00× better");
+                path("synchronized", thrice(2)), path("striped", thrice(1))))
+                .contains("the best mutex, the node's add path is 2.00× better");
     }
 
     @Test
     void aWinHasToHoldAgainstACloseRunnerUp() throws Exception {
-        assertThat(report(path("node", thrice(40)), path("lock", thrice(20)), path("synchronized", "[[5],[19],[70]]")))
-                .contains("add path is undecided");
-        assertThat(report(path("node", thrice(40)), path("lock", thrice(20)), path("synchronized", "[[1],[5],[25]]")))
-                .contains("add path is 2.00× better");
+        assertThat(report(path("node", thrice(40)), path("lock", thrice(20)), path("synchronized", "[[5],[19],[70]]"),
+                path("striped", thrice(1)))).contains("add path is undecided");
+        assertThat(report(path("node", thrice(40)), path("lock", thrice(20)), path("synchronized", "[[1],[5],[25]]"),
+                path("striped", thrice(1)))).contains("add path is 2.00× better");
     }
 
     @Test

@@ -31,7 +31,7 @@ class SelectionsIT {
     void eachSideOfThePictureIsMeasuredOnce(FigureTable table) throws Exception {
         List<ResultKey> keys = keys(table.selections());
         for (PictureRow row : PictureRow.ALL) {
-            assertThat(keys).filteredOn(row::needs).as(row.label()).hasSize(1 + row.step().rivals().size());
+            assertThat(keys).filteredOn(row::needs).as(row.label()).hasSize(2);
         }
     }
 }

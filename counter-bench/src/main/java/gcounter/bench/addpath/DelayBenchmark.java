@@ -1,0 +1,101 @@
+package gcounter.bench.addpath;
+
+import gcounter.bench.AbstractBenchmark;
+import gcounter.node.intake.Doorbell;
+import gcounter.node.wire.Client;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.Blackhole;
+
+/**
+ * Measures how long one add takes to reach the flusher, while other handlers keep all cores busy. A handler that loses
+ * its core while it holds a lock stops the flusher, and with it the adds of all others. That would show in the tail.
+ *
+ * <p>Run with {@code counter-bench/bench run DelayBenchmark}.
+ */
+@BenchmarkMode(Mode.SampleTime)
+@Warmup(iterations = 2, time = 1)
+@Measurement(iterations = 3, time = 1)
+public class DelayBenchmark extends AbstractBenchmark {
+    /** The work of a busy handler for each add, in JMH's tokens. It takes about as long as parsing a request. */
+    private static final int PARSING = 32;
+    private static final long LONGEST_SLEEP = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Which path: see {@link AddPath#named}. */
+    @Param({"node", "striped", "lock"})
+    public String path;
+
+    /** How many other handlers hand over single adds without a pause. */
+    @Param("4")
+    public int busy;
+
+    private final Client measured = new Client("measured");
+    private final Doorbell arrival = new Doorbell();
+    private final List<Thread> busyHandlers = new ArrayList<>();
+    private AddPath addPath;
+    private FlusherThread flusher;
+    private volatile boolean ended;
+    private volatile boolean hasArrived;
+
+    @Setup
+    public void startThreads() {
+        if (busy < 0) {
+            throw new IllegalArgumentException("-p busy takes a number of handlers from 0 on, not " + busy);
+        }
+        addPath = AddPath.named(path, busy + 1);
+        flusher = new FlusherThread(addPath) {
+            @Override
+            public void onRequest(Client client, long messageId, long readAt, long delta) {
+                super.onRequest(client, messageId, readAt, delta);
+                if (client == measured) {
+                    hasArrived = true;
+                    arrival.ring();
+                }
+            }
+        };
+        flusher.start();
+        for (int i = 0; i < busy; i++) {
+            int index = i;
+            busyHandlers.add(new Thread(() -> keepBusy(index), "handler " + index));
+        }
+        busyHandlers.forEach(Thread::start);
+    }
+
+    private void keepBusy(int index) {
+        Handler handler = new Handler();
+        handler.index = index;
+        while (!ended) {
+            Blackhole.consumeCPU(PARSING);
+            handler.add(addPath, 1);
+        }
+    }
+
+    @TearDown
+    public void endThreads() throws InterruptedException {
+        ended = true;
+        for (Thread handler : busyHandlers) {
+            handler.join();
+        }
+        flusher.finish();
+    }
+
+    /** The last handler hands over one add, and sleeps until the flusher has it. */
+    @Benchmark
+    public void add() {
+        hasArrived = false;
+        addPath.put(busy, measured, 0, 1, 1);
+        addPath.wake();
+        while (!hasArrived) {
+            arrival.sleep(LONGEST_SLEEP, () -> hasArrived);
+        }
+    }
+}
