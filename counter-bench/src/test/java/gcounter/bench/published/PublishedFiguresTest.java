@@ -1,4 +1,4 @@
-package gcounter.bench;
+package gcounter.bench.published;
 
 import static gcounter.lab.stats.StoppingRule.RELIABLE_ROUNDS;
 import static org.assertj.core.api.Assertions.assertThat;
