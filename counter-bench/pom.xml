@@ -143,6 +143,7 @@
                 </macrodef>
                 <delete dir="${project.build.directory}/class-data"/>
                 <archive launcher="mutex-node" program="MutexNode mutex"/>
+                <archive launcher="no-groups-node" program="MutexNode no-groups"/>
                 <archive launcher="cas-per-add-node" program="MutexNode cas-per-add"/>
                 <archive launcher="locked-node" program="LockedNode"/>
                 <archive launcher="commit-node" program="CommitNode"/>

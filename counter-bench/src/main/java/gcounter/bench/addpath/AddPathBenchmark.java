@@ -43,7 +43,7 @@ public class AddPathBenchmark extends AbstractBenchmark {
     @Setup
     public void startFlusher(BenchmarkParams params) {
         addPath = AddPath.named(path, params.getThreads(), capacityPerHandler());
-        flusher = new FlusherThread(addPath);
+        flusher = new FlusherThread(addPath, client -> { });
         flusher.start();
     }
 

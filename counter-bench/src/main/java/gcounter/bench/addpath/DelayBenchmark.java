@@ -14,11 +14,13 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * Measures how long one add takes to reach the flusher, while other handlers keep all cores busy. A handler that loses
- * its core while it holds a lock stops the flusher, and with it the adds of all others. That would show in the tail.
+ * Measures how long one add takes to reach the flusher, while other handlers keep all cores busy. If a handler that has
+ * lost its core delays the adds of others, that shows in the tail. The next add waits for this one, so a stall counts
+ * as one sample.
  *
  * <p>Run with {@code counter-bench/bench run DelayBenchmark}.
  */
@@ -47,27 +49,29 @@ public class DelayBenchmark extends AbstractBenchmark {
     private volatile boolean hasArrived;
 
     @Setup
-    public void startThreads() {
+    public void startThreads(BenchmarkParams params) {
+        if (params.getThreads() != 1) {
+            throw new IllegalArgumentException("this benchmark measures one handler, so -t must be 1, not "
+                    + params.getThreads() + "; -p busy sets the number of the others");
+        }
         if (busy < 0) {
             throw new IllegalArgumentException("-p busy takes a number of handlers from 0 on, not " + busy);
         }
         addPath = AddPath.named(path, busy + 1);
-        flusher = new FlusherThread(addPath) {
-            @Override
-            public void onRequest(Client client, long messageId, long readAt, long delta) {
-                super.onRequest(client, messageId, readAt, delta);
-                if (client == measured) {
-                    hasArrived = true;
-                    arrival.ring();
-                }
-            }
-        };
+        flusher = new FlusherThread(addPath, this::onDrained);
         flusher.start();
         for (int i = 0; i < busy; i++) {
             int index = i;
             busyHandlers.add(new Thread(() -> keepBusy(index), "handler " + index));
         }
         busyHandlers.forEach(Thread::start);
+    }
+
+    private void onDrained(Client client) {
+        if (client.equals(measured)) {
+            hasArrived = true;
+            arrival.ring();
+        }
     }
 
     private void keepBusy(int index) {

@@ -3,16 +3,18 @@ package gcounter.bench.addpath;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Drains an add path, and reads every column as the node's flusher does. It counts in fields of its own: next to those
  * that the handlers read for each add, every count would cost the handlers a cache miss, which no node has.
  */
-class FlusherThread extends Thread implements Lane.Sink {
+final class FlusherThread extends Thread implements Lane.Sink {
     /** How long the flusher rests when a drain yields little. It stands for the remainder of a real turn. */
     private static final long REST = TimeUnit.MICROSECONDS.toNanos(20);
 
     private final AddPath addPath;
+    private final Consumer<Client> onDrained;
     private volatile boolean ended;
     private int drained;
     private long sum;
@@ -20,9 +22,11 @@ class FlusherThread extends Thread implements Lane.Sink {
     /** Keeps the compiler from dropping the loads of clients, ids and times. */
     private long checksum;
 
-    FlusherThread(AddPath addPath) {
+    /** @param onDrained gets the client of each add, on this thread */
+    FlusherThread(AddPath addPath, Consumer<Client> onDrained) {
         super("flusher");
         this.addPath = addPath;
+        this.onDrained = onDrained;
         setDaemon(true);
     }
 
@@ -44,6 +48,7 @@ class FlusherThread extends Thread implements Lane.Sink {
         drained++;
         sum += delta;
         checksum += client.hashCode() + messageId + readAt;
+        onDrained.accept(client);
     }
 
     /** Ends the thread after it has drained every add, and checks their sum. */

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The node's {@link Lane} with a lock in place of its atomic count, the {@code LongAdder} and the queue. One handler
- * fills the ring without the lock, and takes the lock to publish a batch. The flusher takes it once in a turn.
+ * fills the ring without the lock, and takes the lock to publish a batch. The flusher tries it once in a turn.
  */
 public final class LockedLane implements HandOver.Writer {
     private final ReentrantLock lock = new ReentrantLock();
@@ -23,8 +23,7 @@ public final class LockedLane implements HandOver.Writer {
         }
     };
     /** Written under the lock. It spares the flusher the lock of an idle handler. */
-    private volatile boolean isEmpty = true;
-    private long sum;
+    private volatile boolean hasRequests;
 
     /** @param capacity a power of two */
     public LockedLane(int capacity, Doorbell flusher) {
@@ -71,8 +70,8 @@ public final class LockedLane implements HandOver.Writer {
         lock.lock();
         try {
             ring.publish();
-            if (isEmpty) { // a volatile store for each batch would cost a fence
-                isEmpty = false;
+            if (!hasRequests) { // a volatile store for each batch would cost a fence
+                hasRequests = true;
             }
         } finally {
             lock.unlock();
@@ -91,13 +90,12 @@ public final class LockedLane implements HandOver.Writer {
 
     /** Drains up to {@code atMost} requests, and returns their number. Flusher. */
     public int drain(Lane.Sink sink, int atMost) {
-        if (isEmpty) {
+        if (!hasRequests || !lock.tryLock()) { // a handler that has lost its core must not hold up the other lanes
             return 0;
         }
-        lock.lock();
         try {
-            sum = ring.take(atMost);
-            isEmpty = !ring.hasMore();
+            ring.take(atMost);
+            hasRequests = ring.hasMore();
         } finally {
             lock.unlock();
         }
@@ -106,7 +104,7 @@ public final class LockedLane implements HandOver.Writer {
 
     /** Returns a sum that covers every drained add. Flusher. */
     public long sum() {
-        return sum;
+        return ring.sum();
     }
 
     /** Frees the places of the drained requests. Flusher. */
@@ -118,6 +116,6 @@ public final class LockedLane implements HandOver.Writer {
 
     /** Returns whether the flusher has taken all published requests. Any thread. */
     public boolean isEmpty() {
-        return isEmpty;
+        return !hasRequests;
     }
 }

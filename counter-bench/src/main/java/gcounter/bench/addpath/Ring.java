@@ -16,12 +16,7 @@ final class Ring {
     /** Message ids, then times, then deltas. */
     private final long[] columns;
     private final WriterCursor writer = new WriterCursor();
-
-    /** The position up to which the flusher drains in this turn. */
-    private long taken;
-    private long drainedAdds;
-    private volatile long released;
-    private volatile long releasedAdds;
+    private final ReaderCursor reader = new ReaderCursor();
 
     /** What the writer changes for each request or batch. The padding also keeps the locks of two rings apart. */
     @SuppressWarnings("unused") // the padding is never read
@@ -38,6 +33,19 @@ final class Ring {
         private long z1, z2, z3, z4, z5, z6, z7, z8;
     }
 
+    /** What the flusher changes in each turn. */
+    @SuppressWarnings("unused") // the padding is never read
+    private static final class ReaderCursor {
+        private long a1, a2, a3, a4, a5, a6, a7, a8;
+        /** The position up to which the flusher drains in this turn. */
+        long taken;
+        long sum;
+        long drainedAdds;
+        volatile long released;
+        volatile long releasedAdds;
+        private long z1, z2, z3, z4, z5, z6, z7, z8;
+    }
+
     /** @param capacity a power of two */
     Ring(int capacity) {
         clients = new Client[capacity];
@@ -49,7 +57,7 @@ final class Ring {
     boolean isNearlyFull() {
         int reserve = clients.length / 8;
         if (writer.bound - writer.position < reserve) {
-            writer.bound = released + clients.length;
+            writer.bound = reader.released + clients.length;
         }
         return writer.bound - writer.position < reserve;
     }
@@ -61,7 +69,7 @@ final class Ring {
 
     /** Returns whether half of the ring is free, so that a waiting writer may go on. */
     boolean findRoom() {
-        writer.bound = released + clients.length;
+        writer.bound = reader.released + clients.length;
         return writer.bound - writer.position >= clients.length / 2;
     }
 
@@ -99,28 +107,33 @@ final class Ring {
     }
 
     long onTheWay() {
-        return writer.position - released;
+        return writer.position - reader.released;
     }
 
     long addsOnTheWay() {
-        return writer.position - writer.others - releasedAdds;
+        return writer.position - writer.others - reader.releasedAdds;
     }
 
-    /** Takes requests for the next drain, and returns the sum of all published adds. Flusher, with the lock. */
-    long take(int atMost) {
-        taken = Math.min(writer.published, released + atMost);
-        return writer.publishedSum;
+    /** Takes requests for the next drain. Flusher, with the lock. */
+    void take(int atMost) {
+        reader.taken = Math.min(writer.published, reader.released + atMost);
+        reader.sum = writer.publishedSum;
+    }
+
+    /** Returns a sum that covers every add that was taken. Flusher. */
+    long sum() {
+        return reader.sum;
     }
 
     /** Returns whether published requests are left for another turn. Flusher, with the lock. */
     boolean hasMore() {
-        return taken < writer.published;
+        return reader.taken < writer.published;
     }
 
     /** Drains the requests that were taken, and returns their number. Flusher, without the lock. */
     int drain(Lane.Sink sink) {
-        int count = (int) (taken - released);
-        int from = (int) released & (clients.length - 1);
+        int count = (int) (reader.taken - reader.released);
+        int from = (int) reader.released & (clients.length - 1);
         int to = Math.min(from + count, clients.length);
         drain(sink, from, to);
         if (to - from < count) {
@@ -140,21 +153,21 @@ final class Ring {
             others += delta >>> SIGN_BIT;
             sink.onRequest(senders[place], values[place], values[capacity + place], delta);
         }
-        drainedAdds += to - from - others;
+        reader.drainedAdds += to - from - others;
     }
 
     /** Frees the places of the drained requests, and returns whether there were any. Flusher, without the lock. */
     boolean release() {
-        if (released == taken) {
+        if (reader.released == reader.taken) {
             return false;
         }
-        releasedAdds = drainedAdds;
-        released = taken;
+        reader.releasedAdds = reader.drainedAdds;
+        reader.released = reader.taken;
         return true;
     }
 
     /** Returns whether to wake the writer. It may be wrong unless that waits. Flusher, without the lock. */
     boolean isHalfFree() {
-        return writer.published - released <= clients.length / 2;
+        return writer.published - reader.released <= clients.length / 2;
     }
 }

@@ -96,7 +96,7 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
         } else if (delta > Long.MAX_VALUE - GCounter.saturatedSum(counter.value() - counter.total(self), total)) {
             outbox.error(client, messageId, ErrorCode.MALFORMED_REQUEST,
                     "adding " + delta + " would take the counter past " + Long.MAX_VALUE + "; nothing was added");
-        } else if (pending.size() >= MAX_WAITING) {
+        } else if (Math.max(pending.size(), ungrouped.size()) >= MAX_WAITING) {
             outbox.error(client, messageId, ErrorCode.TEMPORARILY_UNAVAILABLE,
                     "too many adds wait for seq-kv; nothing was added");
         } else {

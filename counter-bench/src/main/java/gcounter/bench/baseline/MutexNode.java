@@ -4,7 +4,6 @@ import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -30,14 +29,13 @@ public final class MutexNode implements Runnable {
         this.clock = clock;
     }
 
-    /** @param args {@code mutex} or {@code cas-per-add}, and then the user's options */
+    /** @param args {@code mutex}, {@code no-groups} or {@code cas-per-add}, and then the user's options */
     public static void main(String[] args) throws IOException {
         String name = args[0] + "-node";
-        boolean isMutex = args[0].equals("mutex");
-        boolean hasGroups = !Arrays.asList(args).contains("--no-groups");
         BaselineProgram.run(name, args, (in, out, clock) -> {
             Outbox outbox = new StreamOutbox(out);
-            GuardedCounter counter = isMutex ? new MutexCounter(outbox, hasGroups) : new CasPerAddCounter(outbox);
+            GuardedCounter counter = args[0].equals("cas-per-add") ? new CasPerAddCounter(outbox)
+                    : new MutexCounter(outbox, args[0].equals("mutex"));
             String failure = new MutexNode(counter, clock).serve(in);
             if (failure != null) {
                 System.err.println(name + ": " + failure);

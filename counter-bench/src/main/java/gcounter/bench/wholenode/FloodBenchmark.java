@@ -3,6 +3,7 @@ package gcounter.bench.wholenode;
 import gcounter.bench.Mix;
 import gcounter.bench.RequestBlock;
 import gcounter.lab.program.CpuClock;
+import gcounter.lab.program.NodeJvm;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -101,10 +102,11 @@ public class FloodBenchmark extends DrivenBenchmark {
     }
 
     private NodeSettings withCompiler(NodeSettings settings) {
+        NodeJvm jvm = settings.jvm();
         return switch (compiler) {
             case "" -> settings;
             case "c2" -> new NodeSettings(settings.params(), settings.counter(),
-                    settings.jvm().with("-XX:TieredStopAtLevel=4"));
+                    new NodeJvm(jvm.jdk(), "-XX:TieredStopAtLevel=4 " + jvm.options())); // the user's options win
             default -> throw new IllegalArgumentException("-p compiler takes c2, or nothing for the nodes as they ship,"
                     + " not \"" + compiler + '"');
         };

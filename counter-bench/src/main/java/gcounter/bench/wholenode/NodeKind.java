@@ -21,7 +21,7 @@ public enum NodeKind {
     /** Group commit under one mutex. */
     mutex("counter-bench/mutex-node"),
     /** The same with a commit for each add. */
-    no_groups("counter-bench/mutex-node", "--no-groups"),
+    no_groups("counter-bench/no-groups-node"),
     /** A read and a CAS of one shared number for each add, and one add at a time. */
     cas_per_add("counter-bench/cas-per-add-node"),
     /** The least that keeps the promise: it stores each add before it acknowledges it. */

@@ -38,6 +38,7 @@ class BaselineNodeIT {
     private static List<Arguments> baselines() {
         return TestSize.sample(1, List.of(
                 arguments("mutex-node", "3", "partition,kill,loss,duplicate"),
+                arguments("no-groups-node", "3", "partition,kill,loss,duplicate"),
                 arguments("locked-node", "3", "partition,kill,loss,duplicate"),
                 arguments("cas-per-add-node", "3", "partition,kill,loss"),
                 arguments("commit-node", "1", "pause")));
@@ -74,7 +75,8 @@ class BaselineNodeIT {
     @Test
     void launchersSayWhatIsMissing() throws Exception {
         Path bench = Files.createDirectories(directory.resolve("a house/counter-bench"));
-        for (String node : List.of("locked-node", "mutex-node", "cas-per-add-node", "commit-node", "floor-node")) {
+        for (String node : List.of("locked-node", "mutex-node", "no-groups-node", "cas-per-add-node", "commit-node",
+                "floor-node")) {
             Programs.copy(HOME.resolve("counter-bench/" + node), bench.resolve(node));
             Path link = Files.createSymbolicLink(directory.resolve("link to " + node), bench.resolve(node));
             Process process = new ProcessBuilder(link.toString()).redirectErrorStream(true).start();
@@ -85,7 +87,8 @@ class BaselineNodeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"locked-node", "mutex-node", "cas-per-add-node", "commit-node", "floor-node"})
+    @ValueSource(strings = {"locked-node", "mutex-node", "no-groups-node", "cas-per-add-node", "commit-node",
+        "floor-node"})
     void saysItsVersion(String node) throws Exception {
         Process process = new ProcessBuilder(HOME.resolve("counter-bench").resolve(node).toString(), "--version")
                 .redirectErrorStream(true).start();

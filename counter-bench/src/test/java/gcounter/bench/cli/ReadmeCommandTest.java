@@ -111,7 +111,7 @@ class ReadmeCommandTest {
                 .endsWith("\n<!-- end -->\n\nAfter\n").doesNotContain("STALE");
         assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
-                .containsSubsequence("A slot for each node", "4.00× better", "Group commit", "5.00× better",
+                .containsSubsequence("No read before the CAS", "4.00× better", "Group commit", "5.00× better",
                         "Further slots", "3.00× better", "Flat combining", "6.00× better",
                         "A buffer for each handler", "3.50× better",
                         "against a lock for each handler", "7.00× worse", "p99 delay", "7.00× better",

@@ -12,6 +12,8 @@ public record AuxCounter(String name, String meaning, String unit, Combination c
     public static final String CPU = "cpu";
     /** The same, with the node's start spread over the requests. */
     public static final String STARTED = "started";
+    /** The CPU time until a node has answered init. */
+    public static final String START = "start";
     /** The CPU time that a warm node takes for a request. */
     public static final String NODE_CPU = "nodeCpu";
     /** The same over the first requests of a node, its start included. */

@@ -27,7 +27,7 @@ public final class Catalog {
     static final Description COLD = node("ColdBenchmark", Kind.PACED_NODE, Baselines.NODES,
             AuxCounter.mean(AuxCounter.CPU, "CPU time per request", "us/op"),
             AuxCounter.mean(AuxCounter.STARTED, "CPU time including the start", "us/op"),
-            AuxCounter.mean("start", "CPU time until init_ok", "ms"),
+            AuxCounter.mean(AuxCounter.START, "CPU time until init_ok", "ms"),
             P50);
     static final Description WAKE_UP = node("IdleBenchmark.add", Kind.DRIVEN_NODE, Baselines.IDLE_STRATEGIES);
     static final Description NAP = node("IdleBenchmark.nap", Kind.PACED_NODE, Baselines.IDLE_STRATEGIES,

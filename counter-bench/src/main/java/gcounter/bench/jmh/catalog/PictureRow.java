@@ -13,8 +13,8 @@ public record PictureRow(Step step, String label, Question question, String figu
     /** Each row gets at least this many rounds. From seven on, a disturbed round is trimmed. */
     public static final int ROUNDS = 7;
 
-    private static final Step OWN_SLOT =
-            new Step("A slot for each node: a CAS for each add against a read and a CAS", "no_groups", "cas_per_add");
+    private static final Step NO_READ =
+            new Step("No read before the CAS: no-groups-node against the usual solution", "no_groups", "cas_per_add");
     private static final Step GROUP_COMMIT =
             new Step("Group commit: mutex-node against itself with a CAS for each add", "mutex", "no_groups");
     private static final Step FURTHER_SLOTS =
@@ -36,7 +36,7 @@ public record PictureRow(Step step, String label, Question question, String figu
     private static final Map<String, String> ONE_CORE = Map.of("mix", "mixed", "cores", "one");
 
     public static final List<PictureRow> ALL = List.of(
-            OWN_SLOT.row("Adds per second, store 1 ms away", Questions.STORE, STORE_AT_1_MS),
+            NO_READ.row("Adds per second, store 1 ms away", Questions.STORE, STORE_AT_1_MS),
             GROUP_COMMIT.row("Adds per second, 128 in flight", Questions.STORE, STORE_AT_1_MS),
             FURTHER_SLOTS.row("Latency, store 20 ms away", Questions.ARRIVAL, Map.of("storeMicros", "20000")),
             FLAT_COMBINING.row("CPU time of the first requests", Questions.COLD, Map.of()),

@@ -60,6 +60,12 @@ public record Question(String id, String heading, String label, Description benc
         return key.description().equals(benchmark) && key.has(cases.only);
     }
 
+    /** An option makes a node load the parser of options, so the start of such a node says nothing about the option. */
+    public boolean isFairTo(ResultKey key) {
+        boolean isAboutTheStart = figures.contains(AuxCounter.START) || figures.contains(AuxCounter.STARTED);
+        return !isAboutTheStart || !Baselines.isOwnOption(key.param(baselines().param()));
+    }
+
     public boolean isHeadline(ResultKey key) {
         return asks(key) && cases.headlines.stream().anyMatch(key::has);
     }

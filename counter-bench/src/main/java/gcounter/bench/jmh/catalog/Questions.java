@@ -70,7 +70,7 @@ public final class Questions {
             COLD,
             cold("cold-started", "A cold node, including its start", "CPU while cold, with the start",
                     AuxCounter.STARTED),
-            cold("cold-start", "From the start to init_ok", "CPU until init_ok", "start"),
+            cold("cold-start", "From the start to init_ok", "CPU until init_ok", AuxCounter.START),
             cold("cold-latency", "Latency of a cold node", "Latency while cold, p50", Description.P50),
             new Question("parser", "Parsing a request", "Time for a line",
                     Catalog.PARSER, SCORE, "ns/op", Cases.ONE),

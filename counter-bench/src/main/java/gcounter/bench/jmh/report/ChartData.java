@@ -81,8 +81,8 @@ public final class ChartData {
         if (unit.isEmpty()) {
             unit = one.first().figure(figure).unit();
         }
-        List<Score> measured = one.measurements().stream().filter(score -> score.valuesIn(figure, unit).forks() > 0)
-                .toList();
+        List<Score> measured = one.measurements().stream().filter(score -> question.isFairTo(score.key()))
+                .filter(score -> score.valuesIn(figure, unit).forks() > 0).toList();
         String caseName = question.caseOf(key(one), figure);
         if (!measured.isEmpty() && !cells.containsKey(caseName)) {
             List<Score> converted = measured.stream().map(score -> score.in(figure, unit)).toList();

@@ -67,7 +67,7 @@ public record BuiltVariant(String name, Path counter, NodeJvm jvm, Provenance pr
 
     /** Returns a copy with one more JVM option. */
     BuiltVariant with(String option) {
-        return new BuiltVariant(name, counter, jvm.with(option));
+        return new BuiltVariant(name, counter, new NodeJvm(jvm.jdk(), (jvm.options() + " " + option).strip()));
     }
 
     /**

@@ -155,6 +155,13 @@ class KnownAnswersTest {
                 .contains("lock 2.00× better (2.00 to 2.00) 20 20 2 40 against 20");
     }
 
+    @ParameterizedTest
+    @CsvSource({"cpu, true", "start, false", "started, false"})
+    void anOptionGetsNoCreditForTheStart(String counter, boolean isCompared) throws Exception {
+        String text = report(cold("node=counter", counter, thrice(1)), cold("node=own_thread", counter, thrice(2)));
+        assertThat(text.contains("own_thread 2.00× better")).as(text).isEqualTo(isCompared);
+    }
+
     @Test
     void aTinyRatioKeepsItsDigits() throws Exception {
         assertThat(report(path("node", thrice(1)), path("lock", thrice(4000)))).contains("4,000× worse")

@@ -11,11 +11,6 @@ import java.util.Map;
  * @param options more JVM options, separated by spaces; empty for none
  */
 public record NodeJvm(Path jdk, String options) {
-    /** Returns a copy with one more JVM option. */
-    public NodeJvm with(String option) {
-        return new NodeJvm(jdk, (options + " " + option).strip());
-    }
-
     /** Returns this process's environment, with the JDK and the options added. */
     public Map<String, String> environment(Path program) {
         Map<String, String> environment = new HashMap<>(System.getenv());
