@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 
 /** {@code bench full}: measures all figures, and updates the READMEs and the committed results. Main thread. */
 @Command(name = "full", mixinStandardHelpOptions = true, sortOptions = false,
-        description = {"Every question, the workbench and the daemon: 50 minutes on two cores.",
+        description = {"Every question, the workbench and the daemon: an hour on two cores.",
             "Then writes the tables of the READMEs and counter-bench/results."})
 final class FullCommand implements Callable<Integer> {
     /** The files of a run that are committed. */
@@ -29,9 +29,9 @@ final class FullCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
     private Path wanted;
 
-    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "35m", converter = TimeSpan.class,
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "42m", converter = TimeSpan.class,
             description = "How long the benchmarks may take; the workbench and the daemon take 15m more. The rows of"
-                + " the README's picture get their seven rounds first, then all others six. Default: 35m")
+                + " the README's picture get their seven rounds first, then all others six. Default: 42m")
     private Duration budget;
 
     private final BenchContext context;

@@ -1,0 +1,234 @@
+package gcounter.bench.published;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Splitter;
+import gcounter.bench.jmh.readme.Readmes;
+import gcounter.bench.jmh.report.BenchReport;
+import gcounter.bench.jmh.results.Criteria;
+import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.results.Score;
+import gcounter.testkit.Repository;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Holds the figures in the pages and in the committed report to a second calculation from the raw data. */
+class RecalculationTest {
+    private static final Path RESULTS = Repository.path(Readmes.RESULTS);
+    private static final String FIGURES = "counter-bench/doc/figures.md";
+    private static final Pattern NUMBER = Pattern.compile("(\\d[\\d,]*(?:\\.\\d+)?)(M?)");
+    private static final Pattern WORD = Pattern.compile("better|worse|equal|can't tell");
+    private static final String LABEL = "(?:[\\d.,]+× )?(?:" + WORD + ") \\([^)]*\\)";
+
+    /** A pattern for each question of the tables, and then its benchmark, figure, our variant, and parameters. */
+    private static final List<List<String>> QUESTIONS = rows("""
+            The contended add path: (\\d+) handlers?        | handlers$1 mean node burst=1
+            The add path, with 64 .*: (\\d+) handlers?      | handlers$1 mean node burst=64
+            An add's way to the flusher.*: (.*)            | DelayBenchmark.add $1 node
+            A flood through .*, (all|one) cores?           | FloodBenchmark.requests mean counter cores=$1 compiler=
+            .* time in a flood: .*, (all|one) cores?       | FloodBenchmark.requests nodeCpu counter cores=$1 compiler=
+            A flood with the optimising .*                 | FloodBenchmark.requests mean counter compiler=c2
+            .* time in a flood, with the optimising .*     | FloodBenchmark.requests nodeCpu counter compiler=c2
+            Requests through .*: adds, 64 in flight        | NodeBenchmark.request mean counter mix=adds window=64
+            .* time for a request: adds, 64 in flight      | NodeBenchmark.request nodeCpu counter mix=adds window=64
+            128 adds in flight.*: (\\d+) µs                 | StoreBenchmark.add mean counter storeMicros=$1
+            Independent clients and a slow store: (.*)     | ArrivalBenchmark.adds $1 counter
+            One add at a time: (.*)                        | OneAddBenchmark.add $1 counter
+            A cold node at 900 requests/s                  | ColdBenchmark.requests cpu counter
+            A cold node, including its start               | ColdBenchmark.requests started counter
+            From the start to init_ok                      | ColdBenchmark.requests start counter
+            Latency of a cold node                         | ColdBenchmark.requests p50 counter
+            Parsing a request                              | ParserBenchmark.lines mean shapes
+            An add that finds the node idle: (.*)          | IdleBenchmark.add $1 park
+            The cost of an idle node                       | IdleBenchmark.nap cpu park
+            """);
+
+    /** The rows of the README's picture from the top: the same description of one side, and then the other side. */
+    private static final List<List<String>> LADDER = rows("""
+            StoreBenchmark.add mean no_groups storeMicros=1000          | cas_per_add
+            StoreBenchmark.add mean mutex storeMicros=1000              | no_groups
+            ArrivalBenchmark.adds p50 counter storeMicros=20000         | one_slot
+            ColdBenchmark.requests cpu counter                          | own_thread
+            handlers4 mean striped burst=1                              | lock
+            handlers4 mean striped burst=64                             | lock
+            handlers1 mean node burst=1                                 | striped
+            handlers1 mean node burst=64                                | striped
+            handlers4 mean node burst=1                                 | striped
+            handlers4 mean node burst=64                                | striped
+            DelayBenchmark.add p99 node                                 | striped
+            FloodBenchmark.requests mean counter cores=all compiler=    | locked
+            FloodBenchmark.requests mean counter compiler=c2            | locked
+            FloodBenchmark.requests mean counter cores=all compiler=    | mutex
+            FloodBenchmark.requests mean counter compiler=c2            | mutex
+            FloodBenchmark.requests mean counter cores=one              | mutex
+            FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
+            ColdBenchmark.requests cpu counter                          | mutex
+            """);
+
+    private final RawResults raw = new RawResults(RESULTS.resolve(Results.FILE));
+
+    RecalculationTest() throws IOException {}
+
+    /** The forks of both sides of a comparison. */
+    private record Sides(double[] ours, double[] theirs, boolean moreIsBetter) {}
+
+    @Test
+    void thePictureHasTheRatiosOfTheRawData() throws IOException {
+        List<String> labels = matches(LABEL, between("README.md", "speed"));
+
+        assertThat(labels).hasSameSizeAs(LADDER);
+        for (int row = 0; row < labels.size(); row++) {
+            assertLabel(labels.get(row), sides(LADDER.get(row).get(0), LADDER.get(row).get(1)));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"overview.svg, true", "overview-narrow.svg, false"})
+    void thePictureShowsWhatItsTextSays(String file, boolean hasIntervals) throws IOException {
+        List<String> labels = matches(LABEL, between("README.md", "speed"));
+        List<String> parts = labels.stream().flatMap(label -> Splitter.onPattern(" \\(|\\)").splitToStream(label))
+                .map(part -> part.replace("can't ", "")).filter(part -> !part.isEmpty())
+                .filter(part -> hasIntervals || !part.contains(" to ")).toList();
+
+        assertThat(RESULTS.resolve("plots").resolve(file)).content().containsSubsequence(parts);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"questions", "options"})
+    void eachComparisonInATableIsThatOfTheRawData(String name) throws IOException {
+        assertThat(table(FIGURES, name)).isNotEmpty().allSatisfy(row -> {
+            List<String> question = QUESTIONS.stream().filter(one -> row.get(0).matches(one.get(0))).findFirst()
+                    .orElseThrow(() -> new AssertionError("QUESTIONS lacks " + row.get(0)));
+            Sides sides = sides(row.get(0).replaceFirst(question.get(0), question.get(1)), row.get(2).replace("`", ""));
+            assertLabel(row.get(1), sides);
+            assertRange(row.get(3), sides.ours);
+            assertRange(row.get(4), sides.theirs);
+            assertThat(row.get(6)).isEqualTo("" + Math.min(sides.ours.length, sides.theirs.length));
+        });
+    }
+
+    @Test
+    void theAddPathsHaveTheRangesOfTheRawData() throws IOException {
+        List<Integer> handlers = List.of(1, 2, 4, 16);
+
+        assertThat(table(FIGURES, "add-path")).isNotEmpty().allSatisfy(row -> {
+            for (int column = 0; column < handlers.size(); column++) {
+                JsonNode entry = raw.entry("handlers" + handlers.get(column), List.of("burst=1"), row.get(0));
+                assertRange(row.get(column + 1), RawResults.forks(entry, "mean"));
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maelstrom/doc/limits.md, workbench, messages", "maelstrom/daemon/doc/limits.md, daemon, cpu"})
+    void theTestsHaveTheRangesOfTheRawData(String page, String name, String lastFigure) throws IOException {
+        RawResults tests = new RawResults(RESULTS.resolve(name + ".json"));
+        List<String> figures = List.of("mean", "p50", "p99", lastFigure);
+
+        assertThat(table(page, name)).isNotEmpty().allSatisfy(row -> {
+            JsonNode entry = tests.entry("", List.of(), row.get(0).replace("`", ""));
+            for (int column = 0; column < figures.size(); column++) {
+                assertRange(row.get(column + 1), RawResults.forks(entry, figures.get(column)));
+            }
+        });
+    }
+
+    @Test
+    void eachForkOfTheReportHasTheValueOfItsRawData() throws IOException {
+        List<Score> scores = Results.read(RESULTS).scores();
+        for (int i = 0; i < scores.size(); i++) {
+            Score score = scores.get(i);
+            List<String> figures = score.key().isSampled() ? List.of("mean", "p50", "p99", "p99.9") : score.described();
+            for (String figure : figures) {
+                double[] expected = RawResults.forks(raw.entry(i), figure);
+                assertThat(score.values(figure).byRound()).as("%s of %s", figure, score.key())
+                        .zipSatisfy(DoubleStream.of(expected).boxed().toList(),
+                                (value, wanted) -> assertThat(value).isCloseTo(wanted, withinPercentage(0.01)));
+            }
+        }
+    }
+
+    @Test
+    void theCommittedReportHasTheRangesAndIntervalsOfANewOne(@TempDir Path directory) throws IOException {
+        BenchReport.write(Results.read(RESULTS), Criteria.USUAL, directory);
+        String range = NUMBER + " to " + NUMBER;
+
+        assertThat(matches(range, Files.readString(RESULTS.resolve("report.txt")))).isNotEmpty()
+                .isEqualTo(matches(range, Files.readString(directory.resolve("report.txt"))));
+    }
+
+    /** @param ours benchmark, figure, variant and parameters, separated by spaces */
+    private Sides sides(String ours, String theirs) {
+        List<String> words = Splitter.on(' ').splitToList(ours);
+        String figure = words.get(1);
+        List<String> params = words.subList(3, words.size());
+        JsonNode own = raw.entry(words.get(0), params, words.get(2));
+        JsonNode other = raw.entry(words.get(0), params, theirs);
+
+        assertThat(other.get("rounds")).as("the rounds of %s", ours).isEqualTo(own.get("rounds"));
+        boolean isRate = figure.equals("mean") && own.get("mode").asText().equals("thrpt");
+        return new Sides(RawResults.forks(own, figure), RawResults.forks(other, figure), isRate);
+    }
+
+    private static void assertLabel(String label, Sides sides) {
+        Matcher word = WORD.matcher(label);
+        assertThat(word.find()).as(label).isTrue();
+        assertThat(ExpectedRatio.candidates(sides.ours, sides.theirs)).as(label).anyMatch(ratio ->
+                ratio.allows(word.group(), sides.moreIsBetter) && shows(label, ratio.numbers(label.contains("×"))));
+    }
+
+    private static void assertRange(String cell, double[] forks) {
+        DoubleSummaryStatistics all = DoubleStream.of(forks).summaryStatistics();
+        String range = cell.contains(" to ") ? cell : cell + " to " + cell;
+
+        assertThat(shows(range, all.getMin(), all.getMax())).as("%s for %s", cell, all).isTrue();
+    }
+
+    /** Returns whether a text has these numbers, each rounded to the digits that it shows. */
+    private static boolean shows(String text, double... values) {
+        List<MatchResult> numbers = NUMBER.matcher(text).results().toList();
+        return numbers.size() == values.length
+                && IntStream.range(0, values.length).allMatch(i -> isRounded(numbers.get(i), values[i]));
+    }
+
+    private static boolean isRounded(MatchResult number, double value) {
+        BigDecimal shown = new BigDecimal(number.group(1).replace(",", ""));
+        double exact = number.group(2).isEmpty() ? value : value / 1e6;
+        return Math.abs(shown.doubleValue() - exact) <= 0.501 * shown.ulp().doubleValue();
+    }
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    private static String between(String page, String name) throws IOException {
+        return matches("(?s)<!-- figures: " + name + " -->.*?<!-- end -->", Files.readString(Repository.path(page)))
+                .get(0);
+    }
+
+    /** Returns the cells of a published table, without its head. */
+    private static List<List<String>> table(String page, String name) throws IOException {
+        List<String> lines = matches("(?m)(?<=^\\| ).*(?= \\|$)", between(page, name));
+        return rows(String.join("\n", lines.subList(2, lines.size())));
+    }
+
+    private static List<List<String>> rows(String text) {
+        return text.lines().map(Splitter.on(" | ").trimResults()::splitToList).toList();
+    }
+}
