@@ -1,11 +1,13 @@
 package gcounter.bench.jmh.report;
 
+import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.ComparedResults;
 import gcounter.bench.jmh.results.Score;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.measurement.Coordinate;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Quantity;
 import gcounter.lab.report.Block;
@@ -51,13 +53,26 @@ final class ScoreSection {
                 for (String figure : remainingFigures(one, score, charts)) {
                     boolean isKnown = figure.equals(score.decisive()) || score.described().contains(figure);
                     if (isKnown || (isDetailed && score.key().description().isForeign())) {
-                        rows.add(new Row(compared.labels().of(one, score), score, figure));
+                        rows.add(new Row(label(compared, one, score, charts), score, figure));
                     } else {
                         onlyNamed.add(figure);
                     }
                 }
             }
         }
+    }
+
+    /** A question's command has all parameters of its scores, so the table needs only those that tell them apart. */
+    private static String label(ComparedResults compared, Case<Score> one, Score score, List<ChartData> charts) {
+        if (charts.stream().noneMatch(chart -> chart.scores().contains(score))) {
+            return compared.labels().of(one, score);
+        }
+        List<Score> siblings = compared.scores().stream()
+                .filter(other -> other.key().benchmark().equals(score.key().benchmark())).toList();
+        List<Coordinate> constant = score.key().params().keySet().stream()
+                .filter(param -> siblings.stream().allMatch(other -> other.param(param).equals(score.param(param))))
+                .map(ResultKey::parameter).toList();
+        return compared.labels().of(score.coordinates().without(constant));
     }
 
     private static Set<String> remainingFigures(Case<Score> one, Score score, List<ChartData> charts) {
