@@ -84,8 +84,10 @@ class PlainJmhIT {
 
         assertThat(cases("ours")).hasSize(4).filteredOn(one -> one.contains("bench.variant=x")).hasSize(2)
                 .allMatch(one -> one.contains("--add-modules java.sql --add-modules java.xml"));
-        assertThat(directory.resolve("ours/report.txt")).content().contains("x: ", "JVM options --add-modules java.xml",
-                "variant=a: x has ", "variant=b: x has ", "the speed of now (no interval)");
+        // A sentence swaps its sides if the variant is ten times slower, which one short fork can be by chance.
+        assertThat(directory.resolve("ours/report.txt")).content().contains("x: ", "JVM options --add-modules java.xml")
+                .containsPattern("variant=a: (x has .* of now|now has .* of x) \\(no interval\\)")
+                .containsPattern("variant=b: (x has .* of now|now has .* of x) \\(no interval\\)");
     }
 
     @Test

@@ -69,7 +69,9 @@ class RunIT {
     @Test
     void resumeAddsRoundsWithAFurtherBudget() throws Exception {
         assertThat(run("--by", "path=node")).as(err::toString).isZero();
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains("times the speed of node (no interval)");
+        // A sentence swaps its sides if the variant is ten times slower, which one short fork can be by chance.
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .containsPattern("(lock has .* of node|node has .* of lock) \\(no interval\\)");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("bench resume " + directory + " --budget");
 
         assertThat(bench("resume", directory.toString(), "--budget", "1s")).as(err::toString).isZero();
@@ -126,7 +128,7 @@ class RunIT {
     void comparesCollectorsAndPrintsTheAnswerWithItsReason() throws Exception {
         assertThat(variant("g1=-XX:+UseG1GC", "--bisect", "--profile", "cpu")).as(err::toString).isEqualTo(125);
         assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("Report: ",
-                "the speed of now (no interval)", "g1 against now", "everything else", "Differential flame graph: ");
+                "times the speed of ", "(no interval)", "g1 against now", "everything else", "Differential flame graph: ");
         assertThat(directory.resolve("report.html")).content().contains("differential flame graph");
         String report = Files.readString(directory.resolve("report.txt"));
         assertThat(bench("report", directory.toString())).isZero();
