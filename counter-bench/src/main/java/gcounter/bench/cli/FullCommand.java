@@ -31,7 +31,7 @@ final class FullCommand implements Callable<Integer> {
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "42m", converter = TimeSpan.class,
             description = "How long the benchmarks may take; the workbench and the daemon take 15m more. The rows of"
-                + " the README's picture get their seven rounds first, then all others six. Default: 42m")
+                + " the pictures get their seven rounds first, then all others six. Default: 42m")
     private Duration budget;
 
     private final BenchContext context;

@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 @Command(name = "readme", mixinStandardHelpOptions = true, sortOptions = false,
         description = {"Measures the figures that the READMEs quote, and rewrites each table between its lines"
             + " <!-- figures: NAME --> and <!-- end -->.",
-            "NAME: speed, add-path, questions (all benchmarks), options, workbench, daemon. 'bench full' does all.",
+            "NAME: speed and ideas (the pictures), add-path, questions (all benchmarks), options, workbench, daemon."
+            + " 'bench full' does all.",
             "Benchmarks get seven rounds, and the workbench and the daemon six, however long that takes.", ""})
 final class ReadmeCommand implements Callable<Integer> {
     @Option(names = "--table", paramLabel = "NAME",
@@ -64,7 +65,7 @@ final class ReadmeCommand implements Callable<Integer> {
     /**
      * Runs the benchmarks and tests that these tables need.
      *
-     * @param rule null for as many rounds as the README's picture needs
+     * @param rule null for as many rounds as the pictures need
      */
     static List<Results> measure(BenchContext context, RunDirectory directory, List<FigureTable> tables,
             List<String> arguments, StoppingRule rule) throws Exception {

@@ -122,6 +122,17 @@ class ReadmeCommandTest {
     }
 
     @Test
+    void drawsTheSmallPictureIntoFilesOfItsOwn() throws Exception {
+        Path file = write("README.md", place("ideas"));
+        speed("counter", "one_slot", "own_thread", "locked", "mutex", "no_groups", "cas_per_add");
+        assertThat(readme("--from", results())).as(err::toString).isZero();
+        assertThat(file).content().contains("plots/ideas.svg", "plots/ideas-narrow.svg");
+        assertThat(home.resolve("counter-bench/results/plots/ideas.svg")).content()
+                .containsSubsequence("one CAS for all", "5.00× better", "No lock", "8.00× worse");
+        assertThat(home.resolve("counter-bench/results/plots/overview.svg")).doesNotExist();
+    }
+
+    @Test
     void drawsTheAddPathAndTheQuestions() throws Exception {
         Path file = write("README.md", place("questions") + place("add-path"));
         for (String path : List.of("node", "lock")) {

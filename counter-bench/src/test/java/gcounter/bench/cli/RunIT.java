@@ -127,8 +127,8 @@ class RunIT {
     @Thorough
     void comparesCollectorsAndPrintsTheAnswerWithItsReason() throws Exception {
         assertThat(variant("g1=-XX:+UseG1GC", "--bisect", "--profile", "cpu")).as(err::toString).isEqualTo(125);
-        assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("Report: ",
-                "times the speed of ", "(no interval)", "g1 against now", "everything else", "Differential flame graph: ");
+        assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("Report: ", "times the speed of ",
+                "(no interval)", "g1 against now", "everything else", "Differential flame graph: ");
         assertThat(directory.resolve("report.html")).content().contains("differential flame graph");
         String report = Files.readString(directory.resolve("report.txt"));
         assertThat(bench("report", directory.toString())).isZero();

@@ -59,7 +59,7 @@ class RecalculationTest {
             The cost of an idle node                       | IdleBenchmark.nap cpu park
             """);
 
-    /** The rows of the README's picture from the top: the same description of one side, and then the other side. */
+    /** The rows of the large picture from the top: the same description of one side, and then the other side. */
     private static final List<List<String>> LADDER = rows("""
             StoreBenchmark.add mean no_groups storeMicros=1000          | cas_per_add
             StoreBenchmark.add mean mutex storeMicros=1000              | no_groups
@@ -81,6 +81,9 @@ class RecalculationTest {
             ColdBenchmark.requests cpu counter                          | mutex
             """);
 
+    /** The rows of {@link #LADDER} that the README's picture repeats. */
+    private static final List<Integer> HEADLINES = List.of(0, 1, 2, 3, 4, 5, 11, 13, 16);
+
     private final RawResults raw = new RawResults(RESULTS.resolve(Results.FILE));
 
     RecalculationTest() throws IOException {}
@@ -90,7 +93,7 @@ class RecalculationTest {
 
     @Test
     void thePictureHasTheRatiosOfTheRawData() throws IOException {
-        List<String> labels = matches(LABEL, between("README.md", "speed"));
+        List<String> labels = matches(LABEL, between(FIGURES, "speed"));
 
         assertThat(labels).hasSameSizeAs(LADDER);
         for (int row = 0; row < labels.size(); row++) {
@@ -98,10 +101,19 @@ class RecalculationTest {
         }
     }
 
+    @Test
+    void theReadmeRepeatsRowsOfThatPicture() throws IOException {
+        List<String> labels = matches(LABEL, between(FIGURES, "speed"));
+
+        assertThat(matches(LABEL, between("README.md", "ideas")))
+                .isEqualTo(HEADLINES.stream().map(labels::get).toList());
+    }
+
     @ParameterizedTest
-    @CsvSource({"overview.svg, true", "overview-narrow.svg, false"})
-    void thePictureShowsWhatItsTextSays(String file, boolean hasIntervals) throws IOException {
-        List<String> labels = matches(LABEL, between("README.md", "speed"));
+    @CsvSource({FIGURES + ", speed, overview.svg, true", FIGURES + ", speed, overview-narrow.svg, false",
+        "README.md, ideas, ideas.svg, true", "README.md, ideas, ideas-narrow.svg, false"})
+    void aPictureShowsWhatItsTextSays(String page, String name, String file, boolean hasIntervals) throws IOException {
+        List<String> labels = matches(LABEL, between(page, name));
         List<String> parts = labels.stream().flatMap(label -> Splitter.onPattern(" \\(|\\)").splitToStream(label))
                 .map(part -> part.replace("can't ", "")).filter(part -> !part.isEmpty())
                 .filter(part -> hasIntervals || !part.contains(" to ")).toList();

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A row of the README's picture. The picture is a ladder: on each step but the last, the two sides differ in one thing.
- * The list is fixed, so a result can't decide whether it is shown. Immutable.
+ * A row of the published pictures. Each step of a picture switches off one optimisation, and the last step compares the
+ * whole node with {@code mutex-node}. The lists are fixed, so a result can't decide whether it is shown. Immutable.
  *
  * @param params the case of the question
  */
@@ -28,17 +28,20 @@ public record PictureRow(Step step, String label, Question question, String figu
     private static final Step NO_LOCK = new Step("No lock: our node against itself with a lock", "counter", "locked");
     private static final Step ALL_TOGETHER =
             new Step("All together: our node against mutex-node", "counter", "mutex");
+    private static final String RING_BUFFERS = "A ring buffer for each handler, against one shared buffer";
 
     private static final Map<String, String> STORE_AT_1_MS = Map.of("storeMicros", "1000");
+    private static final Map<String, String> STORE_AT_20_MS = Map.of("storeMicros", "20000");
     private static final Map<String, String> ONE_HANDLER = Map.of("threads", "1");
     private static final Map<String, String> FOUR_HANDLERS = Map.of("threads", "4");
     private static final Map<String, String> ALL_CORES = Map.of("mix", "mixed", "cores", "all");
     private static final Map<String, String> ONE_CORE = Map.of("mix", "mixed", "cores", "one");
 
+    /** The rows of the large picture, in {@code figures.md}. */
     public static final List<PictureRow> ALL = List.of(
             NO_READ.row("Adds per second, store 1 ms away", Questions.STORE, STORE_AT_1_MS),
             GROUP_COMMIT.row("Adds per second, 128 in flight", Questions.STORE, STORE_AT_1_MS),
-            FURTHER_SLOTS.row("Latency, store 20 ms away", Questions.ARRIVAL, Map.of("storeMicros", "20000")),
+            FURTHER_SLOTS.row("Latency, store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
             FLAT_COMBINING.row("CPU time of the first requests", Questions.COLD, Map.of()),
             STRIPING.row("4 handlers, one add at a time", Questions.ADD_PATH, FOUR_HANDLERS),
             STRIPING.row("4 handlers, bursts of 64", Questions.BURSTS, FOUR_HANDLERS),
@@ -56,12 +59,34 @@ public record PictureRow(Step step, String label, Question question, String figu
             ALL_TOGETHER.row("CPU time of the first requests", Questions.COLD, Map.of()));
 
     /**
-     * A step of the ladder.
+     * The rows of the README's picture: one for each idea, and two where an idea both wins and loses. They have the
+     * sides of rows of {@link #ALL}, so they need no measurement of their own.
+     */
+    public static final List<PictureRow> HEADLINES = List.of(
+            NO_READ.titled("A key for each node, so no read before the CAS")
+                    .row("Adds per second", Questions.STORE, STORE_AT_1_MS),
+            GROUP_COMMIT.titled("Group commit: one CAS for all waiting adds")
+                    .row("Adds per second, 128 in flight", Questions.STORE, STORE_AT_1_MS),
+            FURTHER_SLOTS.titled("Pipelining: several CAS in flight")
+                    .row("Latency with a slow store", Questions.ARRIVAL, STORE_AT_20_MS),
+            FLAT_COMBINING.titled("Flat combining").row("CPU time at a low rate", Questions.COLD, Map.of()),
+            STRIPING.titled(RING_BUFFERS).row("4 handlers, single adds", Questions.ADD_PATH, FOUR_HANDLERS),
+            STRIPING.titled(RING_BUFFERS).row("4 handlers, 64 adds at a time", Questions.BURSTS, FOUR_HANDLERS),
+            NO_LOCK.titled("No lock between handler and flusher").row("Highest rate", Questions.FLOOD, ALL_CORES),
+            ALL_TOGETHER.row("Highest rate", Questions.FLOOD, ALL_CORES),
+            ALL_TOGETHER.row("CPU time at that rate", Questions.FLOOD_CPU, ALL_CORES));
+
+    /**
+     * A comparison of two programs, which has one row or more.
      *
      * @param variant   has the idea
      * @param reference lacks it
      */
     public record Step(String heading, String variant, String reference) {
+        private Step titled(String otherHeading) {
+            return new Step(otherHeading, variant, reference);
+        }
+
         private PictureRow row(String label, Question question, Map<String, String> params) {
             return new PictureRow(this, label, question, question.figures().get(0), params);
         }

@@ -5,13 +5,11 @@ import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Questions;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.report.ChartData;
-import gcounter.bench.jmh.report.Overview;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
 import gcounter.bench.jmh.runner.Calibration;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.DataTable;
-import gcounter.lab.document.text.Html;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
@@ -37,7 +35,9 @@ public enum FigureTable {
     OPTIONS("gcounter.bench"),
     WORKBENCH(WorkbenchRuns.TEST),
     DAEMON(WorkbenchRuns.LOAD),
-    CALIBRATION(Calibration.NAME);
+    CALIBRATION(Calibration.NAME),
+    /** The README's picture, which has some of the rows of {@link #SPEED}. */
+    IDEAS("gcounter.bench");
 
     private static final String C2_FLOOD = "FloodBenchmark -p cores=all -p mix=mixed -p compiler=c2";
 
@@ -61,7 +61,7 @@ public enum FigureTable {
 
     /** Returns whether these runs are meant for this table. Of the picture's benchmarks, the flood stands for all. */
     public boolean isIn(List<Results> results) {
-        if (this == SPEED) {
+        if (this == SPEED || this == IDEAS) {
             return scores(results).stream().map(Score::key).anyMatch(FigureTable::isPicturedFlood);
         }
         if (this == OPTIONS) {
@@ -78,7 +78,7 @@ public enum FigureTable {
     public List<String> selections() {
         return switch (this) {
             case ADD_PATH -> List.of("AddPathBenchmark -p burst=1");
-            case SPEED -> List.of("StoreBenchmark -p storeMicros=1000 -p node=mutex,no_groups,cas_per_add",
+            case SPEED, IDEAS -> List.of("StoreBenchmark -p storeMicros=1000 -p node=mutex,no_groups,cas_per_add",
                     "ArrivalBenchmark -p node=counter,one_slot",
                     "AddPathBenchmark.handlers1$ -p path=node,striped",
                     "AddPathBenchmark.handlers4$ -p path=node,striped,lock",
@@ -112,7 +112,8 @@ public enum FigureTable {
     String markdown(List<Results> results, Path plots) throws IOException {
         List<Score> scores = scores(results);
         String table = switch (this) {
-            case SPEED -> picture(scores, plots);
+            case SPEED -> SpeedPicture.LARGE.markdown(scores, plots);
+            case IDEAS -> SpeedPicture.SMALL.markdown(scores, plots);
             case ADD_PATH -> table(ranges(ChartData.of(Questions.ADD_PATH, scores)));
             case QUESTIONS -> table(comparisons(scores, FigureTable::againstBestBaseline));
             case OPTIONS -> table(comparisons(scores, FigureTable::againstOwnOptions));
@@ -137,18 +138,6 @@ public enum FigureTable {
             }
         }
         return new DataTable(row(head.get(0), head.stream().skip(1).map(name -> "#" + name)), rows).markdown();
-    }
-
-    private static String picture(List<Score> scores, Path plots) throws IOException {
-        return Html.of("""
-                <picture>
-                <source media="(max-width: 700px)" srcset="%1$s-narrow.svg">
-                <img src="%1$s.svg" alt="%2$s">
-                </picture>
-
-                %3$s Each row has %4$s rounds.
-                """, plots.resolve(Overview.ID), SpeedPicture.alternativeText(scores), Overview.CAPTION,
-                SpeedPicture.rounds(scores).range()).text();
     }
 
     IOException missing(String figure) {

@@ -1,6 +1,5 @@
 package gcounter.bench.jmh.readme;
 
-import gcounter.bench.jmh.report.Overview;
 import gcounter.bench.jmh.results.Results;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -89,8 +88,10 @@ public final class Readmes {
             }
             texts.put(file, text);
         }
-        if (tables.contains(FigureTable.SPEED)) {
-            Overview.write(SpeedPicture.of(FigureTable.SPEED.scores(results)), plots);
+        for (SpeedPicture picture : List.of(SpeedPicture.LARGE, SpeedPicture.SMALL)) {
+            if (tables.contains(picture.table())) {
+                picture.write(picture.table().scores(results), plots);
+            }
         }
         for (Map.Entry<Path, String> text : texts.entrySet()) {
             if (!text.getValue().equals(Files.readString(text.getKey()))) {

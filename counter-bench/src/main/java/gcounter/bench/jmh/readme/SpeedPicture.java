@@ -7,30 +7,49 @@ import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Score;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.plot.DotPlot;
-import gcounter.lab.document.plot.Drawing;
+import gcounter.lab.document.text.Html;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws the README's picture: one ratio for each {@link PictureRow}, whether it is a win or a loss. Stateless. */
-final class SpeedPicture {
-    private SpeedPicture() {}
+/**
+ * A picture in a page of the manual: one ratio for each row, whether it is a win or a loss. Immutable.
+ *
+ * @param table the marker that it stands under
+ * @param id    its file name, without the extension
+ */
+record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
+    static final SpeedPicture LARGE = new SpeedPicture(FigureTable.SPEED, Overview.ID, PictureRow.ALL);
+    static final SpeedPicture SMALL = new SpeedPicture(FigureTable.IDEAS, "ideas", PictureRow.HEADLINES);
 
     /** @throws IOException if a row was not measured */
-    static Drawing of(List<Score> scores) throws IOException {
+    void write(List<Score> scores, Path plots) throws IOException {
         DotPlot plot = Overview.emptyPlot();
-        for (PictureRow row : PictureRow.ALL) {
+        for (PictureRow row : rows) {
             plot.add(row.step().heading(), ratio(row, scores).row(row.label()));
         }
-        return plot;
+        Overview.write(plot, plots, id);
+    }
+
+    /** Returns the HTML that shows the picture in a page, and its caption. */
+    String markdown(List<Score> scores, Path plots) throws IOException {
+        return Html.of("""
+                <picture>
+                <source media="(max-width: 700px)" srcset="%1$s-narrow.svg">
+                <img src="%1$s.svg" alt="%2$s">
+                </picture>
+
+                %3$s Each row has %4$s rounds.
+                """, plots.resolve(id), alternativeText(scores), Overview.CAPTION, rounds(scores).range()).text();
     }
 
     /** Returns the same figures in words, for readers who can't see the picture. */
-    static String alternativeText(List<Score> scores) throws IOException {
+    private String alternativeText(List<Score> scores) throws IOException {
         List<String> sentences = new ArrayList<>();
-        for (PictureRow row : PictureRow.ALL) {
+        for (PictureRow row : rows) {
             String heading = row.step().heading() + ".";
             if (!sentences.contains(heading)) {
                 sentences.add(heading);
@@ -41,21 +60,21 @@ final class SpeedPicture {
     }
 
     /** Returns the number of rounds behind each row. */
-    static ForkValues rounds(List<Score> scores) throws IOException {
-        double[] rounds = new double[PictureRow.ALL.size()];
+    private ForkValues rounds(List<Score> scores) throws IOException {
+        double[] rounds = new double[rows.size()];
         for (int i = 0; i < rounds.length; i++) {
-            rounds[i] = ratio(PictureRow.ALL.get(i), scores).gain().rounds();
+            rounds[i] = ratio(rows.get(i), scores).gain().rounds();
         }
         return new ForkValues(rounds);
     }
 
-    private static RatioLabel ratio(PictureRow row, List<Score> scores) throws IOException {
+    private RatioLabel ratio(PictureRow row, List<Score> scores) throws IOException {
         List<Score> sides = scores.stream().filter(score -> row.needs(score.key())).toList();
         String variant = row.step().variant();
         String reference = row.step().reference();
         return Axes.cases(sides, Criteria.USUAL).stream()
                 .map(one -> one.pair(variant, reference).compare(row.figure()))
                 .filter(Comparison::hasBothSides).findFirst().map(RatioLabel::of)
-                .orElseThrow(() -> FigureTable.SPEED.missing(row.label() + ", " + variant + " against " + reference));
+                .orElseThrow(() -> table.missing(row.label() + ", " + variant + " against " + reference));
     }
 }

@@ -202,7 +202,7 @@ public final class BenchReport {
                     plot.getValue().svg(Drawing.Screen.WIDE).text());
         }
         if (!overview.isEmpty()) {
-            Overview.write(overview.plot(), pictures);
+            Overview.write(overview.plot(), pictures, Overview.ID);
         }
     }
 

@@ -145,7 +145,7 @@ public final class ChartData {
         return ranked.stream().filter(name -> !comparisons(name).isEmpty()).findFirst().orElse(ranked.get(0));
     }
 
-    /** Each percentile, or the cases that the README's picture shows of this benchmark, or else the headline. */
+    /** Each percentile, or the cases that the published pictures show of this benchmark, or else the headline. */
     public List<String> mainCases() {
         if (question.figures().size() > 1) {
             return cases();

@@ -25,7 +25,7 @@ public final class Overview {
     /** The file name of the plot. */
     public static final String ID = "overview";
     public static final String TITLE = "How fast the counter is";
-    public static final String CAPTION = RatioLabel.CAPTION + " Arrows are off scale.";
+    public static final String CAPTION = RatioLabel.CAPTION + " An arrow is a ratio beyond the scale.";
 
     /** A larger factor would squeeze the close comparisons together. */
     private static final double LIMIT = 6;
@@ -133,9 +133,9 @@ public final class Overview {
     }
 
     /** Writes an overview for wide and for narrow screens. */
-    public static void write(Drawing plot, Path directory) throws IOException {
+    public static void write(Drawing plot, Path directory, String id) throws IOException {
         Files.createDirectories(directory);
-        Files.writeString(directory.resolve(ID + ".svg"), plot.svg(Drawing.Screen.WIDE).text());
-        Files.writeString(directory.resolve(ID + "-narrow.svg"), plot.svg(Drawing.Screen.NARROW).text());
+        Files.writeString(directory.resolve(id + ".svg"), plot.svg(Drawing.Screen.WIDE).text());
+        Files.writeString(directory.resolve(id + "-narrow.svg"), plot.svg(Drawing.Screen.NARROW).text());
     }
 }

@@ -17,8 +17,8 @@ import java.util.Locale;
  */
 public record RatioLabel(RatioVerdict verdict, Ratio gain, boolean moreIsBetter) {
     /** Explains a plot of ratios. */
-    public static final String CAPTION =
-            "Ratios with their 95 % confidence intervals (dashed if cut off). Equal means within 5 %.";
+    public static final String CAPTION = "A dot is a ratio, and its bar is the 95 % confidence interval."
+            + " A dashed bar runs beyond the scale. Equal means within 5 %.";
 
     public static RatioLabel of(Comparison comparison) {
         return new RatioLabel(comparison.verdict(), comparison.gain(), comparison.statedQuantity().moreIsBetter());
