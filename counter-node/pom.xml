@@ -39,7 +39,7 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <!-- Mutation tests, run by hand: see doc/testing.md. -->
+          <!-- Mutation tests, run by hand: see maelstrom/doc/contributing.md. -->
           <groupId>org.pitest</groupId>
           <artifactId>pitest-maven</artifactId>
           <version>1.30.2</version>

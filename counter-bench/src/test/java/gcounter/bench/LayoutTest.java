@@ -16,7 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The rules for the modules and packages of the whole repository, which {@code contributing.md} states. */
+/** The rules for the modules and packages of the whole repository, which {@code code.md} states. */
 class LayoutTest {
     private static final String NODE = "gcounter.node";
     private static final String SERVICES = "gcounter.services";

@@ -112,7 +112,7 @@ class ReadmeCommandTest {
         assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
                 .containsSubsequence("No read before the CAS", "4.00× better", "Group commit", "5.00× better",
-                        "Further slots", "3.00× better", "Flat combining", "6.00× better",
+                        "Extra slots", "3.00× better", "Flat combining", "6.00× better",
                         "A buffer for each handler", "3.50× better",
                         "against a lock for each handler", "7.00× worse", "p99 delay", "7.00× better",
                         "itself with a lock", "8.00× worse", "All together", "2.00× worse",

@@ -47,7 +47,7 @@ class ManualTest {
 
     @Test
     void eachPackageIsListedAndUsesOnlyThoseBelowIt() throws IOException {
-        List<String> packages = listed("code.md", "## The packages");
+        List<String> packages = listed("code.md", "## The workbench's packages");
         Map<String, Set<String>> imports = imports();
 
         assertThat(packages).containsExactlyInAnyOrderElementsOf(imports.keySet());
@@ -59,7 +59,7 @@ class ManualTest {
     void eachKeyOfTheResultsIsListed() throws IOException {
         Stream<String> keys = Stream.of(TestResults.class.getRecordComponents()).map(ManualTest::key);
 
-        assertThat(listed("files.md", "## The results")).containsExactlyInAnyOrderElementsOf(keys.toList());
+        assertThat(listed("verdicts.md", "## The results")).containsExactlyInAnyOrderElementsOf(keys.toList());
     }
 
     private static String key(RecordComponent component) {

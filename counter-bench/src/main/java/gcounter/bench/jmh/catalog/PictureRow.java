@@ -18,7 +18,7 @@ public record PictureRow(Step step, String label, Question question, String figu
     private static final Step GROUP_COMMIT =
             new Step("Group commit: mutex-node against itself with a CAS for each add", "mutex", "no_groups");
     private static final Step FURTHER_SLOTS =
-            new Step("Further slots: our node against itself with one slot", "counter", "one_slot");
+            new Step("Extra slots: our node against itself with one slot", "counter", "one_slot");
     private static final Step FLAT_COMBINING =
             new Step("Flat combining: our node against itself with --flusher thread", "counter", "own_thread");
     private static final Step STRIPING =

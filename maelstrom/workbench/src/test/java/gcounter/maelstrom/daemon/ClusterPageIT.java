@@ -34,7 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Thorough
 class ClusterPageIT {
     private static final Path PAGE = Path.of("../daemon/doc/cluster.md");
-    private static final Path BACKUP_PAGE = PAGE.resolveSibling("backup.md");
+    private static final Path BACKUP_PAGE = PAGE.resolveSibling("operating.md");
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
     private static final int MACHINES = 3;
     /** How long the page's check runs, with the time that it allows for recovery. */

@@ -35,7 +35,7 @@ class ResultsIT {
     }
 
     private static void assertEachFileIsInTheManual(Path test) throws IOException {
-        String page = Files.readString(Path.of("../doc/files.md"));
+        String page = Files.readString(Path.of("../doc/verdicts.md"));
         try (Stream<Path> files = Files.list(test)) {
             assertThat(files).allSatisfy(file -> assertThat(page).contains("| `" + file.getFileName()));
         }
