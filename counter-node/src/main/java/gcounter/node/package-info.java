@@ -4,12 +4,12 @@
  * <h2>Threads</h2>
  *
  * <p>A <em>handler</em> is a thread that submits requests: the main thread, which reads stdin, or an event loop of the
- * daemon. It alone writes its parser, its {@code Submitter} and the columns of its {@code Lane}.
+ * daemon. Each handler is the only writer of its parser, its {@code Submitter} and the columns of its {@code Lane}.
  *
  * <p>The <em>flusher</em> is a role, and not a thread. Whoever holds the {@code TurnLock} is the flusher for one turn:
- * usually a handler that has just published a batch, and otherwise the <em>flusher's thread</em>. It alone uses the
- * counter, the slots, the waiting requests, the timers and the output, so those have plain fields. A comment that says
- * "Flusher" means this role.
+ * usually a handler that has just published a batch, and otherwise the <em>flusher's thread</em>. Only the holder of
+ * the lock uses the counter, the slots, the waiting requests, the timers and the output, so these classes have plain
+ * fields. A comment that says "Flusher" means this role.
  *
  * <h2>Which write pairs with which read</h2>
  *

@@ -58,7 +58,7 @@ public final class DutyCycle implements Runnable {
 
     /**
      * @param combining whether handlers run turns
-     * @param onFailure is called with the reason, as the last act, when the node can't go on
+     * @param onFailure receives the reason if the node can't continue; the flusher's thread ends after that call
      */
     public DutyCycle(Flusher flusher, HandOver intake, boolean combining, IdleStrategy strategy, StatsLine statsLine,
             Consumer<String> onFailure) {
@@ -72,7 +72,9 @@ public final class DutyCycle implements Runnable {
         flusher.printStats(statsLine);
     }
 
-    /** Sees to it that the flusher takes a turn for a published batch. Handler. */
+    /**
+     * Runs a turn for a published batch if the handler may do so, and otherwise wakes the flusher's thread. Handler.
+     */
     public void serve() {
         boolean mayCombine = combining && !shutdown.isRequested();
         if (mayCombine && lock.tryLock()) {
@@ -135,7 +137,7 @@ public final class DutyCycle implements Runnable {
         doorbell.sleep(RETRY, needsThread);
     }
 
-    /** Waits until there is work, or until a turn is due. Turns of handlers put that off. */
+    /** Waits until there is work, or until a turn is due. A turn on a handler may postpone the due time. */
     private void idle() {
         if (strategy != IdleStrategy.park) {
             strategy.pause();
@@ -149,7 +151,10 @@ public final class DutyCycle implements Runnable {
         } while (wait > 0 && !hasWork());
     }
 
-    /** Whether the flusher's thread has work. Requests do not count during a turn: its thread looks afterwards. */
+    /**
+     * Whether the flusher's thread has work. Requests do not count while a turn runs, because the thread that runs the
+     * turn checks for requests afterwards.
+     */
     private boolean hasWork() {
         boolean hasRequests = !intake.isEmpty() && lock.isIdle();
         return hasRequests || shutdown.isRequested() || lock.hasFailed();
@@ -160,7 +165,10 @@ public final class DutyCycle implements Runnable {
         return flusher.nextTurn() - sleepsUntil < 0;
     }
 
-    /** Has the input closed before the last turn, so that this turn answers all that was read. Before {@link #run}. */
+    /**
+     * Sets the input to close before the last turn, so that the last turn answers every request that was read. Call
+     * this before {@link #run}.
+     */
     public void closeBeforeLastTurn(Input handlersInput) {
         shutdown.closeBeforeLastTurn(handlersInput);
     }

@@ -3,8 +3,9 @@ package gcounter.node.flusher;
 import gcounter.node.intake.Event;
 
 /**
- * A second writer in this process, with an entry of the counter and a slot of its own. The flusher passes it the adds
- * with keys, and lets it commit in each turn. The package {@code keyed} has the one for {@code Submitter.addOnce}.
+ * A second writer in this process, with its own entry of the counter and its own slot. The flusher passes adds with
+ * keys to the extension, and lets the extension commit in each turn. {@code KeyedAdds} is the implementation that
+ * serves {@code Submitter.addOnce}.
  */
 public interface Extension {
     /** Adds its entries to the replica's counter. Called once, at init. */

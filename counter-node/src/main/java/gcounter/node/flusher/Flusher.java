@@ -16,8 +16,13 @@ import java.util.function.LongSupplier;
 import org.jctools.queues.MessagePassingQueue;
 
 /**
- * The single consumer of the handlers' requests, and the only writer of the {@link Replica} and the output. It works in
- * turns. One thread at a time runs them, and {@link DutyCycle} decides which. Init has to precede the first request.
+ * Consumes the handlers' requests, updates the {@link Replica}, and writes all output.
+ *
+ * <p>The flusher works in turns. A turn drains the requests, expires those that have waited too long, starts calls to
+ * the store, runs the timers that are due, and flushes the output.
+ *
+ * <p>One thread at a time may use the flusher, except where a method says "Any thread". {@link DutyCycle} decides which
+ * thread that is. The flusher must receive {@code init} before the first add or read.
  */
 public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.Sink {
     private final HandOver intake;
@@ -32,7 +37,7 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
     /** Null before init. */
     private Replica replica;
 
-    /** @param extension null for a node that takes no adds with keys */
+    /** @param extension handles adds with keys; null if the node does not support them */
     public Flusher(HandOver intake, Outbox outbox, LongSupplier clock, Random random, FlusherSettings settings,
             Extension extension) {
         this.intake = intake;
@@ -52,12 +57,12 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         });
     }
 
-    /** Takes one turn, and returns how much work there was: 0 when the flusher may wait. */
+    /** Runs one turn, and returns the amount of work done. 0 means that the flusher was idle. */
     public int doWork() throws IOException {
         return turn(settings.drainLimit());
     }
 
-    /** Takes a turn that drains everything that is published, so that {@link #abandon} knows every request. */
+    /** Runs a turn without a drain limit, so that {@link #abandon} can answer every published request. */
     @Safeguard("the last turn drains everything")
     void lastTurn() throws IOException {
         turn(Integer.MAX_VALUE);
@@ -70,12 +75,15 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         work += commit();
         work += deadlines.runDue();
         deadlines.planNextTurn(work > 0);
-        intake.release(); // before the write, or a drained add would count twice as waiting while the write blocks
+        intake.release(); // before the flush, or handlers would count a drained add twice while the flush blocks
         outbox.flush();
         return work;
     }
 
-    /** Starts the calls that the drained requests need, and shows the handlers how many adds wait. */
+    /**
+     * Starts the calls to the store that the drained requests need, and publishes the number of waiting adds to the
+     * handlers. Returns how many commits and rounds of fresh reads it started.
+     */
     private int commit() {
         if (replica == null) {
             return 0;
@@ -90,7 +98,10 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         return clock.getAsLong();
     }
 
-    /** Takes a request from a lane. If it is an add, the local delta covers it. */
+    /**
+     * Handles an entry of a lane: an add, a read, or a confirmation from the store. The handler has already added the
+     * delta of an add to the local delta.
+     */
     @Override
     public void onRequest(Client client, long messageId, long readAt, long delta) {
         if (delta >= 0) {
@@ -102,7 +113,7 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         }
     }
 
-    /** Takes an event from the queue. */
+    /** Handles an event from the queue. */
     @Override
     public void accept(Event event) {
         if (event instanceof Event.Answer answer) {
@@ -110,7 +121,8 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         } else if (event instanceof Event.Refusal refusal) {
             replies.refuse(refusal);
         } else if (event instanceof Event.Task task) {
-            task.run().run();
+            Runnable action = task.run();
+            action.run();
         } else if (event instanceof Event.Init init) {
             onInit(init);
         } else if (replica != null) {
@@ -127,29 +139,32 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         }
     }
 
-    /** Has the turns print this line of figures. Before the first turn. */
+    /** Sets the line of statistics that turns print at its interval. Call this before the first turn. */
     void printStats(StatsLine line) {
         line.describe(this);
         deadlines.watch(line);
     }
 
-    /** When the next turn is needed if nothing arrives, by the node's clock, or somewhat earlier. Any thread. */
+    /**
+     * Returns the time, on the node's clock, at which the next turn is due if no input arrives. The time may be
+     * somewhat earlier than necessary. Any thread.
+     */
     public long nextTurn() {
         return deadlines.nextTurn();
     }
 
-    /** Nanoseconds from the last turn until a timer is due. */
+    /** Returns the nanoseconds from the last turn until the next timer is due. */
     public long untilNextTimer() {
         return deadlines.untilNext();
     }
 
-    /** Answers all drained requests that still wait with an error, as the last act of the node. */
+    /** Sends an error reply to every drained request that still waits. Called just before the node ends. */
     public void abandon(String reason) throws IOException {
         replies.abandon(reason);
         outbox.flush();
     }
 
-    /** Why the node has to stop at once; null while it may go on. */
+    /** Returns why the node has to stop at once, or null if the node may continue. */
     public String failure() {
         return replica == null ? null : replica.owner().failure();
     }
@@ -159,17 +174,17 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         return replica != null && replica.groupCommit.isReady() && failure() == null;
     }
 
-    /** Whether every request has its reply and every total is committed. */
+    /** Whether every request is answered, and every total is committed. */
     public boolean isSettled() {
         return intake.isEmpty() && !replies.areOwed() && (replica == null || replica.groupCommit.isSettled());
     }
 
-    /** The answer that a view read would get. */
+    /** Returns the value that a view read would return now. */
     public long value() {
         return replica == null ? 0 : replica.groupCommit.value();
     }
 
-    /** All entries of the counter, those of the cluster's nodes first. */
+    /** Returns all entries of the counter. The entries of the cluster's nodes come first. */
     public Map<String, Long> totals() {
         return replica == null ? Map.of() : replica.counter().totals();
     }
@@ -178,7 +193,7 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         return replica == null ? new FlusherStats(0, 0, 0, 0, 0, 0, 0, -1) : replica.stats();
     }
 
-    /** The client of the store, for its figures. */
+    /** Returns the client of the store, so that the caller can read its statistics. */
     public SeqKv store() {
         return kv;
     }
