@@ -19,8 +19,8 @@ import picocli.CommandLine;
  * The program: runs a {@link NodeInstance} on stdin and stdout, after a {@link Rehearsal}. The main thread is the
  * handler of stdin; the flusher has its own thread.
  *
- * <p>The code up to {@code init_ok} has classes in place of lambdas. The first lambda would add a sixth to the start
- * of a node that does not rehearse, and those are the nodes of large clusters.
+ * <p>The code up to {@code init_ok} uses classes in place of lambdas, because the JVM is slow to link its first
+ * lambda. The delay matters for the nodes of large clusters, which start without a rehearsal.
  */
 public final class CounterNode {
     private static final int EXIT_BAD_ARGUMENTS = 2;

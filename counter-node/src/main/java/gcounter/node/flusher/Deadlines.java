@@ -62,9 +62,9 @@ public final class Deadlines {
     }
 
     /**
-     * A handler wakes the flusher's thread whenever the next turn moves earlier, and each commit's timeout would do
-     * that. So while the store is reliable, a busy node leaves late calls to the handlers' turns and to a coarse tick.
-     * That saves a twentieth of its CPU time at a low rate.
+     * Returns the time until a busy node checks for late calls. A handler wakes the flusher's thread whenever the next
+     * turn moves earlier, and the timeout of each commit would move it earlier. These wake-ups cost CPU time. So while
+     * the store is reliable, a busy node finds late calls in the turns that run anyway, and on a coarse tick.
      */
     private long untilResendWhileBusy(long now) {
         if (kv.isReliable() && !kv.isPausing()) {

@@ -14,8 +14,8 @@ import gcounter.node.wire.LineFramer;
 import java.io.IOException;
 
 /**
- * Parses a line into Jackson Databind's tree. It uses Jackson's parser without an {@code ObjectMapper}, which would
- * load some 300 classes and make up a third of a node's time to start. Nesting, numbers and names are bounded.
+ * Parses a line into Jackson Databind's tree. This class uses Jackson's parser without an {@code ObjectMapper}, because
+ * a mapper loads hundreds of classes and slows down the node's start. Nesting, numbers and names are bounded.
  */
 public final class JsonTree {
     private static final int MAX_DEPTH = 32;

@@ -9,8 +9,8 @@ import java.util.Arrays;
 /**
  * A node's input. The handler reads it, and any thread may close it.
  *
- * <p>A close rejects further reads, but does not cancel one that waits. A {@code FileChannel} could do that, and would
- * take a sixth more CPU time for each of a node's first requests.
+ * <p>A close rejects further reads, but does not cancel one that waits. A {@code FileChannel} could cancel the read,
+ * but costs more CPU time for each request while the JVM is cold.
  */
 public final class Stdin extends InputStream implements DutyCycle.Input {
     private static final int LONGEST_PEEK = 1 << 13;

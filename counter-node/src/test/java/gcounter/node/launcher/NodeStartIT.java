@@ -67,7 +67,7 @@ class NodeStartIT {
         }
     }
 
-    /** The first lambda would add a sixth to the start of each node. */
+    /** The JVM is slow to link its first lambda, which would delay the start of each node. */
     @Test
     @EnabledForJreRange(maxVersion = 23, disabledReason = "later archives hold lambdas that are linked already")
     void linksNoLambdaToStartInALargeCluster() throws Exception {
