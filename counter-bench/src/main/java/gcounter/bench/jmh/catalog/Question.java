@@ -7,26 +7,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A question that the report answers in one section, by comparing the product with its baselines. Immutable.
+ * The definition of one section of the report, such as "The node's CPU time in a flood". A question selects the results
+ * of one benchmark, and names the figures in which the product is compared with its baselines. {@link Questions} lists
+ * the predefined questions. Immutable.
  *
- * @param id      the file name of its plot
- * @param label   its name in the overview, where {@code %s} stands for the case
- * @param figures the figure that is compared; if there are several, they are the cases
- * @param unit    JMH's unit to which the figures are converted; empty to leave them as they are
+ * @param id      the file name of the section's plot
+ * @param label   the question's name in the overview; {@code %s} stands for the name of a case
+ * @param figures the figures to compare; if there are several, such as p50 and p99, each figure is one case
+ * @param unit    the JMH unit to which the figures are converted; empty to keep the measured unit
  */
 public record Question(String id, String heading, String label, Description benchmark, List<String> figures,
         String unit, Cases cases) {
     private static final Pattern PARAM = Pattern.compile("\\{(\\w+)}");
 
     /**
-     * The combinations of parameters that a question is about.
+     * Selects and names the cases of a question. A case is one combination of parameter values.
      *
-     * @param name      the name of a case, with parameters or {@code threads} in braces
-     * @param only      the values that parameters must have
-     * @param headlines the cases that a run decides first; the section's sentence is about the first one
+     * @param name      the template for a case's name, such as <code>{threads} handlers</code>
+     * @param only      the parameter values that a result must have to belong to the question
+     * @param headlines the parameter values of the main cases, most important first. A run gives these cases extra
+     *     rounds first, and the section's summary describes one of them.
      */
     public record Cases(String name, Map<String, String> only, List<Map<String, String>> headlines) {
-        /** A single case, which is a headline. */
+        /** For a question that does not name its cases by parameters. Every result is a headline. */
         static final Cases ONE = named("").headline(Map.of());
 
         static Cases named(String name) {
@@ -42,7 +45,7 @@ public record Question(String id, String heading, String label, Description benc
         }
     }
 
-    /** Returns a question for results that fit none of the usual ones, for example because of {@code -bm}. */
+    /** Creates a question for a result that no predefined question covers, for example after JMH's {@code -bm}. */
     public static Question about(ResultKey key, String figure, String name) {
         List<String> figures = key.isSampled() && Questions.TAIL.contains(figure) ? Questions.TAIL : List.of(figure);
         String detail = key.description().counter(figure).map(AuxCounter::meaning).orElse(key.mode());
@@ -56,11 +59,16 @@ public record Question(String id, String heading, String label, Description benc
         return benchmark.baselines();
     }
 
+    /** Returns whether a result belongs to this question. */
     public boolean asks(ResultKey key) {
         return key.description().equals(benchmark) && key.has(cases.only);
     }
 
-    /** An option makes a node load the parser of options, so the start of such a node says nothing about the option. */
+    /**
+     * Returns whether a result may be compared in this question. A question about the node's start excludes variants
+     * that are the product with an option. Any option makes the node load its option parser, so the figure would show
+     * the cost of the parser and not the effect of the option.
+     */
     public boolean isFairTo(ResultKey key) {
         boolean isAboutTheStart = figures.contains(AuxCounter.START) || figures.contains(AuxCounter.STARTED);
         return !isAboutTheStart || !Baselines.isOwnOption(key.param(baselines().param()));
@@ -70,6 +78,7 @@ public record Question(String id, String heading, String label, Description benc
         return asks(key) && cases.headlines.stream().anyMatch(key::has);
     }
 
+    /** Returns the name of the case to which a result belongs, such as "4 handlers" or "p99". */
     public String caseOf(ResultKey key, String figure) {
         if (figures.size() > 1) {
             return figure;
@@ -78,7 +87,7 @@ public record Question(String id, String heading, String label, Description benc
         return name.replaceFirst("\\b(1 handler|one core)s", "$1");
     }
 
-    /** The name of one of its cases, outside of its section. */
+    /** Returns the name of a case for the overview, where the section's heading is not shown. */
     public String label(String caseName) {
         return label.replace("%s", caseName).strip();
     }

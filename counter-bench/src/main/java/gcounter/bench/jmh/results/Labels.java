@@ -13,12 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Names the cases and scores of a report: as briefly as possible, and so that no two share a name. Immutable. */
+/**
+ * Builds short, unique labels for the cases and scores of a report. A label includes the package, the mode and the
+ * thread count only where the reader needs them. For example, the package appears only if two benchmark classes have
+ * the same simple name. Immutable.
+ */
 public final class Labels {
     private final SetMultimap<String, String> classesBySimpleName = HashMultimap.create();
-    /** The modes and threads, by each name that a case can have: class and method, or either alone. */
+    /**
+     * The modes and thread counts that occur under each benchmark name. A score is entered under three names: class and
+     * method, class alone, and method alone. A case lacks the class or the method if it compares classes or methods.
+     */
     private final SetMultimap<Coordinates, String> modes = HashMultimap.create();
     private final SetMultimap<Coordinates, Integer> threads = HashMultimap.create();
+    /** The modes that occur in foreign benchmarks, which are the benchmarks of other projects. */
     private final Set<String> foreignModes = new HashSet<>();
 
     public Labels(List<Score> scores) {
@@ -41,14 +49,14 @@ public final class Labels {
         return className.substring(className.lastIndexOf('.') + 1);
     }
 
-    /** Names one score of a case. */
+    /** Returns the label of one score in a case. Where both have a coordinate, the label uses the case's value. */
     public String of(Case<Score> inCase, Score score) {
         Map<Coordinate, String> all = new LinkedHashMap<>(score.coordinates().values());
         all.putAll(inCase.coordinates().values());
         return of(new Coordinates(all));
     }
 
-    /** Names the coordinates of a score, or those that a case has. */
+    /** Returns the label for the coordinates of a score or a case: the benchmark, then {@code name=value} pairs. */
     public String of(Coordinates coordinates) {
         Coordinates name = coordinates.only(ResultKey.NAME);
         List<String> words = new ArrayList<>(List.of(shortName(name)));
@@ -66,7 +74,11 @@ public final class Labels {
         return ResultKey.of(needsPackage ? name : name.with(ResultKey.BENCHMARK, simple)).benchmark();
     }
 
-    /** Mode and threads are named only where they vary. In foreign benchmarks, the mode explains the unit too. */
+    /**
+     * Returns whether a label has to show a coordinate. The mode and the thread count appear only if they vary for this
+     * benchmark. A foreign benchmark also shows its mode if the foreign benchmarks differ in mode, because the mode
+     * determines the unit. All other coordinates always appear.
+     */
     private boolean isNeeded(Coordinate coordinate, Coordinates name) {
         if (coordinate.equals(ResultKey.MODE)) {
             boolean isForeign = ResultKey.of(name).description().isForeign();

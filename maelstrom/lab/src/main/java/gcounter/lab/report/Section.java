@@ -17,33 +17,34 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * The cases that a report presents together: a single one, or those that differ only in a numeric coordinate, such as
- * a size or a rate. Immutable.
+ * A group of cases that a report presents together. A section is either a single case, or a series of cases that differ
+ * only in one numeric coordinate, such as a size or a rate. That coordinate is the section's <em>scale</em>. For
+ * example, {@code size=10}, {@code size=100} and {@code size=1000} form one section. Immutable.
  *
- * @param shared the coordinates that its cases have in common
- * @param scale  the numeric coordinate; null for a single case
- * @param cases  in the order of the scale
+ * @param shared the coordinates that all cases of the section have in common
+ * @param scale  the numeric coordinate in which the cases differ; null for a single case
+ * @param cases  the cases, in ascending order of the scale
  */
 record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<Finding> findings) {
-    /** Two cases are no trend, and their own sentences have intervals. */
-    private static final int LEAST_STEPS = 3;
+    /** A series needs three cases to show a trend. Fewer cases are reported one by one, each with its interval. */
+    private static final int MIN_SERIES_LENGTH = 3;
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE]-?\\d+)?");
-    /** 0.9 and 0.10 may be versions, but 0.25 is a fraction. */
+    /** Matches a number that could also be a version, such as 1.9, 0.9 or 0.10. 0.25 counts as a fraction. */
     private static final Pattern VERSION = Pattern.compile("[1-9]\\d*\\.[1-9]\\d*|0\\.[1-9](\\d*0)?");
     private static final Comparator<String> VERSION_ORDER =
             Comparator.<String>comparingDouble(version -> Math.floor(Double.parseDouble(version)))
                     .thenComparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
-    /** A possible section. Cases along different axes have nothing in common. */
+    /** Identifies a candidate section. The key includes the axis, so cases on different axes never share a section. */
     private record Key(List<Coordinate> axis, Coordinates shared, Coordinate scale) {}
 
-    /** Puts each case into the longest section that it fits. */
+    /** Groups findings into sections. A case that fits several series joins the longest one. */
     static List<Section> of(List<Finding> findings) {
         Map<Case<?>, List<Finding>> byCase = new LinkedHashMap<>();
         findings.forEach(one -> byCase.computeIfAbsent(one.pair().inCase(), unseen -> new ArrayList<>()).add(one));
         ListMultimap<Key, String> steps = ArrayListMultimap.create();
         byCase.keySet().forEach(one -> keys(one).forEach(key -> steps.put(key, one.coordinates().get(key.scale))));
-        steps.asMap().values().removeIf(values -> values.size() < LEAST_STEPS || areVersions(values));
+        steps.asMap().values().removeIf(values -> values.size() < MIN_SERIES_LENGTH || areVersions(values));
         Map<Key, List<Case<?>>> byKey = new LinkedHashMap<>();
         for (Case<?> one : byCase.keySet()) {
             Key longest = keys(one).stream().filter(steps::containsKey)
@@ -56,7 +57,10 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
         return sections;
     }
 
-    /** Returns whether values have another order as versions than as numbers, like 1.9 and 1.10. */
+    /**
+     * Returns whether the values sort differently as versions than as numbers, as 1.9 and 1.10 do. Such values do not
+     * form a scale.
+     */
     private static boolean areVersions(Collection<String> values) {
         List<Double> numbers = values.stream().filter(VERSION.asMatchPredicate()).sorted(VERSION_ORDER)
                 .map(Double::valueOf).toList();
@@ -72,6 +76,7 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
         return new Section(key.shared, key.scale, cases, findings);
     }
 
+    /** Returns the candidate sections of a case: one for each numeric coordinate that could be the scale. */
     private static List<Key> keys(Case<?> one) {
         Coordinates coordinates = one.coordinates();
         return coordinates.values().keySet().stream()
@@ -84,12 +89,12 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
         return scale != null;
     }
 
-    /** Returns the place of a case on the scale; empty without one. */
+    /** Returns a case's value on the scale, or an empty string if the section has no scale. */
     String step(Case<?> one) {
         return hasScale() ? one.coordinates().get(scale) : "";
     }
 
-    /** Names the section, with the range of its scale. */
+    /** Returns the section's name, which ends with the range of the scale if there is one: {@code size=10 to 1000}. */
     String label(Function<Coordinates, String> labels) {
         if (!hasScale()) {
             return labels.apply(shared);

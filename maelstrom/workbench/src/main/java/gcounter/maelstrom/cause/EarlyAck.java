@@ -18,14 +18,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Evidence that a read overtook an add that was already acknowledged: its write to a store, or its way into the node's
- * memory. It counts only if the node caught up afterwards, so that no add was lost.
+ * Finds evidence that a node acknowledged an add too early, so that a later read missed the add. The node sent {@code
+ * add_ok} either before the store had the add ({@link #ofWrite}), or before its own memory had the add ({@link
+ * #inMemory}). Both diagnoses require that the node caught up afterwards, because otherwise the add was lost and not
+ * merely late.
  */
 final class EarlyAck {
     private EarlyAck() {
     }
 
-    /** The read has to be no higher than the store. */
+    /**
+     * Finds an add that was acknowledged before it was written to the store. Applies only if the store held too little
+     * for a correct answer when the read began. Does not apply if the read is lower than an earlier read at its node,
+     * or higher than any total that the store had held when the read ended.
+     */
     static Optional<Cause> ofWrite(Trace trace, WrongRead read) {
         boolean storeLacked = trace.store().amountAt(read.call().begin()) < read.call().value() + read.minError();
         if (read.hasFallen() || !storeLacked || !read.isWithin(trace.store())) {
@@ -34,6 +40,7 @@ final class EarlyAck {
         return Cause.clearest(read.adders(trace).stream().map(node -> examine(trace, node, read)));
     }
 
+    /** Blames a node that had acknowledged more than it had written when the read began, and caught up later. */
     private static Optional<Cause> examine(Trace trace, String node, WrongRead read) {
         long begin = read.call().begin();
         long acknowledged = trace.acknowledgedSum(node, begin);
@@ -60,8 +67,10 @@ final class EarlyAck {
     }
 
     /**
-     * Counts only if the node answered both operations from memory. A node may also apply an add in time and then lose
-     * it. That is possible if it used a peer or a service, was killed, or received its own total from a peer.
+     * Finds an add that was acknowledged before the node applied it in memory. Applies only if the node answered both
+     * the add and the read from memory. The node could also have applied the add in time and then lost it. So the
+     * diagnosis does not apply if the node used a service, was killed, or may have had the add overwritten by an old
+     * copy of its own total from a peer.
      */
     static Optional<Cause> inMemory(Trace trace, WrongRead read) {
         String node = read.node();
@@ -76,7 +85,7 @@ final class EarlyAck {
                 .map(add -> appliedLate(trace, add, read));
     }
 
-    /** Whether no read falls, and the node ends with all acknowledged adds. */
+    /** Whether no read went down, the node answered a final read, and no final read was wrong. */
     private static boolean keepsEveryAdd(Trace trace, String node) {
         WorkloadResult workload = trace.workload();
         boolean hasFinalRead = trace.allCalls().anyMatch(call -> call.operation() == Operation.FINAL_READ
@@ -84,13 +93,16 @@ final class EarlyAck {
         return hasFinalRead && workload.errors().isEmpty() && workload.violationsOf(Check.READS_GOING_DOWN).isEmpty();
     }
 
-    /** Whether the node got a reply to a request that it sent during an operation. */
+    /** Whether the node sent a request during an operation, and received the reply before the operation ended. */
     private static boolean hasAsked(Trace trace, ClientCall call) {
         return trace.sentDuring(call).stream().flatMap(request -> request.replies().stream())
                 .anyMatch(reply -> reply.isDeliveredBy(call.end()));
     }
 
-    /** The sum of the adds that the node acknowledged after the last message that may contain its own total. */
+    /**
+     * Returns the sum of the adds that the node received after the last echo and acknowledged before the read. An echo
+     * is a message from a peer that may contain the node's own total.
+     */
     private static long addedSinceLastEcho(Trace trace, WrongRead read) {
         List<Delivery> fromPeers = trace.receivedBy(read.node(), read.call().end()).stream()
                 .filter(delivery -> delivery.packet().isBetweenNodes()).toList();
@@ -110,7 +122,10 @@ final class EarlyAck {
                 .anyMatch(packet -> !isOneNumberUpTo(ownAdds, packet));
     }
 
-    /** Whether a message has a single number, which is within a bound and not labelled with the receiver's name. */
+    /**
+     * Whether a message contains exactly one number, that number is at most {@code bound}, and the message contains
+     * neither an array nor the receiver's name.
+     */
     private static boolean isOneNumberUpTo(long bound, Packet packet) {
         String body = packet.message().body();
         Collection<Long> numbers = packet.numbers().values();
