@@ -14,8 +14,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * The least that keeps the promise: each add is in seq-kv before it is acknowledged. It commits in groups, on one
- * thread. It knows no peers, repeats no call and survives no restart, so it is for measurements alone.
+ * A minimal node that stores each add in seq-kv before it acknowledges the add. The node commits in groups, on one
+ * thread. It has no peers, retries no call and does not survive a restart, so it is only for measurements.
  */
 public final class CommitNode implements RequestLines.Sink {
     private static final byte[] TO = ByteBuilder.utf8(",\"to\":");

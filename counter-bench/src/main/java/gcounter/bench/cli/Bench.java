@@ -131,12 +131,12 @@ public final class Bench {
     int resume(@Parameters(paramLabel = "DIR", description = "The run's directory.") Path directory,
             @Option(names = "--budget", paramLabel = "TIME", converter = TimeSpan.class,
                     description = "Add rounds for this much more time, or until all is decided: 90s, 10m. Default:"
-                        + " only complete the run") Duration further) throws Exception {
+                        + " only complete the run") Duration extraBudget) throws Exception {
         Environment environment = Environment.read(Environment.beside(Results.fileOf(directory)));
         if (environment == null || environment.arguments().isEmpty()) {
             throw new IOException(directory + " does not say what was run there: start it again with its command");
         }
-        return execute(new BenchContext(context.home(), context.out(), context.err(), directory, further),
+        return execute(new BenchContext(context.home(), context.out(), context.err(), directory, extraBudget),
                 environment.arguments().toArray(String[]::new));
     }
 

@@ -22,13 +22,13 @@ import java.util.Locale;
 /**
  * The repository and the streams that all commands of {@code bench} use. Main thread.
  *
- * @param home    the repository
- * @param out     for results
- * @param err     for progress and errors
- * @param resumed the directory of the run that is to go on; null when a run begins anew
- * @param further the time that it gets for more rounds; null if it only completes its plan
+ * @param home        the repository
+ * @param out         for results
+ * @param err         for progress and errors
+ * @param resumed     the directory of the run to resume; null for a new run
+ * @param extraBudget the time that a resumed run gets for extra rounds; null to run only the planned rounds
  */
-record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, Duration further) {
+record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, Duration extraBudget) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
 
     BenchContext(Path home, PrintStream out, PrintStream err) {
@@ -67,7 +67,7 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
      */
     BenchReport answer(RunDirectory directory, Experiment experiment, boolean listsAll)
             throws IOException, InterruptedException {
-        BenchReport report = new BenchmarkRun(experiment, home, directory, err).measure(further);
+        BenchReport report = new BenchmarkRun(experiment, home, directory, err).measure(extraBudget);
         printAnswer(directory.path(), report, listsAll);
         if (report.findings().counted(RatioVerdict.UNDECIDED).stream().anyMatch(Finding::needsForks)) {
             err.println("To add rounds: counter-bench/bench resume " + CommandText.quoted(directory.path().toString())

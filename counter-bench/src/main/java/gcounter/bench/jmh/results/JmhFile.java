@@ -37,10 +37,13 @@ final class JmhFile {
     private JmhFile() {}
 
     /**
-     * @param mayHaveRounds whether entries of an older release ran in rounds, which they don't say themselves
-     * @throws IOException that says what is wrong with the file, and where
+     * Reads all scores of a file.
+     *
+     * @param assumeRounds whether to assume that the forks of an older release ran in rounds, and so can be paired.
+     *     Older releases did not write the field {@code rounds}.
+     * @throws IOException with a message that says what is wrong with the file, and where
      */
-    static List<Score> read(Path file, boolean mayHaveRounds) throws IOException {
+    static List<Score> read(Path file, boolean assumeRounds) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException(Files.exists(file) ? file + " is not a file of results"
                     : file + " can't be read: there is no such file");
@@ -55,7 +58,7 @@ final class JmhFile {
                             + " has " + token.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " on line "
                             + parser.currentTokenLocation().getLineNr());
                 }
-                String run = mayHaveRounds ? file.toRealPath() + " from entry " + entry : "";
+                String run = assumeRounds ? file.toRealPath() + " from entry " + entry : "";
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
                     entry++;
                     Score score = JmhEntry.read(JSON.readTree(parser), run);

@@ -41,8 +41,8 @@ public record Results(List<Score> scores, Environment environment, Path file) {
         Path file = fileOf(path);
         Environment environment = Environment.read(Environment.beside(file));
         // The first release recorded no arguments, and ran the forks of a benchmark one after another.
-        boolean mayHaveRounds = environment == null || !environment.arguments().isEmpty();
-        return new Results(JmhFile.read(file, mayHaveRounds), environment, file);
+        boolean assumeRounds = environment == null || !environment.arguments().isEmpty();
+        return new Results(JmhFile.read(file, assumeRounds), environment, file);
     }
 
     /** Returns a sentence for each sign that the machine was busy. */

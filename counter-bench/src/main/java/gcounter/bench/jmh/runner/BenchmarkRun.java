@@ -46,10 +46,10 @@ public final class BenchmarkRun {
     }
 
     /**
-     * @param further the time for more rounds, beyond those that the experiment has planned; null for none
+     * @param extraBudget the time for more rounds, beyond those that the experiment has planned; null for none
      * @throws IOException if a benchmark fails; earlier results are kept
      */
-    public BenchReport measure(Duration further) throws IOException, InterruptedException {
+    public BenchReport measure(Duration extraBudget) throws IOException, InterruptedException {
         List<Trial> trials = experiment.trials();
         requireSameProgram();
         ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), directory.isResumed(),
@@ -61,7 +61,8 @@ public final class BenchmarkRun {
                 writeEnvironment(List.of()); // now, so that a killed run can be resumed
             }
             try {
-                run(trials, new Forks(experiment.jmh(), log, results, directory.path(), interruption, err), further);
+                run(trials, new Forks(experiment.jmh(), log, results, directory.path(), interruption, err),
+                        extraBudget);
             } finally {
                 finish(results);
             }
@@ -106,12 +107,12 @@ public final class BenchmarkRun {
         writeEnvironment(List.of());
     }
 
-    private void run(List<Trial> trials, Forks forks, Duration further)
+    private void run(List<Trial> trials, Forks forks, Duration extraBudget)
             throws IOException, InterruptedException {
         List<BenchmarkGroup> groups = BenchmarkGroup.of(trials, forks, experiment.criteria());
         long start = System.nanoTime();
-        Rounds rounds = further == null ? experiment.rounds(groups.size())
-                : experiment.roundsUntil(earlier.plus(further));
+        Rounds rounds = extraBudget == null ? experiment.rounds(groups.size())
+                : experiment.roundsUntil(earlier.plus(extraBudget));
         rounds.run(groups, () -> earlier.plusNanos(System.nanoTime() - start), line -> err.println("bench: " + line));
         forks.profilers().announce(trials, err);
         if (experiment.profile() != null) {

@@ -28,17 +28,17 @@ public final class StoreLink {
     private final Runnable serve;
 
     /**
-     * @param backend makes the backend from a task that drains it
-     * @param service the name of the backend's service that serves as seq-kv
-     * @param intake  receives the answers
-     * @param serve   gives the flusher a turn
+     * @param backendFactory creates the backend, given the callback that the backend runs when answers are ready
+     * @param service        the name of the backend's service that serves as seq-kv
+     * @param intake         receives the answers
+     * @param serve          gives the flusher a turn
      */
-    public StoreLink(EventExecutor loop, String node, Function<Runnable, Backend> backend, String service,
+    public StoreLink(EventExecutor loop, String node, Function<Runnable, Backend> backendFactory, String service,
             Consumer<Event> intake, Runnable serve) {
         this.loop = loop;
         this.node = node;
         this.service = service;
-        this.backend = backend.apply(() -> execute(this::drain));
+        this.backend = backendFactory.apply(() -> execute(this::drain));
         this.intake = intake;
         this.serve = serve;
     }

@@ -71,7 +71,7 @@ public final class EtcdStore implements Backend {
 
     @Override
     public void submit(Message request) {
-        size.look();
+        size.pollIfDue();
         service.submit(request);
     }
 

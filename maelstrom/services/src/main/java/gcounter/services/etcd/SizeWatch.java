@@ -9,24 +9,24 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Watches how full etcd is, because etcd keeps every former value until it is compacted, and refuses to write once its
- * quota is full. The client's thread calls {@link #look}; any thread reads {@link #latest}.
+ * Monitors the size of etcd's database. Etcd keeps every former value until a compaction, and rejects writes once its
+ * quota is full. The client's thread calls {@link #pollIfDue}; any thread may call {@link #latest}.
  */
 final class SizeWatch {
-    private static final long FIRST = Duration.ofSeconds(5).toNanos();
-    private static final long TURN = Duration.ofMinutes(1).toNanos();
-    /** A warning comes when a tenth of the quota is full. With compaction, few clusters get there. */
-    private static final int EARLY = 10;
-    /** Etcd's default. */
-    private static final long QUOTA = 2L << 30;
-    /** {@code dbSizeQuota}, which etcd has sent since 3.6, and which the client's messages do not have. */
+    private static final long INITIAL_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long POLL_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+    /** The warning starts above a tenth of the quota. A cluster with compaction rarely grows that large. */
+    private static final int WARNING_DIVISOR = 10;
+    /** Etcd's default quota, assumed if etcd does not report one. */
+    private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
+    /** The field number of {@code dbSizeQuota}. Etcd sends the field since 3.6, but the client's classes lack it. */
     private static final int QUOTA_FIELD = 12;
     private static final StatusRequest STATUS = StatusRequest.getDefaultInstance();
 
     private final EtcdClient client;
     private final LongSupplier clock;
     private final BiConsumer<String, String> log;
-    private long next;
+    private long nextPoll;
     private boolean refused;
     private volatile StoreSize latest = StoreSize.UNKNOWN;
 
@@ -38,19 +38,22 @@ final class SizeWatch {
         this.client = client;
         this.clock = clock;
         this.log = log;
-        next = clock.getAsLong() + FIRST;
+        nextPoll = clock.getAsLong() + INITIAL_DELAY_NANOS;
     }
 
     StoreSize latest() {
         return latest;
     }
 
-    /** Asks etcd when the last answer is a minute old. Other calls report the failures that they share. */
-    void look() {
-        if (clock.getAsLong() - next < 0) {
+    /**
+     * Asks etcd for its size, at most once a minute. Connection errors are not logged here, because ordinary calls meet
+     * the same errors and log them.
+     */
+    void pollIfDue() {
+        if (clock.getAsLong() - nextPoll < 0) {
             return;
         }
-        next = clock.getAsLong() + TURN;
+        nextPoll = clock.getAsLong() + POLL_INTERVAL_NANOS;
         client.inspect(MaintenanceGrpc.getStatusMethod(), STATUS, result -> {
             if (result.answer() != null) {
                 refused = false;
@@ -68,9 +71,9 @@ final class SizeWatch {
     /** Etcd compares its quota with the size of its file, including the space that a compaction has freed. */
     private void take(StatusResponse status) {
         List<Long> quota = status.getUnknownFields().getField(QUOTA_FIELD).getVarintList();
-        StoreSize size = new StoreSize(status.getDbSize(), quota.isEmpty() ? QUOTA : quota.get(0));
+        StoreSize size = new StoreSize(status.getDbSize(), quota.isEmpty() ? DEFAULT_QUOTA_BYTES : quota.get(0));
         latest = size;
-        if (size.quota() > 0 && size.used() > size.quota() / EARLY) {
+        if (size.quota() > 0 && size.used() > size.quota() / WARNING_DIVISOR) {
             log.accept("etcd size", "Etcd's data fills " + 100 * size.used() / size.quota() + " % of its quota ("
                     + (size.used() >> 20) + " of " + (size.quota() >> 20) + " MiB" + (quota.isEmpty()
                     ? " by default" : "") + "). When that is full, adds fail. Etcd keeps every former value until it "

@@ -47,7 +47,7 @@ class SizeWatchTest {
         member.status = status.build();
         now += Duration.ofMinutes(1).toNanos();
         int before = member.statusCalls.get();
-        watch.look();
+        watch.pollIfDue();
         Await.until("the call", () -> {
             client.drain();
             return member.statusCalls.get() > before;

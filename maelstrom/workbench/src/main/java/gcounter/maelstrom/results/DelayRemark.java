@@ -6,18 +6,24 @@ import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.process.ProcessorUser;
 import java.util.Optional;
 
-/** The remark on the workbench's own delay. It appears only if a reader would blame the nodes without it. Stateless. */
+/**
+ * Builds the remark that reports the workbench's own delay. The remark appears only if a reader would otherwise blame
+ * the nodes for that delay. Stateless.
+ */
 public final class DelayRemark {
-    /** One delay of so many milliseconds looks like a node that hangs, unless the p99 is much longer anyway. */
-    private static final double MISLEADING_MAX = 100;
-    /** A p99 of so many milliseconds looks like a slow node, if it rests on enough operations. */
-    private static final double MISLEADING_P99 = 10;
+    /** A single delay this long looks like a node that hangs, unless the p99 latency is much longer anyway. */
+    private static final double MISLEADING_MAX_MILLIS = 100;
+    /** A p99 delay this long looks like a slow node, if the p99 is based on enough operations. */
+    private static final double MISLEADING_P99_MILLIS = 10;
     private static final long ENOUGH_FOR_P99 = 10_000;
 
     private DelayRemark() {
     }
 
-    /** A test that is not valid, or has operations in doubt, has a greater problem than its tail, and gets none. */
+    /**
+     * Returns the remark if the delay is misleading. Returns empty if the test is not valid or has operations in doubt,
+     * because those problems matter more than the latency.
+     */
     public static Optional<String> of(Verdict verdict, StatsResult stats, LatencyResult latency) {
         if (verdict != Verdict.VALID || stats.infoCount() > 0 || !isMisleading(latency)) {
             return Optional.empty();
@@ -34,8 +40,9 @@ public final class DelayRemark {
     private static boolean isMisleading(LatencyResult latency) {
         DelayResult delay = latency.workbench();
         LatencyResult.Percentiles own = delay.all();
-        boolean misleadsInMax = own.max() >= Math.max(MISLEADING_MAX, latency.all().p99() / 2);
-        boolean misleadsInP99 = own.count() >= ENOUGH_FOR_P99 && own.p99() >= MISLEADING_P99 && delay.dominatesTail();
+        boolean misleadsInMax = own.max() >= Math.max(MISLEADING_MAX_MILLIS, latency.all().p99() / 2);
+        boolean misleadsInP99 = own.count() >= ENOUGH_FOR_P99 && own.p99() >= MISLEADING_P99_MILLIS
+                && delay.dominatesTail();
         return misleadsInMax || misleadsInP99;
     }
 
