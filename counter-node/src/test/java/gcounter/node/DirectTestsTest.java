@@ -48,7 +48,7 @@ class DirectTestsTest {
             case CLAIM_BELIEVES_WHAT_IS_OLDER ->
                     "flusher.FlusherTest#ignoresAStateFromBeforeAnotherProcessClaimedTheSlot";
             case NEW_NAME_SKIPS_THE_SLOTS, DEPARTED_NODES_DO_NOT_COUNT ->
-                    "flusher.SlotsListedTest#readsAllSlotsUnderANewNameBeforeItAnswers";
+                    "flusher.SlotListingTest#readsAllSlotsUnderANewNameBeforeItAnswers";
             case MERGE_GOES_DOWN -> "flusher.FlusherTest#looksUpPeersAndMergesTheirTotals";
             case BARRIER_IS_CONSTANT -> "flusher.FlusherTest#writesAUniqueBarrierBeforeAFreshRead";
             case SURVEY_SKIPS_ITS_OWN_SLOT -> "flusher.FlusherTest#stopsWhenAFreshReadFindsAnotherOwner";
@@ -61,18 +61,20 @@ class DirectTestsTest {
             case VALUES_RECUR -> "keyed.KeyedAddsTest#neverReturnsToAValueThatARefusedCommitStartsFrom";
             case OTHER_SLOTS_ARE_NOT_CLAIMED, CLAIM_FORGETS_THE_OTHER_SLOTS, ANSWERS_BEFORE_ALL_SLOTS_ARE_CLAIMED,
                     OTHER_SLOTS_ARE_READ_AND_NOT_FENCED ->
-                    "flusher.SlotsTest#claimsAllSlotsOfAnEarlierProcessBeforeItAnswers";
+                    "flusher.FurtherSlotsTest#claimsAllSlotsOfAnEarlierProcessBeforeItAnswers";
             case SLOTS_USED_BEFORE_THEY_ARE_ANNOUNCED, SLOTS_ANNOUNCED_IN_THE_OLD_FORM ->
-                    "flusher.SlotsTest#announcesItsSlotsBeforeItUsesThem";
+                    "flusher.FurtherSlotsTest#announcesItsSlotsBeforeItUsesThem";
             case SLOTS_USED_WHILE_THE_MAIN_SLOT_TAKES_OVER ->
-                    "flusher.SlotsTest#usesNoFurtherSlotOnceItHasSentTheEndOfTheAnnouncement";
+                    "flusher.FurtherSlotsTest#usesNoFurtherSlotOnceItHasSentTheEndOfTheAnnouncement";
             case MAIN_SLOT_STAYS_BEHIND, MAIN_SLOT_KEEPS_ITS_ANNOUNCEMENT ->
-                    "flusher.SlotsTest#commitsTheNewestTotalToTheMainSlotWhenAddsStop";
-            case SURVEY_READS_MAIN_SLOTS_ALONE -> "flusher.SlotsTest#includesNewlyAnnouncedSlotsOfAPeerInAFreshRead";
-            case OTHER_SLOTS_TAKEN_FROM_A_SUCCESSOR -> "flusher.SlotsTest#stopsWhenItTookAFurtherSlotFromItsSuccessor";
+                    "flusher.FurtherSlotsTest#commitsTheNewestTotalToTheMainSlotWhenAddsStop";
+            case SURVEY_READS_MAIN_SLOTS_ALONE ->
+                    "flusher.FurtherSlotsTest#includesNewlyAnnouncedSlotsOfAPeerInAFreshRead";
+            case OTHER_SLOTS_TAKEN_FROM_A_SUCCESSOR ->
+                    "flusher.FurtherSlotsTest#stopsWhenItTookAFurtherSlotFromItsSuccessor";
             case SLOTS_USED_BESIDE_EARLIER_VERSIONS ->
-                    "flusher.SlotsTest#usesOneSlotWhileAPeerOfAnEarlierVersionIsThere";
-            case LAST_TURN_LEAVES_REQUESTS -> "flusher.DutyTurnsTest#endsAtOnceWithoutInput";
+                    "flusher.FurtherSlotsTest#usesOneSlotWhileAPeerOfAnEarlierVersionIsThere";
+            case LAST_TURN_LEAVES_REQUESTS -> "flusher.DutyCycleTurnsTest#endsAtOnceWithoutInput";
             case CLOCK_STANDS_STILL_IN_A_TURN ->
                     "flusher.BlockedWriteTest#sendsNoReplyAfterAWriteOfTheSameTurnHasBlockedForFiveSeconds";
             case READS_COUNT_AS_WAITING_ADDS -> "intake.LaneTest#countsRequestsFromSubmissionToRelease";

@@ -14,8 +14,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Handler and flusher on real threads: whoever runs the turns, each request is answered once. */
-class DutyCycleTest {
+/**
+ * Sends many batches with the handler and the flusher on real threads. Each request must be answered once, whichever
+ * thread runs the turns.
+ */
+class DutyCycleStressTest {
     private static final int BATCHES = 20_000;
 
     private final AtomicLong replies = new AtomicLong();
@@ -70,7 +73,7 @@ class DutyCycleTest {
         assertThat(failure.get()).isNull();
     }
 
-    /** A lost wake-up shows here: nothing else would make the flusher look before its next timer, far away. */
+    /** A lost wake-up shows here, because the flusher's thread would then sleep until its next timer. */
     private void awaitReplies(long count) throws InterruptedException {
         Await.value(count + " replies", replies::get, seen -> seen >= count);
         assertThat(replies.get()).isEqualTo(count);

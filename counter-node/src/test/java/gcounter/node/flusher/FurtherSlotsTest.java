@@ -12,8 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When a node commits to more than its main slot, how it comes back to it, and how it reads those of a peer. */
-class SlotsTest extends ProtocolTest {
+/** Tests when a node commits to further slots, how it returns to its main slot, and how it reads a peer's slots. */
+class FurtherSlotsTest extends ProtocolTest {
     private static final int ROUND_TRIP = 24;
     private static final int SLOTS = 2;
     private static final int APART = 14;

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The duty cycle, turn by turn: whose turn it is, who is woken, and how a node ends. */
-class DutyTurnsTest {
+/** Tests the duty cycle one turn at a time: which thread runs a turn, which thread wakes, and how a node ends. */
+class DutyCycleTurnsTest {
     private static final long FOREVER = TimeUnit.HOURS.toNanos(1);
     private static final int AN_HOUR = 3600;
-    /** Of the clock; to wait for what is in flight takes hundreds. */
+    /** A bound on the readings of the clock. A wait for commits in flight reads the clock hundreds of times. */
     private static final int FEW_LOOKS = 100;
 
     private final AtomicInteger looks = new AtomicInteger();
@@ -277,7 +277,10 @@ class DutyTurnsTest {
         return err.toString(StandardCharsets.UTF_8);
     }
 
-    /** Who publishes something may find the turn taken, and nobody asleep to be woken: then that would be for good. */
+    /**
+     * A handler that publishes during a turn finds the lock taken and no thread to wake. Its requests must still be
+     * served.
+     */
     @Test
     void servesRequestsThatArriveDuringItsTurn() {
         OutputStream publishing = new OutputStream() {

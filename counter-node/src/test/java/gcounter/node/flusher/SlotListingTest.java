@@ -10,8 +10,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Where the store lists its keys every slot counts, whatever nodes the cluster has now. */
-class SlotsListedTest extends ProtocolTest {
+/** Tests a node whose store can list its keys. Every slot then counts, even if its node is not in the cluster. */
+class SlotListingTest extends ProtocolTest {
     private static final String OLDER = "\"g-counter/web.1\":{\"owner\":\"a\",\"total\":7}";
 
     @BeforeEach
