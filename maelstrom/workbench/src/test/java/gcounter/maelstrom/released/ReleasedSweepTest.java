@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.lab.program.Conditions;
+import gcounter.lab.program.Machine;
+import gcounter.lab.run.Environment;
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Repository;
 import java.io.File;
@@ -71,6 +73,7 @@ class ReleasedSweepTest {
         Path program = Files.writeString(directory.resolve("node"), "#!/bin/sh\nexit 1\n").toRealPath();
         assertThat(program.toFile().setExecutable(true)).isTrue();
         replace("grid.json", NODE, program.toString());
+        recordThisMachine();
         measuredHere("001-ours-50-1", program);
         measuredHere("002-ours-100-1", program);
         replace("001-ours-50-1/results.json", "{\n  \"valid?\" : true", "{\n  \"valid?\" : " + valid);
@@ -81,7 +84,15 @@ class ReleasedSweepTest {
         assertThat(out.toString()).contains(rate, latency);
     }
 
-    /** Gives the recorded conditions this machine's values, because a sweep repeats tests from other machines. */
+    /** A sweep repeats tests from other machines. Older releases recorded no machine. */
+    private void recordThisMachine() throws IOException {
+        Path file = directory.resolve("store/sweep/sample/sweep.environment.json");
+        if (Files.exists(file)) {
+            replace("sweep.environment.json", Environment.read(file).machine(), Machine.describe());
+        }
+    }
+
+    /** Gives the recorded conditions this machine's values, because a sweep repeats tests under other conditions. */
     private void measuredHere(String point, Path program) throws IOException, InterruptedException {
         File file = directory.resolve("store/sweep/sample/" + point + "/results.json").toFile();
         ObjectMapper json = new ObjectMapper();
