@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +28,11 @@ class ManualTest {
 
     /** The names in the first column of the first table below a heading. */
     private static List<String> listed(String page, String heading) throws IOException {
-        String text = Files.readString(Path.of("../doc", page));
-        int table = text.indexOf("\n|", text.indexOf(heading));
-        String rows = text.substring(table, text.indexOf("|\n\n", table));
+        String rows = Files.readAllLines(Path.of("../doc", page)).stream()
+                .dropWhile(line -> !line.equals(heading))
+                .dropWhile(line -> !line.startsWith("|"))
+                .takeWhile(line -> line.startsWith("|"))
+                .collect(Collectors.joining("\n"));
         return FIRST_CELL.matcher(rows).results().flatMap(cell -> NAME.matcher(cell.group(1)).results())
                 .map(name -> name.group(1)).toList();
     }
