@@ -15,7 +15,8 @@ import gcounter.node.wire.ErrorCode;
  *
  * <p><b>Why no total overflows.</b> Between two turns, handlers add far less than 2^62. While an add is deferred, the
  * {@link Gate} gives no new credit. That add's own handler has published all that it has accepted, and each other
- * handler can still add {@link Gate#UNSEEN}, for which room is kept.
+ * handler can still add {@link Gate#UNSEEN}, for which room is kept. An add of the extension keeps that room
+ * for every handler, because its own handler may still have credit.
  */
 public final class Admission {
     private static final long NEAR_THE_END = 1L << 62;

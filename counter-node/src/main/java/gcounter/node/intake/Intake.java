@@ -22,14 +22,18 @@ import org.jctools.util.Pow2;
  *
  * <p>The sum covers every drained add, because a handler adds to the local delta before it publishes.
  *
+ * <p>A handler uses the queue and the adder once for each batch. In a flood, a batch has hundreds of requests. So only
+ * a benchmark with single requests can show whether another queue or adder is faster.
+ *
  * <p><b>Progress.</b> The flusher is wait-free. A handler waits when its lane or the queue is full.
  */
 public final class Intake extends HandOver {
+    /** The capacity of the queue. A lane takes one place, however many requests it holds. */
     private static final int EVENTS = 1 << 10;
     /** Between two offers to a full queue. Many handlers may wait there, and a doorbell wakes only one thread. */
     private static final long PAUSE_NANOS = 20_000;
 
-    /** The sum of all adds. Never reset. */
+    /** The sum of all adds. Never reset. An {@code AtomicLong} is slower, because several handlers contend for it. */
     private final LongAdder localDelta = new LongAdder();
     /** JCTools' variant without {@code Unsafe}, because newer JDKs warn of that. */
     private final MessagePassingQueue<Event> queue = new MpscAtomicArrayQueue<>(EVENTS);
