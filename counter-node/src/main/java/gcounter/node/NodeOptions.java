@@ -9,7 +9,12 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The node's command line: every setting with its default. Constants of enums are spelled as on the command line. */
+/**
+ * The node's command line: every setting with its default. Constants of enums are spelled as on the command line.
+ *
+ * <p>A new option needs a field here, and a check in {@link #error} if it has invalid values. Most options reach the
+ * node through {@link FlusherSettings} or {@link NodeInstance}.
+ */
 @Command(name = "counter", mixinStandardHelpOptions = true, versionProvider = ProgramVersion.class, sortOptions = false,
         showDefaultValues = true,
         description = {

@@ -64,7 +64,8 @@ public final class Deadlines {
     /**
      * Returns the time until a busy node checks for late calls. A handler wakes the flusher's thread whenever the next
      * turn moves earlier, and the timeout of each commit would move it earlier. These wake-ups cost CPU time. So while
-     * the store is reliable, a busy node finds late calls in the turns that run anyway, and on a coarse tick.
+     * the store is reliable, a busy node finds late calls in the turns that run anyway, and on a coarse tick. It then
+     * repeats a lost call when the next message arrives, and at most {@link #COARSE_TICK} after the call's timeout.
      */
     private long untilResendWhileBusy(long now) {
         if (kv.isReliable() && !kv.isPausing()) {

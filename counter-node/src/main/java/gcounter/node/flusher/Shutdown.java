@@ -12,7 +12,11 @@ import java.util.concurrent.TimeUnit;
 final class Shutdown {
     /** How long the end waits for the store. */
     private static final long COMMITS_WITHIN = TimeUnit.SECONDS.toNanos(1);
-    /** How long it then waits for a read that is under way. */
+    /**
+     * How long it then waits for a read that is under way, because closing the input does not cancel that read. The
+     * read may still take input from the pipe while the JVM exits. The node does not answer those requests, and does
+     * not count them among its missing replies.
+     */
     private static final long LAST_READ_WITHIN = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
 

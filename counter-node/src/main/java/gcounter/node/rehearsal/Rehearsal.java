@@ -21,6 +21,7 @@ import java.util.function.LongSupplier;
  * }</pre>
  *
  * <p><b>It ends</b> with the script, at the time limit, or when another message arrives, because then somebody waits.
+ * So a node that restarts during a test rehearses only until a request or a peer's gossip reaches it.
  * An exception on any of its threads ends it too, with a warning: the real instance can serve without it.
  *
  * <p><b>It is skipped</b> if the cluster has more than four nodes for each processor. The nodes of a test share one

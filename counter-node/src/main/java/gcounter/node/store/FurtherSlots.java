@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The slots that a node uses beside its main slot while the store is slow. Each holds a total of the same growing sum,
  * so the largest is the node's. While one slot has a commit in flight, another can commit a newer total, and an add
- * need not wait for the answer to the commit before its own.
+ * need not wait for the answer to the commit before its own. The manual calls them <em>extra slots</em>.
  *
  * <p>The main slot <em>announces</em> the others before they are used, so the next process finds and claims them all.
  * When adds have stopped, the node <em>settles</em>: the main slot takes the newest total and announces no others.

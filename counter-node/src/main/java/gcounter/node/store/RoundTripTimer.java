@@ -12,10 +12,11 @@ import java.util.Arrays;
  * Barroso, "The Tail at Scale", 2013, on hedged requests). Used by the flusher; times are nanoseconds.
  */
 final class RoundTripTimer {
+    /** The longest wait after the first answer. It bounds how long the node takes to recover from an outage. */
     private static final long MAX = 500_000_000L;
     /** Before the first answer. Many nodes that start at once must not flood a slow store with repeated calls. */
     private static final long MAX_AT_START = 4_000_000_000L;
-    /** Without loss. */
+    /** The shortest waits: without loss, with loss, and with loss for a call that has been repeated already. */
     private static final long MIN = 20_000_000L;
     private static final long MIN_LOSSY = 10_000_000L;
     private static final long MIN_AGAIN = 5_000_000L;

@@ -51,7 +51,10 @@ public final class Survey implements SlotReader {
         });
     }
 
-    /** This process may have been replaced while it was paused, and its successor may have acknowledged adds. */
+    /**
+     * Reads this node's main slot. This process may have been replaced while it was paused, and its successor may have
+     * acknowledged adds. The slot may also hold a commit whose answer has not arrived yet.
+     */
     @Safeguard("a fresh read confirms the main slot")
     private void readOwn(Round round) {
         main.confirm(total -> round.onRead(owner.node(), total));

@@ -8,7 +8,7 @@ package gcounter.node.wire;
  * ASCII without escapes, and integers of at most 18 digits. The sender's name must not be too long, and the body must
  * have neither {@code key} nor {@code fresh}. For any other line, {@link #scan} returns false, and Jackson parses it.
  * The scanner must never accept a line that Jackson would read differently; {@code RequestScannerTest} compares the
- * two.
+ * two. There is one exception: the scanner does not limit the length of a field's name.
  *
  * <p>Used by one handler. The accessors return the fields of the last line that {@link #scan} has accepted.
  */

@@ -11,11 +11,13 @@ import gcounter.node.wire.Step.Then;
  *                                                 └─ read","msg_id":_}}
  * </pre>
  *
- * <p>It learns only from adds and reads that the {@link RequestScanner} accepts. A tree that has grown too large
- * starts again, which bounds its memory and the time for a line. Used by one handler.
+ * <p>It learns only from adds and reads that the {@link RequestScanner} accepts. Their fields may have any order, and
+ * any white space between them. A tree that has grown too large starts again, which bounds its memory and the time for
+ * a line. Used by one handler.
  */
 final class ShapeTree extends TokenScanner {
     private static final int MAX_STEPS = 256;
+    /** The longest line whose shape is learned, in bytes, with its line feed. */
     private static final int MAX_LINE = 512;
     private static final long DEST = word("dest");
 

@@ -7,7 +7,12 @@ import java.util.Random;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 
-/** The latencies and messages that a lossy store costs. The figures are exact, because clock and seeds are fixed. */
+/**
+ * The latencies and messages that a lossy store costs. The figures are exact, because clock and seeds are fixed.
+ *
+ * <p>The node guarantees that 99 % of the adds take less than 70 ms. The tests demand 55 ms, because their clock is
+ * simulated. That leaves 15 ms for real processes to wait for a processor.
+ */
 class LossyStoreTest {
     private static final int SEEDS = 20;
     private static final ToLongFunction<Random> TWO_MILLIS = LoneNode.exponential(2);

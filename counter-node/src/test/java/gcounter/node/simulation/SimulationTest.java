@@ -17,7 +17,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs random schedules. A failure names its seed; {@code contributing.md} says how to repeat it. */
+/**
+ * Runs random schedules. A failure names its seed. "Changing the node" in {@code maelstrom/doc/contributing.md} says
+ * how to repeat it.
+ */
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 1, unit = TimeUnit.HOURS) // for long searches; on a fake clock, nothing waits
