@@ -10,7 +10,8 @@ same_time() {
 }
 
 # find_archive CLASS [ARGUMENT...]: sets $archive to the class-data archive of $jar, which halves a node's start time.
-# Each launcher has its own, because the programs of one jar load different classes.
+# Each launcher has its own, because the programs of one jar load different classes. The script archive-classes makes
+# the archive, and explains which classes it holds.
 #
 # An archive only fits the jar and the JDK that it was made from, and the JVM silently ignores any other. So two stamp
 # files record their modification times. If a stamp differs, this node starts without an archive, and a background
@@ -34,12 +35,17 @@ find_archive() {
     fi
 }
 
-# A node makes little garbage, so a small heap and a single collector thread are fastest. Out of memory, a node exits,
-# because some of its threads may have died.
+# Under Maelstrom a node lives for some seconds, and the options below are chosen for that. To measure one of them,
+# reverse it with --java-opts in an experiment: see counter-bench/doc/experiments.md.
+
+# A node makes little garbage, so a small heap and the serial collector are enough. G1 starts sooner on JDK 17, but it
+# takes more memory, and more CPU time in a flood. Out of memory, a node exits, because some of its threads may have
+# died.
 memory="-XX:+UseSerialGC -Xms16m -Xmx128m -XX:+ExitOnOutOfMemoryError -XX:-UsePerfData"
 
 # Only the quick compiler, C1, runs. The optimising compiler, C2, pays only in a flood of millions of requests a second.
 # At the rates of a test it costs more CPU time than it saves, and it lengthens the tail while it compiles.
+# C1 keeps the JDK's thresholds and number of threads, because the rehearsal has warmed the node up before a test starts.
 compiler=-XX:TieredStopAtLevel=1
 
 # Stdout is reserved for messages. Unlike -Xlog:disable, this keeps the logs that the user directs elsewhere.
@@ -56,7 +62,7 @@ run_node() {
     esac
     read_user_options "$options"
     is_replaced -XX:SharedArchiveFile= || find_archive $program
-    # With -cp, a node starts 8 ms sooner than with -jar.
+    # With -cp, a node starts sooner than with -jar.
     run_java "$memory $compiler $output" "$options" ${archive:+"-XX:SharedArchiveFile=$archive"} \
         -cp "$jar" $program "$@"
 }
