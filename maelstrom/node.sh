@@ -45,7 +45,7 @@ memory="-XX:+UseSerialGC -Xms16m -Xmx128m -XX:+ExitOnOutOfMemoryError -XX:-UsePe
 
 # Only the quick compiler, C1, runs. The optimising compiler, C2, pays only in a flood of millions of requests a second.
 # At the rates of a test it costs more CPU time than it saves, and it lengthens the tail while it compiles.
-# C1 keeps the JDK's thresholds and number of threads, because the rehearsal has warmed the node up before a test starts.
+# C1 keeps the JDK's thresholds and number of threads, because the rehearsal warms the node up before a test starts.
 compiler=-XX:TieredStopAtLevel=1
 
 # Stdout is reserved for messages. Unlike -Xlog:disable, this keeps the logs that the user directs elsewhere.
