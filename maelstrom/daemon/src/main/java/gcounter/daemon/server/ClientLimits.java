@@ -8,8 +8,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
 
 /**
- * The limits that all clients share. They divide the heap among everything that a client can make the daemon hold, as
- * the section "Memory" of {@code limits.md} lists it. Any thread.
+ * The limits that all clients share. Any thread.
+ *
+ * <p>Everything that a client can make the daemon hold is on the heap, and has a share of it:
+ *
+ * <ul>
+ * <li>A third is for the adds and reads that wait for the store. {@link #maxWaiting} limits their number.
+ * <li>A fifth is for connections, with the state of TLS and HTTP. A connection takes an estimated 48 KiB at worst.
+ *     {@code --max-clients} limits their number. If that flag allows more than the share, the daemon only warns.
+ * <li>A fifth is for the keys of adds, if the store is in memory. {@link MemoryStore} counts their bytes.
+ * <li>An eighth is for unread replies, incomplete and pipelined requests, headers, and the streams of HTTP/2.
+ *     {@code MemoryBudget} counts their bytes for each connection. It gets at least three times {@code --max-line}.
+ * <li>A twentieth is for the cached names of clients. With the default heap, 16 connections may cache 4,096 names
+ *     each. The other connections keep 8 names between reads.
+ * </ul>
  */
 public final class ClientLimits {
     // Each kind may take one in so many bytes of the heap.

@@ -14,7 +14,8 @@ import java.util.function.LongSupplier;
  *
  * <p>While the budget is exhausted, no connection is read. Usually that ends at once, because the event loops write
  * their queued replies. If it lasts, the slowest clients are disconnected until a quarter of the budget is free. Only
- * connections that hold at least the average are candidates, so a client that is merely idle stays.
+ * connections that hold at least the average are candidates, so a client that is merely idle stays. The slowest client
+ * is the one whose last complete request is the oldest. The open requests of a disconnected client are in doubt.
  */
 final class MemoryBudget {
     /** How long the budget may stay exhausted before clients are disconnected. */
