@@ -21,6 +21,9 @@ import java.util.function.Supplier;
  * The outgoing connection to a peer. It drops messages while the peer is down or slow, because later gossip replaces
  * them. Its pings name the cluster, and all its messages the store. The peer is up once it has answered the first
  * ping. Runs on its event loop, except for {@link #send}.
+ *
+ * <p>The pause between attempts to connect doubles from 0.2 s to 1 s. The log and {@code counterd_peer_up} show a peer
+ * that is down. The node stays ready, because it needs no peer to add.
  */
 public final class PeerLink extends NodeLink {
     /** For how many seconds a peer may be silent. A peer pings more often than that. */

@@ -3,7 +3,16 @@ package gcounter.daemon.server;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** Counts the adds that have succeeded in the last seconds, and the requests that have timed out. Flusher. */
+/**
+ * Counts the adds that have succeeded in the last five seconds, and the requests that have timed out. Flusher.
+ *
+ * <p>The node is not ready in two cases:
+ *
+ * <ul>
+ * <li>At least three requests have timed out, and no add has succeeded.
+ * <li>In four of the five seconds, more requests have timed out than adds have succeeded.
+ * </ul>
+ */
 final class RecentAdds {
     static final int SECONDS = 5;
     /** Fewer time-outs say nothing about the next add. */

@@ -8,6 +8,22 @@ import java.util.concurrent.TimeUnit;
 /**
  * Logs the troubles of the store that no failed call shows: it went back in time, or the node makes no progress. The
  * flusher runs it once a second.
+ *
+ * <p>The node retries without end, so the log and {@code /readyz} have to show a loop that makes no progress. These
+ * loops retry:
+ *
+ * <ul>
+ * <li><b>A call has no answer</b>, or an error that leaves its outcome unknown. {@link SeqKv} sends it again after a
+ *     little more than a round trip. After 2 s, the node reports "the store has not answered". The etcd client logs
+ *     the reason. An unreachable member, a silent connection and a missing lease all show in this way.
+ * <li><b>A CAS fails</b>, so the node reads the slot and tries again. It does so to claim the slot, to commit, to
+ *     cancel a commit with keys, and to write a lost slot. {@link gcounter.node.store.Backoff} sets the pauses. After
+ *     2 s, the node reports "the store has rejected every write".
+ * <li><b>A commit with keys contains repeats.</b> The next commit follows at once. This loop needs no report, because
+ *     each commit has fewer adds than the one before.
+ * </ul>
+ *
+ * <p>The node is also not ready while its adds time out. {@code RecentAdds} has that rule.
  */
 public final class StoreWatch implements Runnable {
     /** How long a call may stay unanswered, or a loop may retry, before the node is not ready. */
