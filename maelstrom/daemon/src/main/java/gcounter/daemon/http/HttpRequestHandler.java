@@ -157,6 +157,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpRequest> 
     /**
      * Drops the rest of a refused request before it closes. A client loses the response if its connection closes while
      * it sends (RFC 9112, 9.6). A stream may be reset with NO_ERROR (RFC 9113, 8.1), but some clients lose it even so.
+     * JDK 17's client is one of them.
      */
     private void linger() {
         if (context.channel() instanceof Http2StreamChannel stream) {

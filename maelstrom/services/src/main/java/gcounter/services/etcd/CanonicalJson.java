@@ -10,7 +10,7 @@ import java.io.IOException;
 
 /**
  * Writes JSON in a canonical form: no spaces, sorted fields, and one spelling for numbers and strings. Etcd compares
- * bytes, so values that package {@code service} considers equal must have the same bytes. Stateless.
+ * bytes, so values that package {@code kv} considers equal must have the same bytes. Stateless.
  */
 final class CanonicalJson {
     private static final ObjectMapper JSON =

@@ -15,6 +15,9 @@ import java.util.function.LongSupplier;
  * Obtains the leases with which etcd expires the keys of adds. A lease lives somewhat longer than the retention, and
  * takes keys only while it will keep them for the whole retention. The next one is requested when it is half used, so
  * a busy node does not wait for a grant. Runs on the client's thread.
+ *
+ * <p>Etcd stores a key as {@code CLUSTER/keys/KEY}, and deletes it when its lease expires. So a key outlives the
+ * retention by up to a minute. It may live longer still, because an election in etcd renews all leases.
  */
 final class KeyLeases {
     /** No lease. */

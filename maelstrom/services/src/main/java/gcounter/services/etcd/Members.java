@@ -22,9 +22,14 @@ import java.util.stream.Collectors;
 /**
  * Probes the members of etcd, and picks the one for each call. For the client's thread, except for {@link #store}.
  *
- * <p>Calls go to the first member in the list that serves our store, which {@link StoreChoice} names. That member keeps
- * its turn until it fails, or until a probe takes much longer there than at another. All members are probed, and their
- * names looked up: often while one of them is in trouble, and seldom otherwise.
+ * <p>Calls go to the first member in the list that serves our store, which {@link StoreChoice} names. A name with
+ * several addresses is a member at each address. The client stays with its member until a call or a probe fails there,
+ * or until the member is slow. A member is slow if its probe takes more than twice as long as that of the fastest
+ * member, plus 0.1 s. The client does not go back to an earlier member that has recovered.
+ *
+ * <p>The client probes all members and looks up their names every 5 s. It does so twice a second while some member does
+ * not serve our store, or while calls to the current member fail or take more than 0.1 s. There is no timer: a call
+ * starts the probes that are due. These times are the daemon's, whose {@link EtcdOptions#timeout} is 1 s.
  *
  * <p>gRPC's policies can't replace this class, because they see only connections. If a member is connected but silent
  * or without a leader, {@code pick_first} stays with it. {@code round_robin}, which etcd's own client uses, keeps

@@ -12,6 +12,10 @@ import java.util.Objects;
  * A read, write or CAS of one key in a key-value store. Keys and values are compared as JSON values, so the order of
  * fields does not matter. The texts of errors are Maelstrom's, because nodes read them. Immutable.
  *
+ * <p>Beyond Maelstrom's protocol, a {@code cas} or {@code read} may have the field {@code "keys": {key: delta, ...}}.
+ * If the store knows some of these keys, it replies with error 1000. The {@code value} of that error has the known keys
+ * with their stored deltas.
+ *
  * @param keys the idempotency keys of the adds in a CAS, with their deltas; usually empty. The CAS succeeds only if all
  *             of them are new, and then stores them. A read with keys makes the same test, and stores nothing
  */
