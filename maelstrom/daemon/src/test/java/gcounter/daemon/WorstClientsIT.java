@@ -45,7 +45,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * As many clients as a daemon admits make it hold all the memory they can, and read nothing. The daemon has to keep
  * serving. A build uses a small heap and few clients; {@code -Dworst.clients=1000 -Dworst.heap=512} are the defaults of
- * {@code counterd}.
+ * {@code counterd}. With {@code -Dworst.clients}, the test prints the daemon's peak resident memory for each behaviour,
+ * uncollected garbage included. The figure under "Memory" in {@code doc/limits.md} comes from this command:
+ *
+ * <pre>
+ * mvn -pl maelstrom/daemon -am verify -Dit.test=WorstClientsIT -Dfailsafe.failIfNoSpecifiedTests=false \
+ *     -Dthorough -Dmaven.test.redirectTestOutputToFile=false -Dworst.clients=1000 -Dworst.heap=512 -Dworst.seconds=10
+ * </pre>
  */
 class WorstClientsIT {
     private static final int CLIENTS = Integer.getInteger("worst.clients", 100);

@@ -17,6 +17,17 @@ import java.util.TreeMap;
 /**
  * One random schedule of two daemons on a model of etcd. Each add with a key has an octal digit of the counter to
  * itself, so the stored totals show how often it has counted. Times are milliseconds.
+ *
+ * <p>The daemons have the real core, leases and transactions, on a fake clock. Etcd expires leases, delays and loses
+ * calls, and is restored from snapshots. Daemons are killed, and clients repeat their adds after long quiet times. Each
+ * schedule checks four things:
+ *
+ * <ul>
+ * <li>No key counts twice within the retention, unless a restore has erased it.
+ * <li>Each key lives for the retention, on a lease with at most 200 keys.
+ * <li>No acknowledged add is lost, except as "What a restore loses" in the daemon's {@code doc/operating.md} says.
+ * <li>Adds succeed again when the faults have ended, and take few calls.
+ * </ul>
  */
 final class EtcdSimulation {
     private static final List<String> NODES = List.of("n0", "n1");

@@ -28,7 +28,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The real client on a simulated network, with a call every 100 ms. Times are milliseconds. */
+/**
+ * The real client on a simulated network, with a call every 100 ms. Times are milliseconds.
+ *
+ * <p>The schedules combine each layout of addresses, kind of security and fault, on a near and on a distant link. The
+ * fault starts before the client or later. Calls have to succeed again within 5 s, at the speed of a healthy member.
+ * Other tests cover the rules under "Which store is ours" in the daemon's {@code doc/cluster.md}.
+ */
 class MembersTest {
     private static final int INTERVAL = 100;
     private static final int RECOVERY = 5000;

@@ -12,7 +12,8 @@ import java.util.SplittableRandom;
 
 /**
  * One random schedule of two daemons with {@link SteadyClients}, and one fault. The rate of successes has to be back
- * within 5 s of the fault's end. Times are milliseconds.
+ * within 5 s of the fault's end. The clients load the daemons with up to 80 % of their capacity, hedges and repeats
+ * included. Times are milliseconds.
  */
 final class RecoverySimulation {
     private static final List<String> NODES = List.of("n0", "n1");
