@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * <p>For example, {@code "s";try=2} has the key {@code s}. {@code s;try=2} is a key as a whole. So is
  * {@code "s";Try=2}, because the name of a parameter has no capital letters.
  *
- * <p>Releases up to 1.2.0 did not decode the header, so the daemon stores both spellings. It stores the header
+ * <p>Earlier releases did not decode the header, so the daemon stores both spellings. It stores the header
  * {@code "a\"b"} as {@code a"b} and as {@code a\"b}, and either of them marks a repeat.
  *
  * @param alias the key as earlier releases store it, with its escapes or parameters; null if that is the same or
