@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /** The result of one check: a verdict and its reason. Each check has a record that adds its details. */
 public interface CheckResult {
+    /** The verdict. The results have it as true, false or "unknown". */
     @JsonProperty("valid?")
     Verdict valid();
 

@@ -5,6 +5,7 @@ import java.util.Map;
 /**
  * The number of operations by outcome, the final reads included.
  *
+ * @param count     all operations
  * @param okCount   those that happened
  * @param failCount those that certainly did not happen
  * @param infoCount those in doubt, and those that were still open when the test ended

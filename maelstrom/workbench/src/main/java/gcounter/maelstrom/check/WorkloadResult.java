@@ -23,8 +23,10 @@ import java.util.stream.Stream;
  * @param acceptableCount the number of ranges
  * @param acceptableExact whether every value in the ranges is a possible sum
  * @param errors          the final reads that can't be a sum of the adds
+ * @param addsInDoubt     the number of adds that may or may not count
  * @param chanceToHide    the probability that a wrong sum within the span passes
- * @param checks          the result of each {@link Check} that ran, under its name
+ * @param checks          the result of each {@link Check} that ran. The file has a key for each, such as
+ *                        {@code late-replies}, in place of this key
  */
 public record WorkloadResult(
         Verdict valid,

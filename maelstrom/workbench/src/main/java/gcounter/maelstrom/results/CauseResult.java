@@ -6,11 +6,12 @@ import java.util.Objects;
 /**
  * The cause of a verdict, with its evidence.
  *
- * @param kind      the name of the evidence, such as {@code stale-answer}
- * @param finding   the fact that the steps show, as a sentence without a full stop
- * @param advice    what to change or to try
- * @param ambiguous whether the steps fit the symptom, but other messages might fit as well
- * @param operation the operation that went wrong, or null
+ * @param kind      the name of a {@code CauseKind}, such as {@code stale-answer}
+ * @param finding   the fact that the steps show, as a sentence without a full stop; it is printed before the steps
+ * @param steps     the evidence, in the order of time
+ * @param advice    what to change or to try; it is printed after the steps
+ * @param ambiguous whether other messages might fit the symptom as well. The text then begins with "A possible cause"
+ * @param operation the operation that went wrong, as its line in {@code history.jsonl}, counted from 0; or null
  * @param next      a test that would show more, or null
  * @param lines     all of this as the summary prints it
  */
@@ -27,12 +28,18 @@ public record CauseResult(String kind, String finding, List<Step> steps, String 
      * @param time    in microseconds since the test began
      * @param message the id in {@code messages.jsonl}, or null if that file does not have it
      * @param who     sender and receiver
+     * @param what    the message in short, such as "read_ok 65", or the event
      * @param note    why it matters; may be empty
      */
     public record Step(long time, Long message, String who, String what, String note) {
     }
 
-    /** A command, and the line that introduces it. */
+    /**
+     * A test that would show more.
+     *
+     * @param reason  the line that introduces the command
+     * @param command the command line, with the seed of this test
+     */
     public record NextTest(String reason, String command) {
     }
 

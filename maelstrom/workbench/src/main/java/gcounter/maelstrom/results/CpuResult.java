@@ -4,17 +4,20 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 
 /**
- * The CPU time of all nodes, from the start of their processes to just after the final reads.
+ * The CPU time of all nodes and their child processes, from their start to just after the final reads.
  *
+ * @param seconds     the sum over all nodes
  * @param usPerOp     microseconds per operation; null if there were no operations
  * @param nodes       the same for each node, by name
- * @param coldUsPerOp microseconds per operation while the nodes were new; null if the test ended before that was over
- * @param warmUsPerOp microseconds per operation once their code was compiled; null if they never got that far
+ * @param coldUsPerOp microseconds per operation, for the start and the first 10,000 operations per node; null if the
+ *                    test had fewer
+ * @param warmUsPerOp microseconds per operation after 2,000,000 operations per node, without the compiler's threads;
+ *                    null if the test was too short
  */
 public record CpuResult(double seconds, @JsonInclude(JsonInclude.Include.ALWAYS) Double usPerOp,
                         Map<String, Node> nodes, Double coldUsPerOp, Double warmUsPerOp) {
 
-    /** The CPU time of one node. */
+    /** The CPU time of one node: in seconds, and in microseconds for each of its own operations. */
     public record Node(double seconds, @JsonInclude(JsonInclude.Include.ALWAYS) Double usPerOp) {
     }
 }

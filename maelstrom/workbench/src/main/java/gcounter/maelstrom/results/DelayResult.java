@@ -6,17 +6,17 @@ import gcounter.maelstrom.workload.OwnDelayMeter;
 import gcounter.maelstrom.workload.OwnDelays;
 
 /**
- * A lower bound of the workbench's own part in the latencies, as {@link OwnDelayMeter} defines it. The latencies
- * include it.
+ * The key {@code latency.workbench}: a lower bound of the workbench's own part in the latencies, as
+ * {@link OwnDelayMeter} defines it. The latencies include this delay, and nothing is subtracted from them.
  *
  * @param issue             how long operations were due until the workbench turned to them, in milliseconds
  * @param reply             how long their replies waited after they were read, in milliseconds
  * @param all               the sum of both for each operation, in milliseconds
  * @param tailShare         the delay's share of the latency of the slowest 1 % of the operations, from 0 to 1
- * @param processorShare    the share of the same latency in which the workbench waited for a processor; null if the
- *                          system does not report that, and in results from before version 1.3.0
- * @param processorsTakenBy who used the processors most during such waits; null unless they were most of the delay,
- *                          and for a load
+ * @param processorShare    the share of the same latency in which the thread that runs the clients waited for a
+ *                          processor; null without Linux's {@code schedstat}, and in results from before version 1.3.0
+ * @param processorsTakenBy who used the processors most during these waits: {@code nodes}, {@code others} or
+ *                          {@code workbench}. Null unless the waits were most of the delay, and null for a load
  */
 public record DelayResult(Percentiles issue, Percentiles reply, Percentiles all, double tailShare,
                           Double processorShare, ProcessorUser processorsTakenBy) {

@@ -8,6 +8,7 @@ import java.util.List;
  * @param name  Maelstrom's name for the code, {@link #MALFORMED_REPLY} or {@link #NO_ANSWER}
  * @param code  the error code, or null if the node sent no error reply
  * @param text  the text of the first such error
+ * @param count how often clients received it
  * @param nodes the nodes whose clients received it
  */
 public record ErrorCount(String name, Long code, String text, long count, List<String> nodes) {

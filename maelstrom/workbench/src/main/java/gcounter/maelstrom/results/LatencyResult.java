@@ -10,6 +10,9 @@ import org.HdrHistogram.Histogram;
  * left out.
  *
  * @param unit      always {@code ms}
+ * @param add       the latencies of adds
+ * @param read      the latencies of reads
+ * @param all       the latencies of adds and reads together
  * @param workbench the part that is the workbench's own delay; null in results from before version 1.2.0
  */
 public record LatencyResult(String unit, Percentiles add, Percentiles read, Percentiles all, DelayResult workbench) {

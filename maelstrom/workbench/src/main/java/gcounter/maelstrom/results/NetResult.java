@@ -7,6 +7,7 @@ import java.util.List;
 /**
  * The number of messages. It is always valid, and has a verdict because Maelstrom's has one.
  *
+ * @param all             all messages
  * @param clients         the messages with a client at either end
  * @param servers         the messages between nodes and services
  * @param lostCount       the messages that the loss fault dropped; null without that fault
@@ -19,6 +20,8 @@ public record NetResult(@JsonProperty("valid?") Verdict valid, Count all, Count 
     /**
      * A number of messages. A duplicate is sent once and received twice.
      *
+     * @param sendCount the messages that were sent
+     * @param recvCount the messages that were delivered
      * @param msgCount  the same as {@code sendCount}, as in Maelstrom
      * @param msgsPerOp sent messages per operation; null for clients, and if there were no operations
      */

@@ -10,8 +10,11 @@ import java.util.Locale;
  * @param asked             operations per second
  * @param achieved          operations that began per second
  * @param missing           the fraction of the scheduled operations that never began
+ * @param limit             the bottleneck that {@code RateReport} found: {@code node}, {@code workbench},
+ *                          {@code machine} or {@code concurrency}. Null unless {@code missing} is above 0.01
  * @param clientsAllWaiting the fraction of the time in which an operation was due and no client was free
  * @param unread            for each node, the fraction of the time in which it left messages unread
+ * @param cores             who used the processors
  */
 public record RateResult(double asked, Double achieved, Double missing, Limit limit, Double clientsAllWaiting,
                          List<Double> unread, Cores cores) {
@@ -48,6 +51,7 @@ public record RateResult(double asked, Double achieved, Double missing, Limit li
      *
      * @param machine         the available cores; under a quota, the quota rounded up
      * @param quota           the CPU quota in cores, or null
+     * @param workbench       all threads of the workbench
      * @param workbenchThread the workbench's busiest thread
      * @param nodes           each node with its child processes
      * @param others          other programs

@@ -20,6 +20,10 @@ import java.util.stream.Collectors;
  * a load has those of {@link LoadResults}, and Maelstrom's own tests have the checks and {@code net}. Lists and maps
  * are empty instead.
  *
+ * <p>A component's key is its name in kebab case, so {@code nodeCpu} is {@code node-cpu}. A null component is usually
+ * left out. The part of a check has the keys {@code valid?} and {@code reason}, which {@code CheckResult} describes.
+ * The test begins when the last node has sent {@code init_ok}, and all times count from that moment.
+ *
  * @param valid        the worst verdict of all checks
  * @param partial      whether a signal ended the test early
  * @param nodes        crashes and protocol errors
@@ -30,12 +34,15 @@ import java.util.stream.Collectors;
  * @param net          the number of messages
  * @param latency      how long operations took
  * @param rate         the achieved rate, and what limited it
- * @param nodeCpu      the nodes' CPU time; optional, because not every system tells it
+ * @param nodeCpu      the nodes' CPU time; optional, because it is unknown if a node ended by itself, or if the
+ *                     system does not report it
  * @param faults       the faults, in the order in which they began
  * @param test         the options
  * @param version      the workbench's version
- * @param conditions   what the test was measured with: program, commit, JDK, processors and environment
- * @param cause        why the test went wrong; optional
+ * @param conditions   what the test was measured with: {@code program} (its path), {@code program-hash} (a hash of its
+ *                     files), {@code commit}, {@code jdk}, {@code processors}, {@code cpu-quota}, and each environment
+ *                     variable that changes how programs run. {@code compare} shows the conditions that differ
+ * @param cause        why the test went wrong; optional, because the search may have nothing to add to the verdict
  */
 public record TestResults(
         @JsonProperty("valid?") Verdict valid,
