@@ -13,7 +13,12 @@ import javax.management.ObjectName;
 /**
  * Keeps HotSpot's optimising compiler, C2, from compiling until it is closed. C2 needs seconds of CPU time for the
  * workbench, and would take them from the nodes while they are measured. The quick compiler, C1, needs a tenth of that.
- * The limit applies to the whole JVM. Main thread.
+ *
+ * <p>The limit applies to rates from 1,000 to 300,000 operations a second, in measurements that take less than 1,000 s.
+ * Faster and longer ones need the code of C2. So does a load with TLS, which never sets the limit.
+ * {@code MAELSTROM_JAVA_OPTS=-XX:TieredStopAtLevel=4} keeps C2 in any test, because the user's choice has priority.
+ *
+ * <p>The limit applies to the whole JVM. Main thread.
  */
 public final class CompilerLimit implements AutoCloseable {
     private static final String DIRECTIVE = "[{match: \"*.*\", c2: {Exclude: true}}]";

@@ -6,7 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A short load on {@linkplain StandIn stand-ins} inside this JVM, during which the workbench loads and compiles its
- * code. It starts no process, stores nothing, prints nothing, and sends nothing to the nodes under test. Main thread.
+ * code. It starts no process, stores nothing, prints nothing, and sends nothing to the nodes under test.
+ *
+ * <p>Tests and loads rehearse from 1,000 operations a second on. The rehearsal has its own random generators, so a seed
+ * gives the same operations with and without it. Main thread.
  *
  * @param <R> the record of what happened in it
  */

@@ -8,7 +8,14 @@ import java.util.Optional;
 
 /**
  * Builds the remark that reports the workbench's own delay. The remark appears only if a reader would otherwise blame
- * the nodes for that delay. Stateless.
+ * the nodes for that delay. There are two such cases:
+ * <ul>
+ * <li>One delay reached both 100 ms and half of the p99 latency.
+ * <li>The test measured at least 10,000 operations, the delay's p99 reached 10 ms, and the slowest 1 % of the
+ * operations spent at least half of their time waiting for the workbench.
+ * </ul>
+ *
+ * <p>Stateless.
  */
 public final class DelayRemark {
     /** A single delay this long looks like a node that hangs, unless the p99 latency is much longer anyway. */

@@ -14,21 +14,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Compares the achieved rate with the requested one, and names the bottleneck if it fell short. The bottleneck is the
- * first of these that applies:
+ * Compares the achieved rate with the requested one. If more than 1 % of the scheduled operations never began, it names
+ * the bottleneck. The first rule that applies decides:
  * <ol>
- * <li>the nodes, when clients spent most of their waiting on requests that got no answer;
- * <li>the nodes, when those with clients were all down for at least half as long as the test fell behind, and
- * their answers were otherwise quick enough;
- * <li>the workbench, when one of its threads kept a core busy;
- * <li>a node, when it kept a core busy, or left messages unread half of the time or more;
- * <li>the machine, when all of its cores were busy, and the test used most of them; or when the workbench kept
- * asking for one, and an idle machine could have reached the rate;
- * <li>the node whose answers took longest, when neither the network's latency nor a busy machine may explain it;
- * <li>the workbench, when the test ended further behind than its clients had ever been waiting;
- * <li>concurrency: all clients were waiting for replies. One test can't show whether more would help, because a node
- * may limit its own rate.
+ * <li>{@code node}: clients spent at least half of their waiting time on requests that got no answer.
+ * <li>{@code node}: all nodes with clients were down for at least half as long as the test fell behind. The clients
+ *     would have reached the rate with the nodes' quickest answers.
+ * <li>{@code workbench}: one of its threads used at least 90 % of a core.
+ * <li>{@code node}: a node used at least 90 % of a core, or left messages unread at least half of the time.
+ * <li>{@code machine}: the test lacked processors. In addition, it used at least three quarters of the cores, or the
+ *     nodes' answers show that an idle machine could have reached the rate.
+ * <li>{@code node}: the test did not lack processors, and a node's mean answer took longer than 10 ms plus six times
+ *     {@code --latency}. The remark says that the node sleeps if it ran or waited for a processor less than half of
+ *     the time.
+ * <li>{@code workbench}: the test fell further behind than the time without a free client explains, so the workbench
+ *     stalled.
+ * <li>{@code concurrency}: all clients were waiting for replies. One test can't show whether more clients would help,
+ *     because a node may limit its own rate.
  * </ol>
+ *
+ * <p>A test <i>lacks processors</i> if at least 95 % of the cores were busy, and one of two things holds. Either the
+ * test used at least three quarters of the cores, or the workbench ran or waited for a processor at least 90 % of the
+ * time. Under a CPU quota, the quota takes the place of the number of cores.
  */
 final class RateReport {
     private static final double TOLERATED = 0.01;

@@ -5,8 +5,8 @@ import java.util.Queue;
 import java.util.stream.Stream;
 
 /**
- * Measures the workbench's own delay: the time in which an operation was certainly in its hands. This is a lower bound
- * of its part in the latency. It has two parts:
+ * Measures the workbench's own delay: the time in which an operation certainly waited for the workbench. This is a
+ * lower bound of the workbench's part in the latency. It has two parts:
  * <ul>
  * <li><b>Issue:</b> how long the operation was due until the workbench turned to it.
  * <li><b>Reply:</b> how long its reply waited after it was read.
@@ -15,9 +15,13 @@ import java.util.stream.Stream;
  * <p>The time in flight never counts, because the node may have held the request. Neither does the wait for a free
  * client, because the node may set the pace.
  *
- * <p>A stall need not cost the operations that become due in it anything: a node that is behind catches up meanwhile,
- * and one that naps would have held them anyway. Then the rest of their latency differs from the latency before the
- * stall. So that difference is taken off.
+ * <p>A <i>stall</i> is a time in which the workbench runs more than a millisecond late. {@link StallMeter} finds the
+ * stalls. If an operation becomes due during a stall, the rest of the stall is its issue delay. But a node that was
+ * behind or asleep would have delayed that operation anyway. Such a node answers faster or slower than it did before
+ * the stall, so the meter subtracts that difference. For example, an add waits 20 ms for a stall to end, and the node
+ * answers it in 6 ms. The last add before the stall took 1 ms, so the issue delay is 15 ms.
+ *
+ * <p>If a node sleeps only during a stall, its answers don't show that. The whole delay then counts as the workbench's.
  *
  * <p>Times are nanoseconds on the clock of {@link Clients}. Conductor's thread only.
  */
