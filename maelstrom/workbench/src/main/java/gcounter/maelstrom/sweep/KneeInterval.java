@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of a search for the knee: the rates between which no test contradicts it. Immutable.
+ * The result of a search for the knee: an interval that covers every rate at which repeated tests disagree. Immutable.
  *
  * @param steps   in rising order of their rates
  * @param mostP99 how long 99 % of the operations may take, in milliseconds

@@ -9,7 +9,22 @@ import gcounter.maelstrom.results.TestResults;
 import java.util.List;
 import java.util.Optional;
 
-/** A reason other than the nodes why a test did not carry its rate. */
+/**
+ * A reason other than the nodes why a test did not carry its rate. If at least half of the failed tests above a knee
+ * have such a reason, the knee is only a lower bound, and the sweep says "at least".
+ * <ul>
+ * <li><b>The workbench</b> is the reason if it limited the rate, or if its own delay made up most of the slowest
+ * operations' latency. It is also the reason if three quarters of the cores were busy, and it used more of them than
+ * all nodes together.
+ * <li><b>The machine</b> is the reason if the rate fell short and no core was free. It is also the reason if the
+ * workbench's delay was a wait for processors that the nodes or other programs had taken.
+ * <li><b>The clients</b> are the reason if the rate fell short and all of them were waiting. There is one exception.
+ * If half of the clients would have been enough at the mean latency of a lower rate, the nodes' answers have slowed
+ * down. The knee is then the nodes' own, provided that the workbench and the machine had time to spare.
+ * </ul>
+ *
+ * <p>A test that is not valid, or whose rate a node limited, has no such reason.
+ */
 enum OutsideLimit {
     WORKBENCH("the workbench gave out before the nodes did"),
     MACHINE("the machine had no processor to spare"),

@@ -183,7 +183,10 @@ public final class Sweep {
         }
     }
 
-    /** Runs a test again when it was not carried because other programs kept the machine busy. */
+    /**
+     * Runs a test again when it was not carried while other programs used more than half of the processors. The search
+     * ends with an error after {@link #ATTEMPTS} such tests, because its result would describe those programs.
+     */
     private TestFigures undisturbed(Point point) throws IOException, InterruptedException {
         TestFigures figures = earlier.find(point);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {

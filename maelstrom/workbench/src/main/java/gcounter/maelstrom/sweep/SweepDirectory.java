@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /**
  * The files of a sweep: its grid, and a directory for each test. A test's results are copied to the top of its
  * directory when it has finished, so an interrupted sweep knows where to go on.
+ * {@code sweep.environment.json} records the machine, and what each series is. On another machine, all tests run again.
  *
  * @param directory need not exist yet
  */
