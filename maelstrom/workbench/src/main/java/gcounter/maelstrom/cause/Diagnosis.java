@@ -25,6 +25,17 @@ import java.util.stream.Stream;
 /**
  * Searches the journal for the cause of the symptom that a verdict names. A node may have several mistakes, so evidence
  * on another symptom does not count.
+ *
+ * <p>The search links each reply to its request by {@code in_reply_to}. It does not know the format of the nodes' own
+ * messages. So it tests whether the whole numbers in a message or a stored value behave like deltas or totals. It does
+ * not look into encoded strings, or follow values in lww-kv. Only the built-in seq-kv marks its stale answers.
+ *
+ * <p>If the cause of a wrong read is not clear, the result suggests another test:
+ * <ul>
+ * <li>with a longer journal, if the journal ended before the read;
+ * <li>with a longer {@code --recovery-time}, if a final read is low and its node was still catching up;
+ * <li>otherwise with {@code --deltas large}, because small deltas fit many explanations.
+ * </ul>
  */
 public final class Diagnosis {
     /** Damage in the store comes first, because it makes a read wrong however the node reads. */

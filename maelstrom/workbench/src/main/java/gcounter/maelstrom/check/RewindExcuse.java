@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Excuses a low read that the store caused: its node got {@link Rewind}s after the operation that set the bound, and
- * they fell by at least as much as the read lacks. Immutable.
+ * they fell by at least as much as the read lacks. {@link CounterCheck} accepts no excuse, so a wrong final read still
+ * fails the test, as it does in Maelstrom. Immutable.
  */
 public final class RewindExcuse {
     /** For nodes whose store is not ours. */

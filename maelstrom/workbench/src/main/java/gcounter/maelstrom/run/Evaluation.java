@@ -38,6 +38,9 @@ import java.util.stream.Stream;
  * Runs all checks on a finished test, and builds its {@link TestResults}. The worst check decides the
  * verdict. A test is invalid if a node crashed, the {@link WorkloadCheck} failed, no add or no read succeeded, or fewer
  * operations succeeded than {@code --availability} demands.
+ *
+ * <p>If several checks fail, the verdict names the first in that order. Within the workload, it names a wrong final
+ * read, or else the earliest violation.
  */
 final class Evaluation {
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -204,7 +204,7 @@ public final class TestRun {
         }
     }
 
-    /** Points {@code store/latest} at this test. A failure does not change the verdict. */
+    /** Points {@code store/latest} at this test, even if no node started. A failure does not change the verdict. */
     private void link(TestDirectory store) {
         try {
             store.becomeLatest();

@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A message with the times at which it was sent and arrived, in microseconds since the test began.
+ * A message with the times at which it was sent and arrived, in microseconds since the test began. It is one line of
+ * {@code messages.jsonl}. Nodes never receive the fields {@code newest} and {@code seen}.
  *
  * @param body     the body, a JSON object
  * @param received when it was delivered; twice for a duplicate
