@@ -16,7 +16,19 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench full}: measures all figures, and updates the READMEs and the committed results. Main thread. */
+/**
+ * {@code bench full}: measures all figures, and updates the READMEs and the committed results. Main thread.
+ *
+ * <p>The benchmarks spend the budget in this order, so that the most visible figures are complete if time runs out:
+ *
+ * <ol>
+ * <li>one round of everything;
+ * <li>seven rounds for the rows of the pictures;
+ * <li>six rounds for everything else;
+ * <li>more rounds for the headlines, which compare our node with the best baselines, until they are decided;
+ * <li>more rounds for the other comparisons, until they are decided.
+ * </ol>
+ */
 @Command(name = "full", mixinStandardHelpOptions = true, sortOptions = false,
         description = {"Every question, the workbench and the daemon: an hour on two cores.",
             "Then writes the tables of the READMEs and counter-bench/results."})

@@ -30,7 +30,15 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the axis along which each score is compared. That is the run, or the coordinate of {@code --by}, or else the
- * variant or the node's options. A score that has none of these is shown beside its baselines. One thread.
+ * variant or the node's options. A score that has none of these is shown beside its baselines.
+ *
+ * <p>The reference is the value that {@code --by} names, or else the first value of each benchmark. If one benchmark
+ * has {@code a, b} and another has {@code b, a}, a gate asks the user to name the reference.
+ *
+ * <p>All cases of a benchmark are expected to have the same values. If one benchmark has {@code a, b, c} and another
+ * has only {@code b, c}, the second one lacks {@code a}, because that fork may have crashed. So its reference is
+ * missing, and the gate can't tell. A benchmark with {@code b, d} lacks nothing, because no other benchmark has all of
+ * its values. A value that {@code --exclude} matches does not count as missing. One thread.
  */
 public final class Axes {
     static final String OLD = "old";

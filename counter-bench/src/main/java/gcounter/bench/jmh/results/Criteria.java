@@ -34,7 +34,11 @@ public record Criteria(String by, List<Pattern> excluded, QualityGate gate) {
         return Stream.of(by.split("=", 2)).skip(1).map(String::strip).findFirst();
     }
 
-    /** Returns whether a pattern occurs in a benchmark's name, or matches the end of "NAME PARAMETER=VALUE". */
+    /**
+     * Returns whether a pattern occurs in a benchmark's name, or matches the end of "NAME PARAMETER=VALUE". So a part
+     * of a name is enough, as with JMH's {@code -e}, but a value has to be complete: {@code size=10} does not exclude
+     * {@code size=100}. A pattern can name one parameter, or {@code threads}.
+     */
     public boolean excludes(ResultKey key) {
         return excluded.stream().anyMatch(pattern -> matches(pattern, key));
     }

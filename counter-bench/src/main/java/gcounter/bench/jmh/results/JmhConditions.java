@@ -23,7 +23,10 @@ public final class JmhConditions {
     private static final String ITERATIONS = "measurementIterations";
     private static final String WARM_UPS = "warmupIterations";
     private static final String PROCESSORS = "processors";
-    /** These change the meaning of a figure. The others are things that people change to see their effect. */
+    /**
+     * These conditions change the meaning of a figure, so results that differ in them are not compared. For example, a
+     * pinned node is not compared with a node that was not pinned. Users change the others to see their effect.
+     */
     static final Set<String> ESSENTIAL = Set.of(PROCESSORS, "measurementBatchSize");
     /** Most entries of a file have the same conditions, and these take more memory than their figures. */
     private static final Interner<Conditions> SHARED = Interners.newWeakInterner();

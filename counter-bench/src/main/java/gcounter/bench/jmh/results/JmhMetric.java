@@ -25,6 +25,7 @@ import org.openjdk.jmh.util.Statistics;
 @JsonIgnoreProperties(ignoreUnknown = true)
 record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, Double> scorePercentiles,
         List<Fork> rawData, List<SampledFork> rawDataHistogram) {
+    // A warm-up is called too short only with this many iterations in each fork, and in all forks together.
     private static final int LEAST_IN_A_FORK = 3;
     private static final int LEAST_IN_ALL = 5;
     private static final double WARMING = 1.1;

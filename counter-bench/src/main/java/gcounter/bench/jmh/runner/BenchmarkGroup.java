@@ -143,7 +143,10 @@ final class BenchmarkGroup implements Group<Trial> {
         return asked.isEmpty() || plan.hasVariants() ? List.of(score.decisive()) : asked;
     }
 
-    /** Returns whether a mean is too uncertain to be quoted without its ratio. */
+    /**
+     * Returns whether a mean is too uncertain to be quoted without its ratio. In {@code bench full}, each mean has to
+     * be known within about 15 %. Other runs set no limit.
+     */
     private static boolean isVague(ForkValues forks, StoppingRule rule) {
         return forks.error() > rule.widest() * forks.mean();
     }

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * The reason for a difference: the functions whose CPU time changed most, and a differential flame graph.
  *
  * <p>A profiler slows a node down, so a profile supplies only each function's share. The shares are multiplied by the
- * CPU time per operation that the rounds measured without the profiler. Immutable.
+ * CPU time per operation that the rounds measured without the profiler. If the rounds measured no CPU time, the table
+ * shows the shares in percent. The table of a warm node leaves out the compiler's threads. Immutable.
  *
  * @param title   names the case and both sides
  * @param cpu     the CPU time per operation that the profiles divide among functions; it need not be measured

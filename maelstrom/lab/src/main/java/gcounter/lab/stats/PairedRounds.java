@@ -15,8 +15,11 @@ import org.apache.commons.math3.stat.StatUtils;
  * {@code hidesACost}. In any case the interval holds the ratio of the plain means, which tables show beside it.
  *
  * <p>An experiment stops when its interval is narrow, so it tends to stop when the rounds agree by luck. To make up for
- * that, an interval that is narrow enough to stop an experiment is widened. {@code CoverageTest} checks the result by
- * simulation. Stateless.
+ * that, a narrow interval is widened. Its error, which is half its width, grows by a factor of 1.5, but only up to a
+ * limit. The limit is 2.4 % or 40 % of the difference between the variants, whichever is larger. An error above the
+ * limit stays as it is, because it is too large to stop an experiment. For example, between equal variants an error of
+ * 1 % becomes 1.5 %, one of 2 % becomes 2.4 %, and one of 3 % does not change. {@code CoverageTest} simulates such
+ * experiments, and requires that more than 94 % of the intervals hold the true ratio. Stateless.
  */
 public final class PairedRounds {
     private static final int TRIM_ONE_IN = 5;
