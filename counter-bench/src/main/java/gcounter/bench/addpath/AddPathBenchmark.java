@@ -19,6 +19,10 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * first code of this path only after one to two seconds, and later with 16 handlers. The rate then rises by half or
  * doubles.
  *
+ * <p>With one handler, the rate depends on the time to wake a thread, and on how far apart the two processors are. With
+ * more threads than cores, a handler whose lane is nearly full sleeps until the flusher has had a core. That wait shows
+ * in the tail of the sampled times.
+ *
  * <p>Run with {@code counter-bench/bench run AddPathBenchmark}. With {@code -bm sample} it measures how long a
  * hand-over takes the handler.
  */

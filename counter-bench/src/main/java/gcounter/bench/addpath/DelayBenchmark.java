@@ -20,7 +20,7 @@ import org.openjdk.jmh.infra.Blackhole;
 /**
  * Measures how long one add takes to reach the flusher, while other handlers keep all cores busy. If a handler that has
  * lost its core delays the adds of others, that shows in the tail. The next add waits for this one, so a stall counts
- * as one sample.
+ * as one sample. With more threads than cores, the tail of every path includes the time that a thread waits for a core.
  *
  * <p>Run with {@code counter-bench/bench run DelayBenchmark}.
  */

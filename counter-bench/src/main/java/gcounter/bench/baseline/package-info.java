@@ -9,5 +9,9 @@
  * <li>{@code CommitNode} only stores adds and then acknowledges them.
  * <li>{@code FloorNode} only replies.
  * </ul>
+ *
+ * <p>The baselines are built to win. They have the product's JVM options and its rehearsal, which {@code --rehearsal}
+ * limits. Each has its own class-data archive, and they use neither logging nor reflection while they serve.
+ * {@code BaselineNodeIT} runs each baseline that stores its adds in the workbench, with the faults that it can stand.
  */
 package gcounter.bench.baseline;

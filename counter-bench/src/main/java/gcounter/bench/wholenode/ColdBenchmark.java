@@ -32,6 +32,9 @@ import org.openjdk.jmh.util.Statistics;
  * <li>{@code p50}: the median latency in microseconds, over the {@code samples} of all iterations so far.
  * </ul>
  *
+ * <p>A node rehearses before it answers init. So {@code start} and {@code started} include the rehearsal, and
+ * {@code cpu} does not.
+ *
  * <p>Run with {@code counter-bench/bench run ColdBenchmark}.
  */
 @BenchmarkMode(Mode.SingleShotTime)

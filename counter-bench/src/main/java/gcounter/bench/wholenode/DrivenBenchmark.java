@@ -16,6 +16,10 @@ import org.openjdk.jmh.annotations.Warmup;
  * A benchmark of whole nodes with their drivers. The nodes of a fork take turns, one iteration each. The iterations are
  * short, so that whatever slows the machine down for a while slows all nodes down alike. In the end, each node must
  * have counted every add.
+ *
+ * <p>Nodes that share a fork are <em>pinned</em>: they get one half of the processors, and their driver gets the other
+ * half (see {@code Processors}). A node that runs alone is not pinned. In {@link FloodBenchmark}, the parameter
+ * {@code cores} decides instead.
  */
 @Warmup(iterations = 5, time = 200, timeUnit = TimeUnit.MILLISECONDS)
 @Measurement(iterations = 10, time = 100, timeUnit = TimeUnit.MILLISECONDS)

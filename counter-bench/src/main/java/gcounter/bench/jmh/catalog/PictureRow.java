@@ -5,7 +5,10 @@ import java.util.Map;
 
 /**
  * A row of the published pictures. Each step of a picture switches off one optimisation, and the last step compares the
- * whole node with {@code mutex-node}. The lists are fixed, so a result can't decide whether it is shown. Immutable.
+ * whole node with {@code mutex-node}. The lists are fixed, so a result can't decide whether it is shown.
+ *
+ * <p>The sides of the step on a buffer for each handler also differ in the kind of buffer. The flusher's thread has no
+ * step, because no two nodes differ only in that thread. Immutable.
  *
  * @param params the case of the question
  */
