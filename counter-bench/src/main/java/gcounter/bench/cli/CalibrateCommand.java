@@ -125,7 +125,7 @@ final class CalibrateCommand implements Callable<Integer> {
                 .write(directory.resolve(Results.FILE));
         List<List<String>> rows = Calibration.rows(scores);
         context.out().println("\n" + TextTable.of(rows.get(0), rows.subList(1, rows.size()))
-                + "\nTo put this into the READMEs: counter-bench/bench readme --from " + directory);
+                + "\nTo put this into the manual: counter-bench/bench readme --from " + directory);
         return Calibration.isPassed(scores) ? 0 : NOT_PASSED;
     }
 

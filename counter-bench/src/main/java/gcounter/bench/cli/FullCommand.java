@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code bench full}: measures all figures, and updates the READMEs and the committed results. Main thread.
+ * {@code bench full}: measures all figures, and updates the manual and the committed results. Main thread.
  *
  * <p>The benchmarks spend the budget in this order, so that the most visible figures are complete if time runs out:
  *
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "full", mixinStandardHelpOptions = true, sortOptions = false,
         description = {"Every question, the workbench and the daemon: an hour on two cores.",
-            "Then writes the tables of the READMEs and counter-bench/results."})
+            "Then writes the tables of the manual, and counter-bench/results."})
 final class FullCommand implements Callable<Integer> {
     /** The files of a run that are committed. */
     private static final List<String> KEPT = List.of(Results.FILE, "results.environment.json", "report.txt",

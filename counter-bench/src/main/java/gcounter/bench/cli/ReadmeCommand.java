@@ -17,16 +17,16 @@ import org.openjdk.jmh.runner.options.Options;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench readme}: updates the figures in the READMEs, from a new run or from earlier ones. Main thread. */
+/** {@code bench readme}: updates the figures in the manual, from a new run or from earlier ones. Main thread. */
 @Command(name = "readme", mixinStandardHelpOptions = true, sortOptions = false,
-        description = {"Measures the figures that the READMEs quote, and rewrites each table between its lines"
+        description = {"Measures the figures that the manual quotes, and rewrites each table between its lines"
             + " <!-- figures: NAME --> and <!-- end -->.",
             "NAME: speed and ideas (the pictures), add-path, questions (all benchmarks), options, workbench, daemon."
             + " 'bench full' does all.",
             "Benchmarks get seven rounds, and the workbench and the daemon six, however long that takes.", ""})
 final class ReadmeCommand implements Callable<Integer> {
     @Option(names = "--table", paramLabel = "NAME",
-            description = "Only this table; may be repeated. Default: all that a README has.")
+            description = "Only this table; may be repeated. Default: all that the manual has.")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--from", paramLabel = "RESULTS.json", arity = "1..*",
@@ -56,7 +56,7 @@ final class ReadmeCommand implements Callable<Integer> {
             tables = tables.stream().filter(table -> table.isIn(results)).toList();
         }
         if (tables.isEmpty()) {
-            throw new IOException(files + " has figures for none of the READMEs' tables");
+            throw new IOException(files + " has figures for none of the manual's tables");
         }
         readmes.draw(tables, results, context.out());
         return 0;

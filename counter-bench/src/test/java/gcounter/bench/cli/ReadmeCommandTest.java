@@ -30,7 +30,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From canned results to the tables of the READMEs in a repository of its own. */
+/** From canned results to the tables of the manual in a repository of its own. */
 class ReadmeCommandTest {
     /** The figure of each variant in the picture; the others have 2. */
     private static final Map<String, Double> FIGURES = Map.of("counter", 1.0, "node", 1.0, "one_slot", 3.0,
@@ -244,7 +244,7 @@ class ReadmeCommandTest {
     void leavesFilesAloneOutsideOfARepository() throws Exception {
         Path file = write("another clone/README.md", place("speed"));
         speed("floor", "counter", "one_slot", "own_thread", "locked", "mutex", "no_groups", "cas_per_add");
-        fails("no README has a line", "--from", results());
+        fails("no page has a line", "--from", results());
         assertThat(file).content().isEqualTo(place("speed"));
     }
 
@@ -252,19 +252,19 @@ class ReadmeCommandTest {
     void mistakesAreNamed() throws Exception {
         speed("counter");
         String results = results();
-        fails("no README has a line <!-- figures: NAME -->", "--from", results);
+        fails("no page has a line <!-- figures: NAME -->", "--from", results);
         write("README.md", place("speeed"));
         fails("README.md has figures called \"speeed\", which is none of [speed, add-path", "--from", results);
         write("README.md", "<!-- figures: speed -->\n\n<!-- figures: add-path -->\n<!-- end -->\n");
         fails("the figures \"speed\" have no end: put a line <!-- end -->", "--from", results);
         write("README.md", place("daemon"));
-        fails("has figures for none of the READMEs' tables", "--from", results);
+        fails("has figures for none of the manual's tables", "--from", results);
         fails("the table daemon lacks a figure", "--from", results, "--table", "daemon");
         write("README.md", place("questions"));
         scores.clear();
         add("NodeBenchmark.request", 1, Map.of("node", "floor", "mix", "adds", "window", "64"), Map.of());
         fails("there are no figures for the table questions", "--from", results());
-        fails("no README has a line <!-- figures: speed -->", "--from", results, "--table", "speed");
+        fails("no page has a line <!-- figures: speed -->", "--from", results, "--table", "speed");
         fails("--table is \"fast\", which is none of", "--table", "fast");
         fails("nothing.json can't be read", "--from", "nothing.json");
     }

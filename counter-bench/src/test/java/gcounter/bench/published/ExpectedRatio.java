@@ -6,7 +6,10 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.TDistribution;
 
-/** A ratio with its interval as {@code doc/statistics.md} describes it, worked out with none of the product's code. */
+/**
+ * A ratio with its interval, as {@code doc/statistics.md} and the javadoc of {@code PairedRounds} describe it. It is
+ * worked out with none of the product's code.
+ */
 record ExpectedRatio(double value, double low, double high) {
     /** Returns the ratio of the rounds that both sides have: of all of them, and trimmed. Either may be published. */
     static List<ExpectedRatio> candidates(double[] ours, double[] theirs) {

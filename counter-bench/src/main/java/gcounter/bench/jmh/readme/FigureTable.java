@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The list of the tables that the READMEs quote. Each names the benchmarks it needs and turns them into Markdown. */
+/** The list of the tables that the manual quotes. Each names the benchmarks it needs and turns them into Markdown. */
 public enum FigureTable {
     /** A picture in place of a table. */
     SPEED("gcounter.bench"),
@@ -48,7 +48,7 @@ public enum FigureTable {
         this.benchmarks = benchmarks;
     }
 
-    /** Its name in a README's marker, and for {@code --table}. */
+    /** Its name in a page's marker, and for {@code --table}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -106,7 +106,7 @@ public enum FigureTable {
     /**
      * The table, followed by the date, command and machine of its runs.
      *
-     * @param plots the directory of the pictures, relative to the README
+     * @param plots the directory of the pictures, relative to the page
      * @throws IOException if a figure is missing; says which
      */
     String markdown(List<Results> results, Path plots) throws IOException {

@@ -61,16 +61,16 @@ public final class Readmes {
                 .orElseThrow(() -> new IOException(source + " \"" + name + "\", which is none of " + all));
     }
 
-    /** The tables with these names, or all that a README quotes if there are no names. */
+    /** The tables with these names, or all that the manual quotes if there are no names. */
     public List<FigureTable> tables(List<String> names) throws IOException {
         List<FigureTable> all = quoted.values().stream().flatMap(List::stream).distinct().toList();
         for (String name : names) {
             if (!all.contains(table(name, "--table is"))) {
-                throw new IOException("no README has a line <!-- figures: " + name + " --> to put the table behind");
+                throw new IOException("no page has a line <!-- figures: " + name + " --> to put the table behind");
             }
         }
         if (all.isEmpty()) {
-            throw new IOException("no README has a line <!-- figures: NAME --> to put a table behind");
+            throw new IOException("no page has a line <!-- figures: NAME --> to put a table behind");
         }
         return all.stream().filter(table -> names.isEmpty() || names.contains(table.toString())).toList();
     }

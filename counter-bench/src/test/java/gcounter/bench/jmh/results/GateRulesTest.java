@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rules of the gate in {@code doc/reports.md}, on random suites whose changes lie near their thresholds. */
+/**
+ * The rules of the gate in {@code doc/reports.md} and in the javadoc of {@code QualityGate}, on random suites whose
+ * changes lie near their thresholds.
+ */
 @ParameterizedClass(name = "seed {0}")
 @MethodSource("seeds")
 class GateRulesTest {
