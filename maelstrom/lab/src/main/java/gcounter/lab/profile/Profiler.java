@@ -12,7 +12,10 @@ import java.util.Locale;
  * @param library the profiler's native library
  */
 public record Profiler(Profile profile, Path library) {
-    /** A node's rehearsal runs the same code as its work, but before the test. Stacks with this frame are left out. */
+    /**
+     * A node's rehearsal runs the same code as its work, but before the test. Stacks with this frame are left out. The
+     * compiler's work on that code stays in the graph.
+     */
     private static final String REHEARSAL = "gcounter/node/rehearsal/*";
 
     /** Copies the native library for this platform to the path of a {@link ScratchDirectory}. */

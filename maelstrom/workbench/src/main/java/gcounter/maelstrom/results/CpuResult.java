@@ -10,9 +10,9 @@ import java.util.Map;
  * @param usPerOp     microseconds per operation; null if there were no operations
  * @param nodes       the same for each node, by name
  * @param coldUsPerOp microseconds per operation, for the start and the first 10,000 operations per node; null if the
- *                    test had fewer
+ *                    test had fewer, or if a node was killed before that
  * @param warmUsPerOp microseconds per operation after 2,000,000 operations per node, without the compiler's threads;
- *                    null if the test was too short
+ *                    null if the test was too short, or if a node was killed before the phase ended
  */
 public record CpuResult(double seconds, @JsonInclude(JsonInclude.Include.ALWAYS) Double usPerOp,
                         Map<String, Node> nodes, Double coldUsPerOp, Double warmUsPerOp) {
