@@ -6,8 +6,7 @@ import gcounter.testkit.TestSize;
 import java.util.Collection;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,8 +20,11 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 /**
  * Runs every benchmark for a moment, with every variant, so that none rots. It measures nothing, but whole nodes and
  * add paths have to have counted right.
+ *
+ * <p>It runs alone, because a baseline without group commit has to make 128 round trips before its adds expire. Beside
+ * other benchmarks, each round trip waits for a core.
  */
-@Execution(ExecutionMode.CONCURRENT)
+@Isolated
 public class SmokeIT {
     /** Keeps the runs of the add path in this JVM apart: JMH has one state for each benchmark, in a static field. */
     public static final String JMH = "JMH";

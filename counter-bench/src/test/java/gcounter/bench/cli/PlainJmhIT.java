@@ -10,6 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,9 @@ class PlainJmhIT {
             }
             """;
 
+    /** A run starts several JVMs in turn and writes a report, while other tests' benchmarks use the same cores. */
+    private static final Duration FORKS_AND_REPORT = Duration.ofMinutes(1);
+
     @TempDir
     private Path directory;
 
@@ -56,7 +60,7 @@ class PlainJmhIT {
         command.addAll(List.of(arguments));
         Path log = directory.resolve("log");
         int status = Await.exit(new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(log.toFile()).start());
+                .redirectOutput(log.toFile()).start(), FORKS_AND_REPORT);
         assertThat(status).as(Files.readString(log)).isZero();
     }
 
