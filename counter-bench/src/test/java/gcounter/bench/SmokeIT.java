@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.testkit.TestSize;
 import java.util.Collection;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jmh.results.RunResult;
@@ -25,26 +23,18 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * other benchmarks, each round trip waits for a core.
  */
 @Isolated
-public class SmokeIT {
-    /** Keeps the runs of the add path in this JVM apart: JMH has one state for each benchmark, in a static field. */
-    public static final String JMH = "JMH";
-
+class SmokeIT {
     /** With a small window, each node first gets a hundred thousand adds, one at a time. */
     private static final String WINDOW = TestSize.of("1024", "64");
 
+    /** JMH refuses to run beside another benchmark on the machine. That protects figures, and this test has none. */
     @BeforeAll
-    static void severalAtOnce() {
-        System.setProperty("jmh.ignoreLock", "true"); // it would keep others from spoiling the figures
-    }
-
-    @Test
-    @ResourceLock(JMH)
-    void theAddPathsRun() throws RunnerException {
-        everyBenchmarkRuns("addpath");
+    static void ignoreJmhLock() {
+        System.setProperty("jmh.ignoreLock", "true");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"wholenode.Store", "wholenode.Idle", "wholenode.Node", "wholenode.OneAdd",
+    @ValueSource(strings = {"addpath", "wholenode.Store", "wholenode.Idle", "wholenode.Node", "wholenode.OneAdd",
         "wholenode.Cold", "wholenode.Flood", "wholenode.Arrival", "parser"})
     void everyBenchmarkRuns(String question) throws RunnerException {
         Collection<RunResult> results = new Runner(new OptionsBuilder()

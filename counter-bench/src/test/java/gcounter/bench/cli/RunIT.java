@@ -2,7 +2,6 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.SmokeIT;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
 import gcounter.lab.run.Environment;
@@ -21,10 +20,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs of a moment, in this JVM. They need the list of benchmarks that JMH's annotation processor writes. */
-@ResourceLock(SmokeIT.JMH)
 class RunIT {
     @TempDir
     private Path directory;
