@@ -46,8 +46,8 @@ final class RunCommand implements Callable<Integer> {
     private Path directory;
 
     @Option(names = "--budget", paramLabel = "TIME", converter = TimeSpan.class,
-            description = "How long it may take, such as 90s or 10m. Default: a minute for each comparison, and five at"
-                + " the least. With -f, the number of forks decides.")
+            description = "How long it may take, such as 90s or 10m. Default: five minutes, or a minute for each"
+                + " comparison if that is more. With -f, the number of forks decides.")
     private Duration budget;
 
     @Mixin
