@@ -62,7 +62,7 @@ public final class MutexNode implements Runnable {
         try {
             ended = true;
             earlier.signal();
-            counter.abandon(failure == null ? "this node has ended before seq-kv confirmed the add" : failure);
+            counter.abandon(failure == null ? "this node has ended before seq-kv answered" : failure);
         } finally {
             lock.unlock();
         }

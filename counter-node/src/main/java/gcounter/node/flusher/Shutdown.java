@@ -62,7 +62,7 @@ final class Shutdown {
         }
         flusher.lastTurn();
         String failure = flusher.failure();
-        flusher.abandon(failure == null ? "this node has ended before seq-kv confirmed the add" : failure);
+        flusher.abandon(failure == null ? "this node has ended before seq-kv answered" : failure);
     }
 
     private void lockForGood() throws IOException {

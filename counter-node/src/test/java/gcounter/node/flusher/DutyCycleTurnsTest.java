@@ -178,7 +178,7 @@ class DutyCycleTurnsTest {
         dutyCycle.end(DutyCycle.End.FINISH);
         dutyCycle.run();
         assertThat(System.nanoTime() - before).isGreaterThanOrEqualTo(TimeUnit.SECONDS.toNanos(1));
-        assertThat(out.text()).contains("this node has ended before seq-kv confirmed the add");
+        assertThat(out.text()).contains("this node has ended before seq-kv answered");
         assertThat(failure.get()).isNull();
     }
 
