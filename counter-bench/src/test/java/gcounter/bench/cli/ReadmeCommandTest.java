@@ -105,7 +105,7 @@ class ReadmeCommandTest {
                 .startsWith("Before `<!-- figures: none -->`\n\n<!-- figures: speed -->\n<picture>")
                 .contains("src=\"counter-bench/results/plots/overview.svg")
                 .contains("Measured on 2026-01-02 by `counter-bench/bench readme` at commit abc1234:"
-                        + " 2 processors, Linux 6, Java 17. The measuring JVMs had `-XX:+UseSerialGC`.")
+                        + " 2 processors, Linux 6, Java 17.")
                 .contains("Each row has 3 rounds.")
                 .contains("20 % of the machine was used by other programs.")
                 .endsWith("\n<!-- end -->\n\nAfter\n").doesNotContain("STALE");

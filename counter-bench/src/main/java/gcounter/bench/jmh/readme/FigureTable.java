@@ -200,9 +200,8 @@ public enum FigureTable {
         if (run == null) {
             return "Nobody has noted when and where this was measured.";
         }
-        String flags = run.flags().isEmpty() ? "" : ". The measuring JVMs had `" + String.join(" ", run.flags()) + "`";
         return ("Measured on " + run.date().replaceFirst("T.*", "") + " by `counter-bench/" + run.command()
-                + "` at commit " + run.commit() + ": " + run.machine() + flags + ". "
+                + "` at commit " + run.commit() + ": " + run.machine() + ". "
                 + String.join(" ", run.disturbances())).strip();
     }
 }
