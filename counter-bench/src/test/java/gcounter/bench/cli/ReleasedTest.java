@@ -45,7 +45,8 @@ class ReleasedTest {
         "report --threshold 5 results.json", "report --fail-on alloc,parts results.json",
         "compare --less-is-better failures old.json new.json", "compare --more-is-better hits old.json new.json",
         "report --less-is-better failures results.json", "report --more-is-better hits results.json",
-        "report --all results.json", "report --by impl=old results.json", "resume --budget 90s dir"})
+        "report --all results.json", "report --by impl=old results.json", "resume --budget 90s dir",
+        "compare --exclude Map.put old.json new.json", "report --exclude Map.put results.json"})
     void takesEachFlag(String line) {
         assertThat(bench(line.replaceFirst(" |$", " --unknown ").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("Unknown option: '--unknown'");
@@ -54,14 +55,14 @@ class ReleasedTest {
     /** {@code run} leaves the flags that it does not know to JMH, which names the first. */
     @ParameterizedTest
     @ValueSource(strings = {"--by impl", "--threshold 5", "--fail-on alloc,parts", "--by impl=old", "--all",
-        "--less-is-better failures", "--more-is-better hits"})
+        "--less-is-better failures", "--more-is-better hits", "--exclude Map.put"})
     void runTakesEachFlag(String flag) {
         assertThat(bench(("run " + flag + " --unknown").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("unknown is not a recognized option");
     }
 
     @ParameterizedTest
-    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2", "e353ec9,2", "e64fc9b,2", "fd948d07,2"})
+    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2", "e353ec9,2", "e64fc9b,2", "fd948d07,2", "ace35cf0,2"})
     void comparesResults(String release, int slower) {
         assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
                 directory.toString())).isEqualTo(1);
@@ -70,7 +71,7 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9", "e64fc9b", "fd948d07"})
+    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9", "e64fc9b", "fd948d07", "ace35cf0"})
     void reportsOnResults(String release) {
         assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(text.toString())
                 .isZero();
@@ -78,18 +79,24 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20e1b48,57", "e353ec9,69", "e64fc9b,65", "fd948d07,57"})
-    void reportsOnAnExperiment(String release, int percent) {
+    @CsvSource(delimiter = '|', value = {
+        "20e1b48  | Once warm, c1 takes 57 % more",
+        "e353ec9  | Once warm, c1 takes 69 % more",
+        "e64fc9b  | Once warm, c1 takes 65 % more",
+        "fd948d07 | Once warm, c1 takes 57 % more",
+        "ace35cf0 | once warm: the CPU time per request of c1 is between 0.97 and 1.05 times"})
+    void reportsOnAnExperiment(String release, String verdict) {
         int status = bench("report", "--out", directory.toString(), results(release, "experiment"));
 
         assertThat(status).as(text.toString()).isZero();
         assertThat(directory.resolve("report.txt")).content()
                 .containsIgnoringCase("while cold")
-                .contains("Once warm, c1 takes " + percent + " % more", release);
+                .contains(verdict, release);
     }
 
     @ParameterizedTest
-    @CsvSource({"e64fc9b,before", "e64fc9b,experiment", "fd948d07,before", "fd948d07,experiment"})
+    @CsvSource({"e64fc9b,before", "e64fc9b,experiment", "fd948d07,before", "fd948d07,experiment",
+        "ace35cf0,before", "ace35cf0,experiment"})
     void verdictsHaveEachKey(String release, String run) throws IOException {
         String results = results(release, run);
         assertThat(bench("report", "--out", directory.toString(), results)).as(text.toString()).isZero();

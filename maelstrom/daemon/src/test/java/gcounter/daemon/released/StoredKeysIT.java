@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.DaemonProcess;
 import gcounter.services.Fixtures;
@@ -17,8 +18,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -27,8 +31,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A daemon continues from the keys that two nodes of a release left in etcd. Each had added 4 with a key. The nodes of
  * ca01803 were killed while they used eight slots each, and their largest totals are not in their main slots.
+ * The daemon keeps the store id, or creates one if the release stored none.
  */
 class StoredKeysIT {
+    private static final String ID_KEY =
+            Base64.getEncoder().encodeToString("gcounter/store-id".getBytes(StandardCharsets.UTF_8));
+
     @TempDir
     private Path directory;
 
@@ -48,6 +56,21 @@ class StoredKeysIT {
         }
     }
 
+    /** The store id among the keys of an answer of etcd, in Base64. Releases before ace35cf0 stored none. */
+    private static Optional<String> storeId(JsonNode answer) {
+        return answer.path("kvs").valueStream().filter(pair -> pair.path("key").asText().equals(ID_KEY))
+                .map(pair -> pair.path("value").asText()).findAny();
+    }
+
+    private void assertStoreId(Release release, EtcdMembers members) throws IOException, InterruptedException {
+        String answer = post(members.uris().get(0).resolve("v3/kv/range"), "{\"key\":\"" + ID_KEY + "\"}").body();
+        Optional<String> today = storeId(new ObjectMapper().readTree(answer));
+        assertThat(today).as(answer).isPresent();
+        if (release.compareTo(Release.ACE35CF0) >= 0) {
+            assertThat(today).isEqualTo(storeId(release.json("etcd.json")));
+        }
+    }
+
     private void awaitReady(HostAndPort address, DaemonProcess daemon) throws IOException, InterruptedException {
         daemon.awaitListening(address);
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/readyz")).build();
@@ -56,8 +79,8 @@ class StoredKeysIT {
     }
 
     private static List<Arguments> releases() {
-        return TestSize.sample(1, List.of(arguments(Release.FD948D07, 4008), arguments(Release.E64FC9B, 4008),
-                arguments(Release.E353EC9, 4008), arguments(Release.CA01803, 6008),
+        return TestSize.sample(1, List.of(arguments(Release.ACE35CF0, 4008), arguments(Release.FD948D07, 4008),
+                arguments(Release.E64FC9B, 4008), arguments(Release.E353EC9, 4008), arguments(Release.CA01803, 6008),
                 arguments(Release.R20E1B48, 4008), arguments(Release.B89B819, 14)));
     }
 
@@ -80,6 +103,7 @@ class StoredKeysIT {
                 assertThat(client.send(read, BodyHandlers.ofString()).body())
                         .isEqualTo("{\"value\":" + (stored + 2) + "}");
                 assertThat(daemon.stop()).isZero();
+                assertStoreId(release, members);
             } finally {
                 daemon.kill();
             }
