@@ -35,10 +35,16 @@ public final class CounterNode {
     /** Runs the node with this hand-over, and its rehearsal with a spare one. A baseline brings its own. */
     public static void run(String[] args, HandOver intake, HandOver.Writer lane, HandOver spare,
             HandOver.Writer spareLane) {
-        NodeOptions options = new NodeOptions();
-        if (args.length == 0 || Arguments.parse(args, options)) {
-            new StdioNode(options, intake, lane).run(new Understudy(options, spare, spareLane));
+        NodeOptions plain = PlainArguments.read(args);
+        NodeOptions options = plain != null ? plain : Arguments.parse(args);
+        if (options == null) {
+            return;
         }
+        String error = options.error();
+        if (error != null) {
+            StdioNode.fail(EXIT_BAD_ARGUMENTS, error);
+        }
+        new StdioNode(options, intake, lane).run(new Understudy(options, spare, spareLane));
     }
 
     /** Runs the node with this hand-over, and its rehearsal with an {@link Intake}. */
@@ -47,23 +53,18 @@ public final class CounterNode {
         run(args, intake, lane, spare, spare.lane(0));
     }
 
-    /** Loaded only if there are arguments, because loading picocli would double the time to start. */
+    /** Loads picocli, for the arguments that {@link PlainArguments} can't read. */
     private static final class Arguments {
-        static boolean parse(String[] args, NodeOptions options) {
+        /** Returns the options, or null if it has printed the help or the version. */
+        static NodeOptions parse(String[] args) {
+            NodeOptions options = new NodeOptions();
             CommandLine commandLine = new CommandLine(options);
             try {
                 commandLine.parseArgs(args);
             } catch (CommandLine.ParameterException e) {
                 StdioNode.fail(EXIT_BAD_ARGUMENTS, e.getMessage() + "; see --help");
             }
-            if (CommandLine.printHelpIfRequested(commandLine.getParseResult())) {
-                return false;
-            }
-            String error = options.error();
-            if (error != null) {
-                StdioNode.fail(EXIT_BAD_ARGUMENTS, error);
-            }
-            return true;
+            return CommandLine.printHelpIfRequested(commandLine.getParseResult()) ? null : options;
         }
     }
 

@@ -3,17 +3,15 @@ package gcounter.node;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.rehearsal.Rehearsal;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
  * The node's command line: every setting with its default. Constants of enums are spelled as on the command line.
  *
- * <p>A new option needs a field here, and a check in {@link #error} if it has invalid values. Most options reach the
- * node through {@link FlusherSettings} or {@link NodeInstance}.
+ * <p>A new option needs a field here, a line in {@link PlainArguments}, and a check in {@link #error} if it has invalid
+ * values. Most options reach the node through {@link FlusherSettings} or {@link NodeInstance}.
  */
 @Command(name = "counter", mixinStandardHelpOptions = true, versionProvider = ProgramVersion.class, sortOptions = false,
         showDefaultValues = true,
@@ -88,11 +86,21 @@ final class NodeOptions {
 
     /** The first invalid value, as a sentence; null if all are valid. */
     String error() {
-        return Stream.of(below(1, "--slots", slots), above(FlusherSettings.MOST_SLOTS, "--slots", slots),
-                below(1, "--max-waiting", maxWaiting), below(1, "--gossip-interval", gossipMillis),
-                below(1, "--lookup-interval", lookupMillis), below(0, "--rehearsal", rehearsalMillis),
-                below(0, "--stats", statsSeconds))
-                .filter(Objects::nonNull).findFirst().orElse(null);
+        String[] errors = {
+            below(1, "--slots", slots),
+            above(FlusherSettings.MOST_SLOTS, "--slots", slots),
+            below(1, "--max-waiting", maxWaiting),
+            below(1, "--gossip-interval", gossipMillis),
+            below(1, "--lookup-interval", lookupMillis),
+            below(0, "--rehearsal", rehearsalMillis),
+            below(0, "--stats", statsSeconds),
+        };
+        for (String error : errors) { // a stream's lambda would delay init_ok
+            if (error != null) {
+                return error;
+            }
+        }
+        return null;
     }
 
     private static String below(int least, String name, int value) {

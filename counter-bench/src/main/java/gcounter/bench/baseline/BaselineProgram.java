@@ -7,9 +7,6 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.util.Arrays;
-import picocli.CommandLine;
-import picocli.CommandLine.Option;
 
 /** Runs a baseline on stdin and stdout, after the node's rehearsal. It ignores the options that only the node has. */
 final class BaselineProgram {
@@ -22,33 +19,40 @@ final class BaselineProgram {
         if (VersionFlag.answer(name, args, System.out)) {
             return;
         }
-        boolean hasLimit = Arrays.stream(args).anyMatch(arg -> arg.startsWith(REHEARSAL));
-        int rehearsalMillis = hasLimit ? new Arguments().rehearsalMillis(name, args) : Rehearsal.MILLIS;
+        int rehearsalMillis = rehearsalMillis(name, args);
         Stdin stdin = new Stdin(new FileInputStream(FileDescriptor.in));
         Rehearsal.run(stdin, rehearsalMillis, node);
         node.serve(stdin, new FileOutputStream(FileDescriptor.out), new SystemClock());
     }
 
-    /** Loaded only if it is needed, because loading picocli would double the time to start. */
-    private static final class Arguments {
-        @Option(names = REHEARSAL)
-        private int millis = Rehearsal.MILLIS;
-
-        int rehearsalMillis(String name, String[] args) {
-            try {
-                new CommandLine(this).setUnmatchedArgumentsAllowed(true).parseArgs(args);
-            } catch (CommandLine.ParameterException e) {
-                reject(name, e.getMessage());
+    /** Reads the option without picocli, because loading that would double the time to start. */
+    private static int rehearsalMillis(String name, String[] args) {
+        for (int i = 0; i < args.length && !args[i].equals("--"); i++) {
+            if (args[i].equals(REHEARSAL)) {
+                return millis(name, i + 1 < args.length ? args[i + 1] : "");
             }
-            if (millis < 0) {
-                reject(name, REHEARSAL + " must be 0 or more, not " + millis);
+            if (args[i].startsWith(REHEARSAL + "=")) {
+                return millis(name, args[i].substring(REHEARSAL.length() + 1));
             }
-            return millis;
         }
+        return Rehearsal.MILLIS;
+    }
 
-        private static void reject(String name, String reason) {
-            System.err.println(name + ": " + reason);
-            Runtime.getRuntime().halt(EXIT_BAD_ARGUMENTS);
+    private static int millis(String name, String value) {
+        int millis = 0;
+        try {
+            millis = Integer.parseInt(value);
+        } catch (NumberFormatException e) {
+            reject(name, REHEARSAL + " must be a whole number of milliseconds, not '" + value + "'");
         }
+        if (millis < 0) {
+            reject(name, REHEARSAL + " must be 0 or more, not " + millis);
+        }
+        return millis;
+    }
+
+    private static void reject(String name, String reason) {
+        System.err.println(name + ": " + reason);
+        Runtime.getRuntime().halt(EXIT_BAD_ARGUMENTS);
     }
 }

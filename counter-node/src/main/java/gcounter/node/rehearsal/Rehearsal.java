@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
  */
 public final class Rehearsal {
     /** The default time limit. The training of the class-data archive raises it, so that the whole script runs. */
-    public static final int MILLIS = Integer.getInteger("gcounter.rehearsal", 500);
+    public static final int MILLIS = Math.max(0, Integer.getInteger("gcounter.rehearsal", 500));
 
     private static final int MOST_NODES_PER_PROCESSOR = 4;
     /** The time between two looks at stdin. */

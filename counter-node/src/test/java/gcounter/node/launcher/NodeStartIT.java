@@ -17,11 +17,14 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the start of a node's process: its rehearsal, and the classes that it loads. */
 @Execution(ExecutionMode.CONCURRENT)
 class NodeStartIT {
     private static final String READ = message("c1", "\"type\":\"read\",\"msg_id\":3");
+    private static final String[] OPTIONS = {"--slots", "8", "--ack=durable"};
 
     @TempDir
     Path dir;
@@ -47,9 +50,10 @@ class NodeStartIT {
         }
     }
 
-    @Test
-    void loadsNoClassFromItsJar() throws Exception {
-        try (LaunchedNode node = logClasses()) {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void loadsNoClassFromItsJar(boolean hasOptions) throws Exception {
+        try (LaunchedNode node = hasOptions ? logClasses(OPTIONS) : logClasses()) {
             node.send(INIT.replace("]", ",\"n1\"]"));
             node.confirmCas();
             node.send(message("c1", "\"type\":\"add\",\"delta\":3,\"msg_id\":2"));
@@ -72,7 +76,7 @@ class NodeStartIT {
     @EnabledForJreRange(maxVersion = 23, disabledReason = "later archives hold lambdas that are linked already")
     void linksNoLambdaToStartInALargeCluster() throws Exception {
         String peers = ",\"n1\"".repeat(4 * Runtime.getRuntime().availableProcessors());
-        try (LaunchedNode node = logClasses()) {
+        try (LaunchedNode node = logClasses(OPTIONS)) {
             node.send(INIT.replace("]", peers + "]"));
             node.next("init_ok");
             String untilClaim = classes().split("gcounter.node.store.Call ", 2)[0];
