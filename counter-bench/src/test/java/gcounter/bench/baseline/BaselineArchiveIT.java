@@ -18,8 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BaselineArchiveIT {
     private static final String INIT = "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
             + "\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}\n";
-    /** Only the script's floods need this class here. */
-    private static final String REHEARSED = "gcounter.node.wire.ShapeScanner ";
+    /** Only the script's floods initialise this class here. From JDK 24 on, it is loaded with the archive. */
+    private static final String REHEARSED = "Initializing 'gcounter/node/wire/ShapeScanner'";
+    private static final String LOGS = "-Xlog:class+load:file=classes.log -Xlog:class+init:file=init.log";
 
     @TempDir
     private Path directory;
@@ -30,7 +31,7 @@ class BaselineArchiveIT {
         "commit-node, CommitNode", "floor-node, FloorNode"})
     void rehearsesAndLoadsItsOwnClassesFromAnArchive(String launcher, String ownClass) throws Exception {
         List<String> classes = classes(launcher, "--rehearsal", "60000");
-        assertThat(classes).anyMatch(line -> line.contains(REHEARSED));
+        assertThat(directory.resolve("init.log")).content().contains(REHEARSED);
         assertThat(classes).filteredOn(line -> line.contains("." + ownClass + " source: "))
                 .singleElement().asString().endsWith("shared objects file");
         assertThat(Files.readAllLines(directory.resolve("out"))).first().asString().contains("\"n0\"", "init_ok");
@@ -40,7 +41,8 @@ class BaselineArchiveIT {
     void doesNotRehearseOnRequest() throws Exception {
         assertThat(classes("mutex-node", "--slots", "1", "--rehearsal=0"))
                 .anyMatch(line -> line.contains(".MutexCounter "))
-                .noneMatch(line -> line.contains(REHEARSED));
+                .noneMatch(line -> line.contains("picocli.CommandLine "));
+        assertThat(directory.resolve("init.log")).content().isNotEmpty().doesNotContain(REHEARSED);
     }
 
     /** Runs a baseline that gets init alone, and returns the log of the classes that it has loaded. */
@@ -51,7 +53,7 @@ class BaselineArchiveIT {
                 .directory(directory.toFile())
                 .redirectInput(Files.writeString(directory.resolve("in"), INIT).toFile())
                 .redirectOutput(directory.resolve("out").toFile());
-        node.environment().putAll(Map.of("COUNTER_JAVA_OPTS", "-Xlog:class+load:file=classes.log",
+        node.environment().putAll(Map.of("COUNTER_JAVA_OPTS", LOGS,
                 "GCOUNTER_AWAIT_ARCHIVE", "1", "XDG_CACHE_HOME", directory.toString()));
 
         assertThat(Await.exit(node.start())).isZero();
