@@ -1,6 +1,7 @@
 package gcounter.node.crdt;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.node.timer.Timer;
 import gcounter.node.wire.Outbox;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -23,7 +24,7 @@ import java.util.random.RandomGenerator;
  * to one whose gossip has shown that it lacks something. An idle cluster is nearly silent. Lost, duplicate and
  * overtaken messages do no harm. Used by the flusher; times are nanoseconds.
  */
-public final class Gossip {
+public final class Gossip implements Timer {
     /** How many intervals pass without news before a node first repeats its totals, and at most between repetitions. */
     private static final int FIRST_REPETITION = 5;
     private static final int LAST_REPETITION = 15;
@@ -89,6 +90,7 @@ public final class Gossip {
     }
 
     /** Starts a round if one is due; returns how many messages it sent. */
+    @Override
     public int tick(long now) {
         if (peers.isEmpty() || now < nextRound) {
             return 0;
@@ -106,6 +108,11 @@ public final class Gossip {
     /** Nanoseconds until {@link #tick} may have something to do. */
     public long untilNextRound(long now) {
         return peers.isEmpty() ? Long.MAX_VALUE : nextRound - now;
+    }
+
+    @Override
+    public long untilNext(long now) {
+        return untilNextRound(now);
     }
 
     private void soon(long now) {

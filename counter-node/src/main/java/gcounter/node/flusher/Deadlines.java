@@ -5,6 +5,8 @@ import gcounter.node.reply.Replies;
 import gcounter.node.store.FurtherSlots;
 import gcounter.node.store.Lookups;
 import gcounter.node.store.SeqKv;
+import gcounter.node.timer.Timer;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -19,36 +21,36 @@ public final class Deadlines {
     private final Replies replies;
     private final SeqKv kv;
     private final LongSupplier clock;
-    private StatsLine statsLine;
-    /** These three are null before init. */
-    private Gossip gossip;
-    private Lookups lookups;
-    private FurtherSlots further;
+    /** An array, because each turn walks through it, and the quick compiler allocates every iterator. */
+    private Timer[] timers = {};
     private volatile long nextTurn;
 
     public Deadlines(Replies replies, SeqKv kv, LongSupplier clock) {
         this.replies = replies;
         this.kv = kv;
         this.clock = clock;
-        this.statsLine = new StatsLine(System.err, 0, clock);
     }
 
     /** Adds the timers that start at init. */
     public void watch(Gossip gossip, Lookups lookups, FurtherSlots further) {
-        this.gossip = gossip;
-        this.lookups = lookups;
-        this.further = further;
+        add(gossip);
+        add(lookups);
+        add(further);
     }
 
-    void watch(StatsLine line) {
-        statsLine = line;
+    void add(Timer timer) {
+        timers = Arrays.copyOf(timers, timers.length + 1);
+        timers[timers.length - 1] = timer;
     }
 
-    /** Gossips, looks up a peer and repeats late calls, as far as that is due. Returns how many messages it sent. */
+    /** Runs the timers and repeats late calls, as far as that is due. Returns how many messages it sent. */
     public int runDue() {
-        statsLine.tick();
         long now = clock.getAsLong();
-        return gossip == null ? 0 : gossip.tick(now) + lookups.tick(now) + kv.resendLate();
+        int sent = 0;
+        for (Timer timer : timers) {
+            sent += timer.tick(now);
+        }
+        return sent + kv.resendLate();
     }
 
     /** Sets {@link #nextTurn} at the end of a turn. A busy turn is one that had work. */
@@ -80,11 +82,9 @@ public final class Deadlines {
     }
 
     private long untilTimer(long now) {
-        long wait = Math.min(replies.untilExpiry(), statsLine.untilNext());
-        if (gossip != null) {
-            wait = Math.min(wait, gossip.untilNextRound(now));
-            wait = Math.min(wait, lookups.untilNext(now));
-            wait = Math.min(wait, further.untilNext(now));
+        long wait = replies.untilExpiry();
+        for (Timer timer : timers) {
+            wait = Math.min(wait, timer.untilNext(now));
         }
         return wait;
     }

@@ -142,7 +142,7 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
     /** Sets the line of statistics that turns print at its interval. Call this before the first turn. */
     void printStats(StatsLine line) {
         line.describe(this);
-        deadlines.watch(line);
+        deadlines.add(line);
     }
 
     /**

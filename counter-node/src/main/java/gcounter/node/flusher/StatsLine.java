@@ -1,11 +1,12 @@
 package gcounter.node.flusher;
 
+import gcounter.node.timer.Timer;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Prints a line of figures on stderr at a fixed interval. Used by the flusher. */
-public final class StatsLine {
+public final class StatsLine implements Timer {
     private final PrintStream err;
     private final LongSupplier clock;
     private final long interval;
@@ -24,14 +25,18 @@ public final class StatsLine {
         flusher = source;
     }
 
-    void tick() {
-        if (untilNext() <= 0) {
+    @Override
+    public int tick(long now) {
+        if (untilNext(now) <= 0) {
             err.println("counter: " + flusher.stats());
             next += interval;
         }
+        return 0;
     }
 
-    long untilNext() {
+    /** Goes by the clock that this line was made with. */
+    @Override
+    public long untilNext(long now) {
         return interval == 0 ? Long.MAX_VALUE : next - clock.getAsLong();
     }
 }

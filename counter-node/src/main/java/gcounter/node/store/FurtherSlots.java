@@ -1,6 +1,7 @@
 package gcounter.node.store;
 
 import gcounter.node.safeguard.Safeguard;
+import gcounter.node.timer.Timer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +13,7 @@ import java.util.List;
  * <p>The main slot <em>announces</em> the others before they are used, so the next process finds and claims them all.
  * When adds have stopped, the node <em>settles</em>: the main slot takes the newest total and announces no others.
  */
-public final class FurtherSlots {
+public final class FurtherSlots implements Timer {
     /** The most slots that a node may use, the main one included. */
     public static final int MOST = 64;
 
@@ -170,6 +171,7 @@ public final class FurtherSlots {
     }
 
     /** Nanoseconds until {@link #next} may choose a slot without a further event. */
+    @Override
     public long untilNext(long now) {
         return pacing.untilTimer(now);
     }

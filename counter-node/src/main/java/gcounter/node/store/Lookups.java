@@ -1,6 +1,7 @@
 package gcounter.node.store;
 
 import gcounter.node.crdt.Gossip;
+import gcounter.node.timer.Timer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -9,7 +10,7 @@ import java.util.function.LongSupplier;
  * the next one follows at the shortest interval; after any other, the interval doubles. A stale answer does no harm,
  * because merging keeps the larger total. Times are nanoseconds.
  */
-public final class Lookups implements Consumer<Boolean> {
+public final class Lookups implements Timer, Consumer<Boolean> {
     /** The longest interval, as a multiple of the shortest. */
     private static final int SLOWEST = 8;
 
@@ -32,6 +33,7 @@ public final class Lookups implements Consumer<Boolean> {
     }
 
     /** Starts a read if one is due and none is in flight; returns how many it started. */
+    @Override
     public int tick(long now) {
         if (inFlight || now < next) {
             return 0;
@@ -44,6 +46,7 @@ public final class Lookups implements Consumer<Boolean> {
     }
 
     /** Nanoseconds until {@link #tick} may have something to do. */
+    @Override
     public long untilNext(long now) {
         return inFlight ? Long.MAX_VALUE : next - now;
     }
