@@ -19,6 +19,10 @@ import picocli.CommandLine.Option;
             "A node of a grow-only counter for Maelstrom's g-counter workload. It reads messages from stdin,"
                 + " writes messages to stdout, and stores its total in seq-kv.", ""})
 final class NodeOptions {
+    /** An add waits for up to one interval, and has to leave most of its 4 s to the store. */
+    private static final int MAX_COMMIT_MILLIS = 1_000;
+    private static final double NANOS_PER_MILLI = 1e6;
+
     enum Ack { durable, local }
 
     enum Reads { view, fresh }
@@ -48,6 +52,13 @@ final class NodeOptions {
             + " and occupies a core, and the handler polls for 10 milliseconds before it parks. yield lets other"
             + " threads run in between."})
     IdleStrategy idle = IdleStrategy.park;
+
+    @Option(names = "--commit-interval", paramLabel = "MILLIS", description = {
+        "The shortest time between the starts of two commits; 0 to 1000, and fractions such as 0.5 are allowed. It"
+            + " trades latency for messages: more adds share one CAS, and each may wait that much longer. An add that"
+            + " finds the node idle is committed at once. With --ack local, a kill can lose the adds of one more"
+            + " interval."})
+    double commitMillis;
 
     @Option(names = "--slots", paramLabel = "COUNT", description = {
         "How many commits may be in flight at once, each to a slot of its own in seq-kv; 1 to 64. The node uses more"
@@ -81,12 +92,14 @@ final class NodeOptions {
     FlusherSettings flusherSettings() {
         return new FlusherSettings(ack == Ack.local, reads == Reads.fresh, FlusherSettings.DRAIN_LIMIT, maxWaiting,
                 TimeUnit.MILLISECONDS.toNanos(gossipMillis), TimeUnit.MILLISECONDS.toNanos(lookupMillis))
-                .withSlots(slots);
+                .withSlots(slots)
+                .withCommitNanos(Math.round(commitMillis * NANOS_PER_MILLI));
     }
 
     /** The first invalid value, as a sentence; null if all are valid. */
     String error() {
         String[] errors = {
+            commitIntervalError(),
             below(1, "--slots", slots),
             above(FlusherSettings.MOST_SLOTS, "--slots", slots),
             below(1, "--max-waiting", maxWaiting),
@@ -101,6 +114,13 @@ final class NodeOptions {
             }
         }
         return null;
+    }
+
+    private String commitIntervalError() {
+        if (commitMillis >= 0 && commitMillis <= MAX_COMMIT_MILLIS) {
+            return null;
+        }
+        return "--commit-interval must be from 0 to " + MAX_COMMIT_MILLIS + " milliseconds, not " + commitMillis;
     }
 
     private static String below(int least, String name, int value) {

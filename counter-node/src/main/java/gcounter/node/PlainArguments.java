@@ -40,6 +40,7 @@ final class PlainArguments {
                 case "--read" -> options.reads = constant(NodeOptions.Reads.values(), value);
                 case "--flusher" -> options.flusher = constant(NodeOptions.Turns.values(), value);
                 case "--idle" -> options.idle = constant(IdleStrategy.values(), value);
+                case "--commit-interval" -> options.commitMillis = Double.parseDouble(value);
                 case "--slots" -> options.slots = Integer.parseInt(value);
                 case "--max-waiting" -> options.maxWaiting = Integer.parseInt(value);
                 case "--gossip-interval" -> options.gossipMillis = Integer.parseInt(value);

@@ -29,4 +29,19 @@ class NodeOptionsTest {
         new CommandLine(options).parseArgs("--slots", slots);
         assertThat(options.error()).isEqualTo(error == null ? null : error + ", not " + slots);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0.25, 250000", "1000, 1000000000"})
+    void takesTheCommitIntervalInMilliseconds(String millis, long nanos) {
+        NodeOptions options = PlainArguments.read("--commit-interval", millis);
+        assertThat(options.error()).isNull();
+        assertThat(options.flusherSettings().commitNanos()).isEqualTo(nanos);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-0.5", "1000.1", "NaN", "Infinity"})
+    void rejectsACommitIntervalOutOfRange(String millis) {
+        assertThat(PlainArguments.read("--commit-interval", millis).error())
+                .isEqualTo("--commit-interval must be from 0 to 1000 milliseconds, not " + millis);
+    }
 }

@@ -13,8 +13,8 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Compares the quick reader of options with picocli. */
 class PlainArgumentsTest {
     private static final List<String> VALUES = List.of("0", "7", "007", "+7", "-7", "0.25", ".5", "1e2", "0x10", "1,5",
-            "2147483648", "NaN", "", " 7", "7=7", "\"7\"", "--", "--help", "durable", "local", "LOCAL", "view", "fresh",
-            "combining", "thread", "park", "yield", "spin");
+            "2147483648", "Infinity", "", " 7", "7=7", "\"7\"", "--", "--help", "durable", "local", "LOCAL", "view",
+            "fresh", "combining", "thread", "park", "yield", "spin");
 
     private static Stream<String> names() {
         return new CommandLine(new NodeOptions()).getCommandSpec().options().stream()

@@ -10,6 +10,7 @@ import gcounter.node.store.FurtherSlots;
 import gcounter.node.store.Owner;
 import gcounter.node.store.Slot;
 import gcounter.node.store.SlotValue;
+import gcounter.node.timer.Timer;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import java.util.function.LongSupplier;
@@ -17,8 +18,10 @@ import java.util.function.LongSupplier;
 /**
  * Commits adds in groups. Adds gather while a commit is in flight, and the next commit carries them all. Once a total
  * is committed, every add that it covers is acknowledged. Every commit starts in {@link #start}.
+ *
+ * <p>With a <em>commit interval</em>, adds also gather for that long after the start of each commit.
  */
-final class GroupCommit implements Slot.Listener {
+final class GroupCommit implements Slot.Listener, Timer {
     final Slot main;
     final FurtherSlots further;
     private final Owner owner;
@@ -28,6 +31,9 @@ final class GroupCommit implements Slot.Listener {
     private final LongSupplier clock;
     private final boolean ackLocal;
     private final WaitingRequests adds;
+    private final long interval;
+    /** When the interval after the latest commit ends. */
+    private long gathersUntil = Long.MIN_VALUE;
     /** The total that the slots held when they were claimed. All commits build on it. */
     private long base;
     /** The largest total that one of the slots is known to hold. */
@@ -43,6 +49,7 @@ final class GroupCommit implements Slot.Listener {
         this.intake = intake;
         this.clock = clock;
         this.ackLocal = settings.ackLocal();
+        this.interval = settings.commitNanos();
         this.adds = new WaitingRequests(replies, ErrorCode.TIMED_OUT,
                 "seq-kv has not confirmed the add for 4 s; it may still be counted");
         this.main = new Slot(owner, 0, this);
@@ -98,19 +105,41 @@ final class GroupCommit implements Slot.Listener {
         if (total == committed) {
             acknowledge(adds.ticket()); // adds of 0, or adds that a commit had covered before they were drained
         }
-        Slot slot = slotFor(total);
+        long now = clock.getAsLong();
+        if (isGathering(now)) {
+            main.resolveDoubt(); // the adds of the latest commit have waited for an interval already
+            return 0;
+        }
+        Slot slot = slotFor(total, now);
         if (slot == null) {
             return 0;
         }
         slot.commit(new SlotValue(total, further.announcement(slot)), adds.ticket());
         commits++;
+        if (interval > 0) {
+            gathersUntil = now + interval;
+        }
         return 1;
     }
 
+    /** Whether the interval holds the next commit back. A node that is ending commits at once. */
+    private boolean isGathering(long now) {
+        return now < gathersUntil && !intake.gate().isClosing();
+    }
+
+    /**
+     * Asks for a turn at the end of each interval, even if no add waits yet. Otherwise the interval's first add would
+     * move the next turn earlier, and its handler would have to wake the flusher's thread for that.
+     */
+    @Override
+    public long untilNext(long now) {
+        return isGathering(now) ? gathersUntil - now : further.untilNext(now);
+    }
+
     /** The slot that commits the total now; null if none should. */
-    private Slot slotFor(long total) {
+    private Slot slotFor(long total, long now) {
         if (further.areNeeded(adds.size())) {
-            return further.next(total, committed, adds.size(), intake.gate().isClosing(), clock.getAsLong());
+            return further.next(total, committed, adds.size(), intake.gate().isClosing(), now);
         }
         return total > committed && main.isIdle() ? main : null;
     }

@@ -59,7 +59,9 @@ public final class Replica {
 
     /** Starts the timers, attaches the extension, and starts to claim the slots. */
     void start(Deadlines deadlines, boolean listsSlots) {
-        deadlines.watch(gossip, lookups, groupCommit.further);
+        deadlines.add(gossip);
+        deadlines.add(lookups);
+        deadlines.add(groupCommit);
         if (extension != null) {
             extension.attach(this);
         }

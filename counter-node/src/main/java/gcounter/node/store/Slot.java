@@ -97,12 +97,19 @@ public final class Slot implements ClaimedSlot, Consumer<Event.Answer> {
         }
     }
 
-    /** Leaves it to the next commit to find out. That starts in the same turn. */
+    /** Leaves it to the next commit to find out, or to {@link #resolveDoubt}. */
     @Safeguard("a failed CAS is in doubt")
     private void doubt() {
         inDoubt = true;
         held = target;
         target = null;
+    }
+
+    /** Finds out whether a commit in doubt has happened, without starting another. Does nothing if there is none. */
+    public void resolveDoubt() {
+        if (inDoubt && isIdle()) {
+            commit(held, ticket);
+        }
     }
 
     @Safeguard("a read ends the doubt")

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 class NodeStartIT {
     private static final String READ = message("c1", "\"type\":\"read\",\"msg_id\":3");
-    private static final String[] OPTIONS = {"--slots", "8", "--ack=durable"};
+    private static final String[] OPTIONS = {"--slots", "8", "--ack=durable", "--commit-interval", "0.5"};
 
     @TempDir
     Path dir;

@@ -108,7 +108,7 @@ final class PipedNode {
         submitter = new Submitter(intake, intake.lane(0), agenda, maxWaiting);
         FlusherSettings settings = new FlusherSettings(oneOf(false, false, true), oneOf(false, false, true),
                 FlusherSettings.DRAIN_LIMIT, maxWaiting, FlusherSettings.GOSSIP_MILLIS * Agenda.MILLI,
-                FlusherSettings.LOOKUP_MILLIS * Agenda.MILLI);
+                FlusherSettings.LOOKUP_MILLIS * Agenda.MILLI).withCommitNanos(Scenario.commitNanos(random));
         Flusher flusher = new Flusher(intake, outbox, this::passTime, random, settings, null);
         dutyCycle = new DutyCycle(flusher, intake, false, IdleStrategy.spin, new StatsLine(System.err, 0, agenda),
                 reason -> {

@@ -2,6 +2,7 @@ package gcounter.node.simulation;
 
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.FlusherSettings;
+import java.util.Random;
 
 /** A family of random schedules: the nodes' settings, and what the clients and the network concentrate on. */
 @SuppressWarnings("ImmutableEnumChecker") // the settings are a record of primitives
@@ -22,5 +23,14 @@ enum Scenario {
     Scenario(FlusherSettings settings, int rarity) {
         this.settings = settings;
         this.rarity = rarity;
+    }
+
+    /** Draws a commit interval. Half are 0, and the others reach from 0.1 ms to the longest that a node accepts. */
+    static long commitNanos(Random random) {
+        if (random.nextBoolean()) {
+            return 0;
+        }
+        double millis = Math.pow(10, random.nextDouble(-1, 3.5));
+        return Math.min(Agenda.SECOND, (long) (millis * Agenda.MILLI));
     }
 }

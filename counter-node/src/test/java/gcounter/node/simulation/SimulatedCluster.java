@@ -23,6 +23,7 @@ import java.util.function.Supplier;
  *     earlier read of that node, or above all requested adds.
  * <li>{@code stale}: a fresh read misses an add that was acknowledged before.
  * <li>{@code late}, {@code second}: a reply comes after 5 s, or twice.
+ * <li>{@code busy}: a timer is still due after a turn.
  * <li>{@code diverged}: the nodes disagree at the end.
  * <li>{@code unannounced}, {@code unsettled}: a version of the node that reads main slots alone would miss acknowledged
  *     adds, during the faults or at the end.
@@ -107,7 +108,8 @@ final class SimulatedCluster {
         this.random = new Random(seed);
         this.keysAlone = scenario == Scenario.EXPIRING_KEYS;
         this.faults = keysAlone ? new Faults(0, 0.9, false, false, false, false) : Faults.random(random);
-        this.settings = scenario.settings.withSlots(1 + random.nextInt(4));
+        this.settings = scenario.settings.withSlots(1 + random.nextInt(4))
+                .withCommitNanos(Scenario.commitNanos(random));
         long retention = keysAlone ? random.nextInt(40) * Agenda.MILLI
                 : random.nextBoolean() ? Keys.FOR_LONG : random.nextInt(200) * Agenda.MILLI;
         // A process of another name does not fence off what is under way: the store has to know its keys.

@@ -206,6 +206,9 @@ final class SimulatedNode {
         if (current.flusher().failure() != null) {
             throw simulation.violation("fenced", id + " stopped: " + current.flusher().failure());
         }
+        if (current.untilNextTurn() <= 0) {
+            throw simulation.violation("busy", id + " has left a timer due, so its thread would not sleep");
+        }
         long wait = isDrained ? Math.min(current.untilNextTurn(), 10 * Agenda.SECOND) : 0;
         turnIn(Math.max(0.01, wait / (double) Agenda.MILLI));
     }
