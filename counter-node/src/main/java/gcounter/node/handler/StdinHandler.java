@@ -6,6 +6,7 @@ import gcounter.node.wire.LineFramer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -23,14 +24,21 @@ public final class StdinHandler {
     private final IdleStrategy idle;
     private final LongSupplier clock;
     private final Warnings warnings;
+    private final IntSupplier processors;
 
     public StdinHandler(RequestHandler handler, DutyCycle dutyCycle, IdleStrategy idle, LongSupplier clock,
             Warnings warnings) {
+        this(handler, dutyCycle, idle, clock, warnings, new ProcessorCount(clock));
+    }
+
+    StdinHandler(RequestHandler handler, DutyCycle dutyCycle, IdleStrategy idle, LongSupplier clock, Warnings warnings,
+            IntSupplier processors) {
         this.handler = handler;
         this.dutyCycle = dutyCycle;
         this.idle = idle;
         this.clock = clock;
         this.warnings = warnings;
+        this.processors = processors;
     }
 
     /** Reads to the end of the stream. */
@@ -46,10 +54,11 @@ public final class StdinHandler {
         handler.startBatch();
         batch(framer);
         handler.endBatch();
-        if (framer.lastRead() < MUCH_INPUT) {
-            dutyCycle.serve();
-        } else {
+        boolean secondThreadPays = framer.lastRead() >= MUCH_INPUT && processors.getAsInt() > 1;
+        if (secondThreadPays) {
             dutyCycle.wake();
+        } else {
+            dutyCycle.serve();
         }
         await(in);
     }
