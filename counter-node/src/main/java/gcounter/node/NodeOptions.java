@@ -71,7 +71,8 @@ final class NodeOptions {
     int maxWaiting = FlusherSettings.MAX_WAITING;
 
     @Option(names = "--gossip-interval", paramLabel = "MILLIS", description = {
-        "The shortest time between two gossip rounds of this node. It is 15 times as long when nothing changes."})
+        "The shortest time between two gossip rounds of this node, unless its news seem to be lost. It is 15 times"
+            + " as long when nothing changes."})
     int gossipMillis = FlusherSettings.GOSSIP_MILLIS;
 
     @Option(names = "--lookup-interval", paramLabel = "MILLIS", description = {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.timer.Timer;
 import gcounter.node.wire.Outbox;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +21,16 @@ import java.util.random.RandomGenerator;
  * so there is no election. When the relay falls silent, each node acts as the relay until it hears an earlier node.
  * Rounds start at random times, so only a few nodes do so at once.
  *
- * <p><b>Repetition repairs losses.</b> Each node also repeats its totals, ever more rarely, to a random peer, or first
- * to one whose gossip has shown that it lacks something. An idle cluster is nearly silent. Lost, duplicate and
- * overtaken messages do no harm. Used by the flusher; times are nanoseconds.
+ * <p><b>The relay may have died.</b> So a node keeps its {@link UnconfirmedNews}. If the relay stays silent for two
+ * intervals, the node sends that round again, to everyone. News wait for at most one interval before their round, so
+ * they spread within three.
+ *
+ * <p><b>Repetition repairs losses.</b> Each node also repeats its totals, ever more rarely: to a peer whose gossip
+ * has shown that it lacks something, or else to a random one. Random choices can miss a node for long, so each node
+ * also <em>reports</em> to the first node at least every 30 intervals. The first node then has all totals, and answers
+ * all that lack some. An idle cluster is nearly silent.
+ *
+ * <p>Lost, duplicate and overtaken messages do no harm. Used by the flusher; times are nanoseconds.
  */
 public final class Gossip implements Timer {
     /** How many intervals pass without news before a node first repeats its totals, and at most between repetitions. */
@@ -30,10 +38,16 @@ public final class Gossip implements Timer {
     private static final int LAST_REPETITION = 15;
     /** For how many intervals a node counts as heard lately. */
     private static final int LATELY = 5;
+    /** For how many intervals a relay may be silent after news: one until its next round, and one for the network. */
+    private static final int RELAY_TIMEOUT = 2;
+    /** How many intervals pass at most between two reports. On an idle node, every other repetition is a report. */
+    private static final int REPORT = 2 * LAST_REPETITION;
     private static final long NEVER = Long.MIN_VALUE;
 
     private final GCounter counter;
     private final String self;
+    /** The index of this node among the nodes. */
+    private final int rank;
     private final List<String> peers;
     private final Outbox outbox;
     private final RandomGenerator random;
@@ -41,15 +55,19 @@ public final class Gossip implements Timer {
     /** When the last message of each node arrived, in the order of the nodes. */
     private final long[] heardAt;
     private final Set<String> lacking = new LinkedHashSet<>();
+    private final UnconfirmedNews unconfirmed;
     private boolean news;
     private long repetition;
     private long lastRound;
     private long nextRound;
+    private long nextReport;
 
     /** @param interval the time between rounds while there are news */
     public Gossip(GCounter counter, String self, Outbox outbox, RandomGenerator random, long interval, long now) {
         this.counter = counter;
         this.self = self;
+        this.rank = counter.nodes().indexOf(self);
+        this.unconfirmed = new UnconfirmedNews(counter);
         this.peers = counter.peersOf(self);
         this.outbox = outbox;
         this.random = random;
@@ -59,6 +77,7 @@ public final class Gossip implements Timer {
         this.repetition = interval * FIRST_REPETITION;
         this.lastRound = now - random.nextLong(interval);
         this.nextRound = now + repetition;
+        this.nextReport = rank > 0 ? now + REPORT * interval : Long.MAX_VALUE;
     }
 
     /** Schedules a round, because the counter has changed. */
@@ -81,7 +100,10 @@ public final class Gossip implements Timer {
         if (index >= 0) {
             heardAt[index] = now;
         }
-        if (changed && !source.equals(relay(now))) {
+        if (index >= 0 && index < rank) {
+            unconfirmed.confirm(totals);
+        }
+        if (changed && index != relay(now)) {
             onNews(now); // the relay sends its totals to everyone itself
         } else if (!news && peers.contains(source) && lacksSome(totals)) {
             lacking.add(source);
@@ -92,22 +114,26 @@ public final class Gossip implements Timer {
     /** Starts a round if one is due; returns how many messages it sent. */
     @Override
     public int tick(long now) {
-        if (peers.isEmpty() || now < nextRound) {
+        if (untilNextRound(now) > 0) {
             return 0;
         }
-        lastRound = now;
-        nextRound = now + repetition;
-        if (counter.value() == 0) {
-            return 0;
+        long pause = repetition;
+        Set<String> receivers = new LinkedHashSet<>(chooseReceivers(now));
+        String first = counter.nodes().get(0);
+        if (now >= nextReport || receivers.contains(first)) {
+            receivers.add(first);
+            nextReport = now + REPORT * interval;
         }
-        int sent = news ? sendNews(relay(now)) : repeat();
+        send(receivers);
         news = false;
-        return sent;
+        lastRound = now;
+        nextRound = Math.min(now + pause, Math.max(nextReport, now + interval));
+        return receivers.size();
     }
 
     /** Nanoseconds until {@link #tick} may have something to do. */
     public long untilNextRound(long now) {
-        return peers.isEmpty() ? Long.MAX_VALUE : nextRound - now;
+        return peers.isEmpty() ? Long.MAX_VALUE : Math.min(nextRound, relayDeadline()) - now;
     }
 
     @Override
@@ -119,37 +145,64 @@ public final class Gossip implements Timer {
         nextRound = Math.min(nextRound, Math.max(now, lastRound + interval));
     }
 
-    private String relay(long now) {
-        List<String> nodes = counter.nodes();
-        int i = 0;
-        while (!nodes.get(i).equals(self) && !isHeardLately(i, now)) {
-            i++;
+    /** The relay's index among the nodes. */
+    private int relay(long now) {
+        int node = 0;
+        while (node < rank && !isHeardLately(node, now)) {
+            node++;
         }
-        return nodes.get(i);
+        return node;
+    }
+
+    /**
+     * When this node stops waiting for its relay. Any gossip of the relay extends the wait, or else all nodes of a slow
+     * network would send to everyone. The extension has a limit, because the relay may be unable to hear this node.
+     */
+    private long relayDeadline() {
+        UnconfirmedNews.Message oldest = unconfirmed.oldest();
+        if (oldest == null) {
+            return Long.MAX_VALUE;
+        }
+        long silentSince = Math.max(oldest.sentAt(), heardAt[oldest.relay()]);
+        return Math.min(silentSince + RELAY_TIMEOUT * interval, oldest.sentAt() + LAST_REPETITION * interval);
     }
 
     private boolean isHeardLately(int node, long now) {
         return heardAt[node] != NEVER && now - heardAt[node] <= LATELY * interval;
     }
 
-    private int sendNews(String relay) {
-        String body = encode();
-        if (!relay.equals(self)) {
-            outbox.send(relay, body);
-            return 1;
+    private Collection<String> chooseReceivers(long now) {
+        if (counter.value() == 0) {
+            return List.of();
         }
-        for (String peer : peers) {
-            outbox.send(peer, body);
+        int relay = relay(now);
+        if (now >= relayDeadline() || (news && relay == rank)) {
+            unconfirmed.onSentToEveryone();
+            return peers;
         }
-        return peers.size();
+        if (news) {
+            unconfirmed.onSentToRelay(relay, now);
+            return List.of(counter.nodes().get(relay));
+        }
+        repetition = Math.min(repetition * 2, interval * LAST_REPETITION);
+        return receiversOfRepetition(now);
     }
 
-    private int repeat() {
-        repetition = Math.min(repetition * 2, interval * LAST_REPETITION);
-        String peer = lacking.isEmpty() ? randomPeer() : lacking.iterator().next();
-        lacking.remove(peer);
-        outbox.send(peer, encode());
-        return 1;
+    private Collection<String> receiversOfRepetition(long now) {
+        if (lacking.isEmpty()) {
+            boolean reportsInstead = now >= nextReport;
+            return reportsInstead ? List.of() : List.of(randomPeer());
+        }
+        boolean answersReports = rank == 0;
+        return answersReports ? lacking : List.of(lacking.iterator().next());
+    }
+
+    private void send(Set<String> receivers) {
+        String body = encode();
+        for (String peer : receivers) {
+            outbox.send(peer, body);
+            lacking.remove(peer);
+        }
     }
 
     private String randomPeer() {

@@ -60,7 +60,9 @@ final class GroupCommit implements Slot.Listener, Timer {
     void begin() {
         base = further.claimedTotal();
         committed = base;
-        counter.merge(owner.node(), base);
+        if (base > 0) {
+            spread(owner.node(), base); // the last process may have died before its gossip
+        }
         ready = true;
     }
 

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GossipTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -82,7 +84,7 @@ class GossipTest {
     private List<String> receiversOfNews(long total) throws IOException {
         counter.merge("n1", total);
         gossip.onNews(clock.getAsLong());
-        return run(gossip, 200).stream().map(m -> m.get("dest").textValue()).toList();
+        return receivers(run(gossip, 200));
     }
 
     @Test
@@ -93,8 +95,45 @@ class GossipTest {
     }
 
     @Test
-    void sendsNothingWhileTheCounterIsZero() throws IOException {
-        assertThat(run(gossip, 60_000)).isEmpty();
+    void onlyReportsToTheFirstNodeWhileTheCounterIsZero() throws IOException {
+        assertThat(receivers(run(gossip, 60_000))).hasSize(10).containsOnly("n0");
+        assertThat(run(gossipOf("n0"), 60_000)).isEmpty();
+    }
+
+    @Test
+    void theFirstNodeAnswersAllReportsThatLackSomething() throws IOException {
+        counter.merge("n1", 5);
+        Gossip first = gossipOf("n0");
+        first.onPeerTotals("n1", totals("{\"n1\":5}"), clock.getAsLong());
+        first.onPeerTotals("n2", totals("{}"), clock.getAsLong());
+        first.onPeerTotals("n3", totals("{\"n1\":4}"), clock.getAsLong());
+        assertThat(receivers(run(first, 200))).containsExactly("n2", "n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n0, 5, 0", "n0, 4, 1", "n3, 5, 1"})
+    void sendsNewsToEveryoneUnlessAnEarlierNodeShowsThem(String source, int shown, int toOthers) throws IOException {
+        hear("n0");
+        assertThat(receiversOfNews(5)).containsExactly("n0");
+        gossip.onPeerTotals(source, totals("{\"n1\":" + shown + "}"), clock.getAsLong());
+        assertThat(receivers(run(gossip, 700))).filteredOn("n2"::equals).hasSize(toOthers);
+    }
+
+    @Test
+    void waitsLongerForARelayThatGossipsButNotForEver() throws IOException {
+        hear("n0");
+        receiversOfNews(5);
+        List<String> receivers = new ArrayList<>();
+        for (int round = 0; round < 15; round++) {
+            gossip.onPeerTotals("n0", totals("{}"), clock.getAsLong());
+            receivers.addAll(receivers(run(gossip, 190)));
+        }
+        assertThat(receivers.subList(0, 13)).containsOnly("n0");
+        assertThat(receivers).containsOnlyOnce("n2", "n3");
+    }
+
+    private static List<String> receivers(List<JsonNode> sent) {
+        return sent.stream().map(message -> message.get("dest").textValue()).toList();
     }
 
     @Test
@@ -183,9 +222,10 @@ class GossipTest {
     @Test
     void doublesTheTimeBetweenRepetitions() throws IOException {
         counter.merge("n1", 5);
+        Gossip first = gossipOf("n0"); // it sends no reports
         List<Integer> rounds = new ArrayList<>();
         for (int ms = 0; ms < 9_100; ms += 10) {
-            if (!run(gossip, 0).isEmpty()) {
+            if (!run(first, 0).isEmpty()) {
                 rounds.add(ms);
             }
         }
