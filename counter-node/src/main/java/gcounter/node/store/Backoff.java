@@ -15,6 +15,24 @@ public final class Backoff {
     /** When the first of them happened. */
     private long since;
     private boolean hasJustFailed;
+    /** Whether {@link SeqKv} has made it, for a call that came without one. */
+    private boolean isImplicit;
+
+    /**
+     * Returns the back-off for a call that came without one. It is a copy, because one answer may lead to many calls.
+     *
+     * @param cause that of the call whose answer has led to this one; null if there is none
+     */
+    static Backoff implicit(Backoff cause) {
+        Backoff backoff = new Backoff();
+        backoff.isImplicit = true;
+        if (cause != null && cause.isImplicit) {
+            backoff.failures = cause.failures;
+            backoff.since = cause.since;
+            backoff.hasJustFailed = cause.hasJustFailed;
+        }
+        return backoff;
+    }
 
     /** Forgets the failures, because the loop has reached its goal. */
     public void reset() {

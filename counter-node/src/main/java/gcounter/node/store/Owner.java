@@ -105,7 +105,7 @@ public final class Owner {
      * @param onOurs gets the value, unless it shows that this process is fenced
      */
     public void read(ClaimedSlot slot, Runnable onLost, Consumer<JsonNode> onOurs) {
-        read(slot, new Backoff(), onLost, onOurs);
+        read(slot, kv.implicitBackoff(), onLost, onOurs);
     }
 
     /** Does the same in a loop that retries. */

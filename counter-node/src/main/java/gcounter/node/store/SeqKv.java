@@ -14,7 +14,8 @@ import java.util.random.RandomGenerator;
  * operation may be executed twice, or late, and callers must only ask for operations that tolerate this. Keys and
  * values are JSON text; times are nanoseconds.
  *
- * <p>A loop that retries passes its {@link Backoff} with each call. Then it slows down, and shows in {@link #stuck}.
+ * <p>A loop that retries slows down, and shows in {@link #stuck}. It may pass its own {@link Backoff} with each call.
+ * Calls without one count as a loop if each starts in the callback of the one before, until a write or a CAS succeeds.
  */
 public final class SeqKv {
     public static final String SERVICE = "seq-kv";
@@ -36,6 +37,8 @@ public final class SeqKv {
     private long resent;
     private long errors;
     private Rollback rollback;
+    /** During a callback, the back-off of its call, unless that has written. Null at other times. */
+    private Backoff answered;
 
     public SeqKv(Outbox outbox, LongSupplier clock, RandomGenerator random) {
         @Safeguard("no answer to a predecessor matches")
@@ -46,7 +49,7 @@ public final class SeqKv {
     }
 
     public void read(String key, Consumer<Event.Answer> onAnswer) {
-        read(key, new Backoff(), onAnswer);
+        read(key, implicitBackoff(), onAnswer);
     }
 
     public void read(String key, Backoff backoff, Consumer<Event.Answer> onAnswer) {
@@ -65,7 +68,7 @@ public final class SeqKv {
 
     /** Starts a call. The start of its body lacks the message id and the closing brace. */
     public Call call(String bodyStart, Consumer<Event.Answer> onAnswer) {
-        return call(bodyStart, new Backoff(), onAnswer);
+        return call(bodyStart, implicitBackoff(), onAnswer);
     }
 
     /** Starts a call of a loop that retries, after the pause that its back-off asks for. */
@@ -102,13 +105,24 @@ public final class SeqKv {
             if (transmission > 0 && answer.isConclusive()) {
                 timer.sample(clock.getAsLong() - call.sentAt(transmission), transmission, call.transmissions);
                 forget(call);
-                call.backoff.onAnswer(answer.succeeded(), clock.getAsLong());
-                call.onAnswer.accept(answer);
+                passOn(call, answer);
                 return;
             } else if (transmission > 0) {
                 errors++; // the call is repeated when it is late
             }
         }
+    }
+
+    private void passOn(Call call, Event.Answer answer) {
+        call.backoff.onAnswer(answer.succeeded(), clock.getAsLong());
+        boolean hasWritten = answer.succeeded() && answer.value().isMissingNode();
+        answered = hasWritten ? null : call.backoff;
+        call.onAnswer.accept(answer);
+        answered = null;
+    }
+
+    Backoff implicitBackoff() {
+        return Backoff.implicit(answered);
     }
 
     /** Stops repeating a call, and ignores answers to it. The store may still execute it. */

@@ -1,0 +1,202 @@
+package gcounter.node.released;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import gcounter.node.FakeClock;
+import gcounter.node.crdt.GCounter;
+import gcounter.node.crdt.Gossip;
+import gcounter.node.flusher.Deadlines;
+import gcounter.node.flusher.DutyCycle;
+import gcounter.node.flusher.Flusher;
+import gcounter.node.flusher.FlusherSettings;
+import gcounter.node.flusher.StatsLine;
+import gcounter.node.handler.RequestHandler;
+import gcounter.node.handler.Warnings;
+import gcounter.node.intake.Event;
+import gcounter.node.intake.IdleStrategy;
+import gcounter.node.intake.Intake;
+import gcounter.node.intake.Submitter;
+import gcounter.node.reply.Replies;
+import gcounter.node.store.Backoff;
+import gcounter.node.store.FurtherSlots;
+import gcounter.node.store.Lookups;
+import gcounter.node.store.Owner;
+import gcounter.node.store.SeqKv;
+import gcounter.node.store.Slot;
+import gcounter.node.store.Survey;
+import gcounter.node.wire.Client;
+import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.StreamOutbox;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Small programs that use the public types as the javadoc of a release describes them. They stand for users' programs,
+ * so a change of the node must not need a change here.
+ */
+class ReleasedProgramsTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final long SECOND = 1_000_000_000;
+    private static final String KEY = "\"k\"";
+    private static final String CAS = SeqKv.cas(KEY, "5", "6", false);
+
+    private final FakeClock clock = new FakeClock();
+    private final Random random = new Random(1);
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final StreamOutbox outbox = new StreamOutbox(out);
+    private final SeqKv kv = new SeqKv(outbox, clock, random);
+
+    @Test
+    void aLoopWithoutABackoffSlowsDownUntilItWrites() throws IOException {
+        incrementForEver();
+
+        assertThat(serve(10_000, ErrorCode.PRECONDITION_FAILED)).isEqualTo(66);
+        assertThat(kv.stuck()).isGreaterThan(9 * SECOND);
+        assertThat(serve(2_000, Event.Answer.NO_ERROR)).isGreaterThan(1_400);
+        assertThat(kv.stuck()).isZero();
+    }
+
+    private void incrementForEver() {
+        kv.read(KEY, found -> kv.call(CAS, answer -> incrementForEver()));
+    }
+
+    @Test
+    void aStuckLoopDelaysNoCallFromOutside() throws IOException {
+        incrementForEver();
+        serve(10_000, ErrorCode.PRECONDITION_FAILED);
+
+        kv.write(KEY, "1", answer -> { });
+
+        assertThat(sentTypes()).containsExactly("write");
+    }
+
+    @Test
+    void aLoopWithABackoffSlowsDownAndDelaysNoOtherCall() throws IOException {
+        List<Long> roundTrips = new ArrayList<>();
+        incrementAndLog(new Backoff(), roundTrips);
+
+        serve(10_000, ErrorCode.PRECONDITION_FAILED);
+
+        assertThat(kv.stuck()).isGreaterThan(9 * SECOND);
+        assertThat(roundTrips).hasSize(33).containsOnly(SECOND / 1_000);
+    }
+
+    private void incrementAndLog(Backoff backoff, List<Long> roundTrips) {
+        kv.read(KEY, backoff, found -> kv.call(CAS, backoff, answer -> {
+            long start = clock.getAsLong();
+            kv.read("\"log\"", log -> roundTrips.add(clock.getAsLong() - start));
+            incrementAndLog(backoff, roundTrips);
+        }));
+    }
+
+    @Test
+    void aConsumerOfTheIntakeSeesEachAddAndTheirSum() {
+        Intake intake = new Intake(1, 256);
+        List<Long> drained = new ArrayList<>();
+        intake.lane(0).add(new Client("c1"), 7, 0, 3);
+        intake.lane(0).add(new Client("c1"), 8, 0, 4);
+        intake.lane(0).publish();
+
+        intake.drain(event -> { }, (client, messageId, readAt, delta) -> drained.add(messageId), 4096);
+        intake.release();
+
+        assertThat(drained).containsExactly(7L, 8L);
+        assertThat(intake.sum()).isEqualTo(7);
+        assertThat(intake.isEmpty()).isTrue();
+    }
+
+    @Test
+    void anAssembledNodeCommitsEachAddAtOnce() throws IOException {
+        Intake intake = new Intake(1, 256);
+        FlusherSettings settings = new FlusherSettings(false, false, 4096, 100, SECOND, SECOND, false, 1);
+        Flusher flusher = new Flusher(intake, outbox, clock, random, settings, null);
+        StatsLine silent = new StatsLine(System.err, 0, clock);
+        Submitter submitter = new Submitter(intake, intake.lane(0), clock, 100);
+        Node node = new Node(new RequestHandler(submitter, new Warnings(System.err, clock)),
+                new DutyCycle(flusher, intake, true, IdleStrategy.park, silent, reason -> { }));
+        node.serve("c0", "'type':'init','msg_id':1,'node_id':'n0','node_ids':['n0']");
+        node.confirm(sent().get(1));
+
+        for (int messageId = 2; messageId <= 3; messageId++) {
+            node.serve("c1", "'type':'add','delta':4,'msg_id':" + messageId);
+            node.confirm(sent().get(0));
+            assertThat(sentTypes()).containsExactly("add_ok");
+        }
+        assertThat(flusher.value()).isEqualTo(8);
+    }
+
+    private record Node(RequestHandler handler, DutyCycle dutyCycle) {
+        void serve(String source, String fields) {
+            String message = "{'src':'" + source + "','dest':'n0','body':{" + fields + "}}";
+            byte[] line = message.replace('\'', '"').getBytes(UTF_8);
+            handler.startBatch();
+            handler.line(line, 0, line.length);
+            handler.endBatch();
+            dutyCycle.serve();
+        }
+
+        void confirm(JsonNode cas) {
+            serve(SeqKv.SERVICE, "'type':'cas_ok','in_reply_to':" + cas.get("msg_id"));
+        }
+    }
+
+    @Test
+    void aProgramWithItsOwnTurnsLooksUpRepeatsAndGossips() throws IOException {
+        GCounter counter = new GCounter(List.of("n0", "n1"));
+        counter.merge("n0", 1);
+        long start = clock.getAsLong();
+        Owner owner = new Owner(kv, "n0", random);
+        Slot main = new Slot(owner, 0, null);
+        Gossip gossip = new Gossip(counter, "n0", outbox, random, SECOND, start);
+        Deadlines deadlines = new Deadlines(new Replies(outbox, clock), kv, clock);
+        deadlines.watch(gossip, new Lookups(new Survey(owner, counter, main, random), gossip, 4 * SECOND, clock),
+                new FurtherSlots(owner, main, null, 1, false, start));
+
+        for (String type : List.of("read", "read", "gossip")) {
+            deadlines.planNextTurn(false);
+            clock.set(deadlines.nextTurn());
+            assertThat(deadlines.runDue()).isEqualTo(1);
+            assertThat(sentTypes()).containsExactly(type);
+        }
+    }
+
+    /** Plays a store that answers after a millisecond, and returns how many calls it got. */
+    private int serve(int millis, int errorOfCas) throws IOException {
+        int calls = 0;
+        for (int i = 0; i < millis; i++) {
+            clock.advanceMillis(1);
+            for (JsonNode call : sent()) {
+                calls++;
+                long id = call.get("msg_id").longValue();
+                kv.onAnswer(call.has("to") ? new Event.Answer(SeqKv.SERVICE, id, errorOfCas, MissingNode.getInstance())
+                        : new Event.Answer(SeqKv.SERVICE, id, Event.Answer.NO_ERROR, IntNode.valueOf(5)));
+            }
+            kv.resendLate();
+        }
+        return calls;
+    }
+
+    private List<String> sentTypes() throws IOException {
+        return sent().stream().map(body -> body.get("type").textValue()).toList();
+    }
+
+    /** The bodies of the messages since the last call. */
+    private List<JsonNode> sent() throws IOException {
+        outbox.flush();
+        List<JsonNode> bodies = new ArrayList<>();
+        for (String line : out.toString(UTF_8).lines().toList()) {
+            bodies.add(JSON.readTree(line).get("body"));
+        }
+        out.reset();
+        return bodies;
+    }
+}
