@@ -44,6 +44,7 @@ public final class CounterNode {
         if (error != null) {
             StdioNode.fail(EXIT_BAD_ARGUMENTS, error);
         }
+        System.setErr(new QueuedStderr(System.err));
         new StdioNode(options, intake, lane).run(new Understudy(options, spare, spareLane));
     }
 

@@ -52,7 +52,7 @@ final class StdioNode {
         if (terminated) {
             node.dutyCycle.end(DutyCycle.End.NO_INPUT); // the shutdown hook reports the end, with SIGTERM's status
         } else if (!end(DutyCycle.End.NO_INPUT)) {
-            Runtime.getRuntime().halt(EXIT_FAILED);
+            halt(EXIT_FAILED);
         }
     }
 
@@ -82,6 +82,7 @@ final class StdioNode {
         public void run() {
             terminated = true;
             end(DutyCycle.End.FINISH);
+            System.err.flush();
         }
     }
 
@@ -101,14 +102,18 @@ final class StdioNode {
         }
     }
 
-    /** Halts the JVM without its shutdown hooks, which would wait for the orderly end that has just failed. */
     static void fail(int status, String reason) {
         say(reason);
+        halt(status);
+    }
+
+    /** Halts the JVM without its shutdown hooks, which would wait for the orderly end that has just failed. */
+    private static void halt(int status) {
+        System.err.flush();
         Runtime.getRuntime().halt(status);
     }
 
     static void say(String text) {
         System.err.println("counter: " + text);
-        System.err.flush();
     }
 }

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how a node's process ends: its last replies, its exit status, and its last line on stderr. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -150,6 +152,26 @@ class NodeEndIT {
             node.terminate();
             assertThat(Await.exit(node.process)).isIn(1, 143);
             assertThat(node.stderr()).contains("stdout was not read to its end", "requests got no reply");
+        }
+    }
+
+    /** {@code head} fills the pipe of stderr, and keeps it full. */
+    @ParameterizedTest
+    @CsvSource({"end of input, 0", "SIGTERM, 143", "failure, 1"})
+    void answersAndEndsAlthoughNobodyReadsStderr(String end, int status) throws Exception {
+        String script = "head -c 2000000 /dev/zero >&2 & exec \"$0\" --stats 1";
+        try (LaunchedNode node = new LaunchedNode(command(dir, Path.of("sh"), "-c", script, LAUNCHER.toString()))) {
+            node.send(INIT.replace("]", ",\"n1\"]"), "nonsense");
+            node.confirmCas();
+            node.next("read"); // a look-up, which is due after the first line of figures
+            node.send(message("c1", "\"type\":\"read\",\"msg_id\":2"));
+            node.next("read_ok");
+            switch (end) {
+                case "end of input" -> node.closeStdin();
+                case "SIGTERM" -> node.terminate();
+                default -> node.out.close(); // the node repeats its look-up, and that write fails
+            }
+            assertThat(Await.exit(node.process)).isEqualTo(status);
         }
     }
 
