@@ -96,6 +96,26 @@ class DutyCycleTurnsTest {
         assertThat(failure.get()).isEqualTo("stdout can't be written: broken");
     }
 
+    /** The turn starts no timer, so only the failure is a reason to ring. */
+    @Test
+    void ringsWhenAHandlersTurnFails() throws InterruptedException {
+        Thread sleeper = sleeper();
+        out.broken = true;
+        read(1);
+        dutyCycle.serve();
+        assertRung(sleeper);
+    }
+
+    @Test
+    void reportsAFailedTurnOfAHandlerWhileItEnds() throws InterruptedException {
+        out.broken = true;
+        read(1);
+        dutyCycle.serve();
+        dutyCycle.end(DutyCycle.End.FINISH);
+        Await.end(start());
+        assertThat(failure.get()).isEqualTo("stdout can't be written: broken");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void runsNoTurnAfterOneThatHasThrown(boolean byHandler) {

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,18 @@ class FurtherSlotsTest extends ProtocolTest {
         reply(last, ok());
         assertThat(node.flusher().isSettled()).isTrue();
         assertThat(call(add(7, 1)).get("key").textValue()).isEqualTo(MAIN);
+    }
+
+    @Test
+    void asksForTheTurnInWhichItSettles() {
+        long hour = TimeUnit.HOURS.toNanos(1);
+        node = new NodeRig(clock, 1, new FlusherSettings(false, false, 4096, 100, hour, hour).withSlots(SLOTS));
+        JsonNode main = mainUnderWay();
+        reply(call(OTHER, claimedOther(main)), ok());
+        reply(main, ok());
+        assertThat(node.untilNextTurn()).isLessThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(8 * ROUND_TRIP));
+        clock.set(node.flusher().nextTurn());
+        assertThat(total(call(MAIN, node.turn()))).isEqualTo(6);
     }
 
     @Test

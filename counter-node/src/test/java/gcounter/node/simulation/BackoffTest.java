@@ -22,9 +22,10 @@ class BackoffTest {
     /** The milliseconds from one failed CAS to the next, unless that followed at once. */
     private final List<Long> pauses = new ArrayList<>();
     private long failedAt;
+    private int errorWithKeys = ErrorCode.PRECONDITION_FAILED;
 
     BackoffTest() {
-        lone.latency = random -> 1;
+        lone.latency = random -> 10_000; // long enough that a loop without pauses ends the test soon
     }
 
     private ObjectNode failEachCas(StaleStore store, JsonNode call) {
@@ -36,8 +37,34 @@ class BackoffTest {
             pauses.add((now - failedAt) / LoneNode.MILLI);
         }
         failedAt = now;
+        return error(call, call.has("keys") ? errorWithKeys : ErrorCode.PRECONDITION_FAILED);
+    }
+
+    private static ObjectNode error(JsonNode call, int code) {
         return JsonNodeFactory.instance.objectNode().put("type", "error")
-                .put("code", ErrorCode.PRECONDITION_FAILED).put("in_reply_to", call.get("msg_id").longValue());
+                .put("code", code).put("in_reply_to", call.get("msg_id").longValue());
+    }
+
+    @Test
+    void writingALostSlotAgainSlowsDown() {
+        lone.start();
+        lone.service = (store, call) ->
+                call.has("to") ? failEachCas(store, call) : error(call, ErrorCode.KEY_DOES_NOT_EXIST);
+        add(2, false);
+        lone.pass(2_000);
+
+        assertThat(pauses).as("the read between them fails too").startsWith(8L + 16, 32L + 64, 128L + 256, 512L + 512);
+    }
+
+    @Test
+    void aFenceSlowsDown() {
+        lone.start();
+        errorWithKeys = ErrorCode.KEYS_KNOWN;
+        lone.service = this::failEachCas;
+        add(2, true);
+        lone.pass(2_000);
+
+        assertThat(pauses).startsWith(8L, 16L, 32L, 64L, 128L, 256L, 512L, 512L);
     }
 
     @Test

@@ -134,6 +134,7 @@ final class ScriptedCluster {
         agenda.in(Math.max(0.001, nodes[node].untilNextTurn() / (double) Agenda.MILLI), () -> {
             if (nodes[node] != null && turns[node] == turn) {
                 turn(node);
+                turn(node); // the flusher's thread sleeps only after a turn without work
             }
         });
     }
