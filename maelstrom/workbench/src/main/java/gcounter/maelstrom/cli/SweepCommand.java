@@ -123,7 +123,7 @@ final class SweepCommand implements Callable<Integer> {
 
     @Option(names = "--warm-up", paramLabel = "SECONDS",
             description = "Leave the first seconds of each test out of the latencies. Default: 4, or half of "
-                + "a test that is shorter than that")
+                + "a test that is no longer than that")
     private String warmUp;
 
     @Option(names = "--recovery-time", paramLabel = "SECONDS", defaultValue = "2",
@@ -160,6 +160,7 @@ final class SweepCommand implements Callable<Integer> {
         Console console = new Console(spec.commandLine().getErr());
         Grid grid = grid(true);
         try {
+            grid = withStoredWarmUp(grid);
             // Compared series are profiled after the rounds, unless a stored sweep has profiled them in each test.
             boolean explains = profile != null && grid.compares() && (again || !store(grid).holds(grid));
             grid = grid(!explains);
@@ -174,6 +175,24 @@ final class SweepCommand implements Callable<Integer> {
             console.line("The sweep can't be stored in '" + store(grid).directory() + "': " + e + ".");
             return ExitStatus.COULD_NOT_RUN;
         }
+    }
+
+    /** Releases up to 1.4.0 stored tests of 4 s with a warm-up of 4 s. Their command still continues such a sweep. */
+    Grid withStoredWarmUp(Grid grid) throws IOException {
+        if (again || warmUp != null || timeLimit != WARM_UP || isStored()) {
+            return grid;
+        }
+        warmUp = Integer.toString(WARM_UP);
+        if (!isStored()) {
+            warmUp = null;
+        }
+        return grid(true);
+    }
+
+    private boolean isStored() throws IOException {
+        Grid profiled = grid(true);
+        Grid plain = grid(false);
+        return store(profiled).holds(profiled) || store(plain).holds(plain);
     }
 
     private SweepDirectory store(Grid grid) {
@@ -269,7 +288,7 @@ final class SweepCommand implements Callable<Integer> {
     }
 
     private List<String> flags(boolean profilesEachTest) {
-        String seconds = warmUp != null ? warmUp : OptionRules.plain(timeLimit < WARM_UP ? timeLimit / 2.0 : WARM_UP);
+        String seconds = warmUp != null ? warmUp : OptionRules.plain(timeLimit <= WARM_UP ? timeLimit / 2.0 : WARM_UP);
         List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit), "--warm-up", seconds,
                 "--recovery-time", recoveryTime, "--no-report"));
         if (profile != null && profilesEachTest) {

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gcounter.maelstrom.sweep.Point;
+import gcounter.maelstrom.sweep.SweepDirectory;
 import gcounter.services.flags.OptionRules;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -18,10 +21,14 @@ class SweepCommandTest {
 
     /** The tests of a sweep's first round. */
     private static List<Point> points(String... flags) {
+        return command(Path.of(""), flags).grid(true).points();
+    }
+
+    private static SweepCommand command(Path directory, String... flags) {
         List<String> args = new ArrayList<>(List.of("sweep", "--bin", JDK + "/bin/java", "--rate", "1"));
         args.addAll(List.of(flags));
-        CommandLine.ParseResult parsed = Main.commandLine(Path.of("")).parseArgs(args.toArray(String[]::new));
-        return ((SweepCommand) parsed.subcommand().commandSpec().userObject()).grid(true).points();
+        CommandLine.ParseResult parsed = Main.commandLine(directory).parseArgs(args.toArray(String[]::new));
+        return (SweepCommand) parsed.subcommand().commandSpec().userObject();
     }
 
     @Test
@@ -58,5 +65,22 @@ class SweepCommandTest {
     void rejectsWhatIsNoVariant(String flag, String sentence) {
         assertThatThrownBy(() -> points(flag)).isInstanceOf(OptionRules.InvalidOptionException.class)
                 .hasMessageContaining(sentence);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0.5", "4, 2", "5, 4"})
+    void theDefaultWarmUpLeavesTimeForLatencies(String timeLimit, String warmUp) {
+        assertThat(command(Path.of(""), "--time-limit", timeLimit).grid(true).flags())
+                .containsSequence("--warm-up", warmUp);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--name=old, 4", "--name=old --again, 2", "--name=new, 2"})
+    void aStoredSweepKeepsItsWarmUp(String flags, String warmUp, @TempDir Path directory) throws IOException {
+        new SweepDirectory(directory.resolve("store/sweep/old"))
+                .open(command(directory, "--time-limit=4", "--warm-up=4").grid(true));
+        SweepCommand sweep = command(directory, ("--time-limit=4 " + flags).split(" "));
+
+        assertThat(sweep.withStoredWarmUp(sweep.grid(true)).flags()).containsSequence("--warm-up", warmUp);
     }
 }
