@@ -46,6 +46,14 @@ record RateStep(double rate, List<TestFigures> tests) {
         return median(SweepFigure.P99);
     }
 
+    /** A percentile of the adds alone. The median of all operations is a read's, because most are reads. */
+    double ofAdds(ToDoubleFunction<LatencyResult.Percentiles> percentile) {
+        return median(test -> {
+            LatencyResult latency = test.results().latency();
+            return latency == null ? Double.NaN : percentile.applyAsDouble(latency.add().orNaN());
+        });
+    }
+
     double p99Least() {
         return measured(test -> test.get(SweepFigure.P99)).min().orElse(Double.NaN);
     }

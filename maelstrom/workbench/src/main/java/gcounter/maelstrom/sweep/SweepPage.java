@@ -5,12 +5,14 @@ import gcounter.lab.document.Page;
 import gcounter.lab.document.plot.Chart;
 import gcounter.lab.document.plot.Chart.Axis;
 import gcounter.lab.document.plot.Chart.Scale;
+import gcounter.lab.document.plot.ScatterPlot;
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.report.Block;
 import gcounter.lab.report.HtmlRenderer;
 import gcounter.lab.run.Environment;
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.results.LatencyResult.Percentiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +21,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Writes a sweep's page. At one rate it draws the ratios between the series. At several rates it draws latency over
- * throughput, and marks the knees.
+ * Writes a sweep's page. At one rate it draws the ratios between the series, and latency over messages. At several
+ * rates it draws latency over throughput, and marks the knees.
  *
  * @param curves those of the report
  */
@@ -33,6 +35,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             + "counts from when an operation was due, so it includes the wait for a free client.";
     private static final String RATIOS =
             "Each figure is a ratio, compared round by round, with its 95 % confidence interval.";
+    private static final String TRADE = "A dot is the median latency of a series' adds, and its line reaches up to "
+            + "their 99th percentile. Lower and further left is better. Repeated tests are summarised by medians.";
     private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
 
     /**
@@ -47,7 +51,9 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 .forEach(curve -> page.paragraph(curve.label() + " " + curve.says() + "."));
         Optional<Environment> environment = new SweepDirectory(links.directory()).run().earlier();
         differences(page, environment.map(Environment::variantDescriptions).orElse(List.of()));
-        if (!grid.hasOneRate()) {
+        if (grid.hasOneRate()) {
+            latencyOverMessages(page);
+        } else {
             page.table(List.of("series", "#knee, operations/s", "#p50 ms there", "#p99 ms there"), knees())
                     .chart(latency(), CAPTION + withoutLatencies())
                     .chart(throughput(), "The achieved rate against the requested one. On the dashed line they are "
@@ -88,6 +94,23 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             blocks.add(new Block.Paragraph(RATIOS));
         }
         HtmlRenderer.append(page, report.answers().opening(blocks, series));
+    }
+
+    private void latencyOverMessages(Page page) {
+        ScatterPlot plot = new ScatterPlot("Latency of an add in ms", "messages between servers per operation");
+        for (Curve curve : curves) {
+            RateStep step = curve.steps().get(0);
+            double messages = step.median(SweepFigure.MESSAGES);
+            double p50 = step.ofAdds(Percentiles::p50);
+            double p99 = step.ofAdds(Percentiles::p99);
+            String verdict = step.valid() == Verdict.VALID ? "" : ", " + step.verdict();
+            String label = curve.label() + ": " + Numbers.format(messages) + " messages, p50 " + Numbers.format(p50)
+                    + " ms, p99 " + Numbers.format(p99) + " ms" + verdict;
+            plot.add(label, messages, p50, p99);
+        }
+        if (plot.size() > 1) {
+            page.section("Latency against messages").drawing(plot, TRADE);
+        }
     }
 
     private List<List<String>> knees() {

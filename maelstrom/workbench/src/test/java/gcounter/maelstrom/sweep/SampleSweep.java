@@ -24,7 +24,8 @@ final class SampleSweep {
             Path test = Files.createDirectories(store.begin(point).resolve("store/latest"));
             Files.writeString(test.resolve("results.json"), """
                     {"valid?": true, "rate": {"asked": 20000, "achieved": 20000, "missing": 0},
-                     "latency": {"all": {"count": 9, "p50": %1$s, "p99": %2$s}}, "stats": {"ok-count": 9},
+                     "latency": {"all": {"count": 9, "p50": %1$s, "p99": %2$s},
+                                 "add": {"count": 3, "p50": 7, "p99": %2$s}}, "stats": {"ok-count": 9},
                      "net": {"servers": {"msgs-per-op": 0.5}}, "test": {},
                      "node-cpu": {"us-per-op": %1$s, "cold-us-per-op": %2$s, "warm-us-per-op": %1$s}}
                     """.formatted(isFirst ? 1 : 2.69, isFirst ? 10 : 61 + point.repetition()));

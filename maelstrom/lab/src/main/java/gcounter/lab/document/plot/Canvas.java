@@ -26,11 +26,15 @@ final class Canvas {
 
     /** Writes text at the left margin, wrapped to a width, and returns its height. */
     int paragraph(String style, int top, double width, String text) {
+        return paragraph(style, MARGIN, top, width, text);
+    }
+
+    int paragraph(String style, int left, int top, double width, String text) {
         int letters = Math.max(1, (int) (width / (style.equals("head") ? BOLD_LETTER : LETTER)));
         Matcher line = Pattern.compile("(.{1," + letters + "})(?: |$|(?<=\\.))|.{1," + letters + "}").matcher(text);
         int height = 0;
         for (; line.find(); height += LINE) {
-            text(style, MARGIN, top + height + LINE / 2.0, line.group().strip());
+            text(style, left, top + height + LINE / 2.0, line.group().strip());
         }
         return Math.max(LINE, height);
     }
