@@ -1,6 +1,8 @@
 package gcounter.bench;
 
+import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Finds the clone or the unpacked package that holds the programs to measure. Stateless. */
@@ -11,6 +13,18 @@ public final class Home {
     public static Path path() {
         String named = System.getenv("GCOUNTER_HOME");
         return named != null ? Path.of(named) : code().resolve("../../..").normalize();
+    }
+
+    /** Returns a launcher. A clone has the launchers beside their modules, and a package has all in one place. */
+    public static Path launcher(String pathInClone) throws IOException {
+        Path program = path().resolve(pathInClone);
+        Path packaged = path().resolve("bin").resolve(program.getFileName());
+        if (Files.isExecutable(packaged)) {
+            return packaged;
+        } else if (!Files.isExecutable(program)) {
+            throw new IOException(program + " is missing: nodes can be measured in a clone or a package only");
+        }
+        return program;
     }
 
     /** Returns the jar or the folder with the benchmarks' classes. */

@@ -14,8 +14,10 @@ import gcounter.bench.wholenode.NodeBenchmark;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.document.text.TextTable;
 import gcounter.lab.experiment.Explanation;
+import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.NodeJvm;
+import gcounter.lab.program.Revision;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.Ratio;
@@ -31,8 +33,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
@@ -48,15 +52,17 @@ import picocli.CommandLine.Option;
             + " keeps the experiments that are done.",
             "Exits 0 when the node equalled itself in 19 of 20 experiments, and the slower one, its guilty"
             + " function and the bursts were each found in 9 of 10. With fewer experiments, all have to be right."
-            + " Exits 1 otherwise.", ""})
+            + " No control may prove a difference of more than 5 %%. Exits 1 otherwise.", ""})
 final class CalibrateCommand implements Callable<Integer> {
     private static final int NOT_PASSED = 1;
     private static final Calibration SAME = new Calibration(Calibration.Kind.STEADY, 0);
     private static final Calibration EXPLAINED = new Calibration(Calibration.Kind.EXPLAINED, 10);
     private static final Calibration BURSTS = new Calibration(Calibration.Kind.BURSTS, 10);
+    private static final int SAME_PER_CONTROL = 20;
+    private static final String UNFINISHED = "unfinished";
     private static final double PERCENT = 100;
-    private static final String BENCHMARK = "NodeBenchmark -p node=counter -p mix=mixed -p window=4096"
-            + " -jvmArgsAppend -D" + NodeBenchmark.WARM_ONLY + "=true";
+    private static final String COLD_AND_WARM = "NodeBenchmark -p node=counter -p mix=mixed -p window=4096";
+    private static final String BENCHMARK = COLD_AND_WARM + " -jvmArgsAppend -D" + NodeBenchmark.WARM_ONLY + "=true";
     /** Half the usual iterations are enough for the larger slowdown. */
     private static final String SHORT_BENCHMARK = BENCHMARK + " -i 30";
 
@@ -82,6 +88,12 @@ final class CalibrateCommand implements Callable<Integer> {
                 + " Default: as often as --slower")
     private Integer bursts;
 
+    @Option(names = "--controls", paramLabel = "N",
+            description = "How often to run the eight controls: the node against itself with a default option, an"
+                + " unused JVM property, the same JDK and the same commit, each in a benchmark and in a sweep."
+                + " Default: once for every 20 of --same")
+    private Integer controls;
+
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "3m", converter = TimeSpan.class,
             description = "How long the rounds of each experiment may take. Default: ${DEFAULT-VALUE}")
     private Duration budget;
@@ -98,9 +110,11 @@ final class CalibrateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, CommandLineOptionException {
         bursts = Objects.requireNonNullElse(bursts, slower);
-        List<Integer> counts = List.of(same, slower, explained, bursts);
+        controls = Objects.requireNonNullElse(controls, same / SAME_PER_CONTROL);
+        List<Integer> counts = List.of(same, slower, explained, bursts, controls);
         OptionRules.require(Collections.min(counts) >= 0 && Collections.max(counts) > 0,
-                "--same, --slower, --explained and --bursts can't be negative, and one of them has to be more than 0");
+                "--same, --slower, --explained, --bursts and --controls can't be negative,"
+                + " and one of them has to be more than 0");
         OptionRules.requireRange("--percent", percent, 0, Integer.MAX_VALUE);
         Path directory = context.directory(wanted).path();
         EnvironmentProbe probe = WorkingTree.probe(context.home());
@@ -120,6 +134,11 @@ final class CalibrateCommand implements Callable<Integer> {
             if (number <= bursts) {
                 scores.add(experiment("bursts", BURSTS, number, directory));
             }
+            if (number <= controls) {
+                for (Control control : Control.values()) {
+                    scores.addAll(control(control, number, directory));
+                }
+            }
         }
         new Results(scores, probe.environment(command(), List.of(), List.of(), Duration.ZERO))
                 .write(directory.resolve(Results.FILE));
@@ -131,13 +150,15 @@ final class CalibrateCommand implements Callable<Integer> {
 
     private String command() {
         return "bench calibrate --same " + same + " --slower " + slower + " --percent " + percent + " --explained "
-                + explained + " --bursts " + bursts + " --budget " + budget.toSeconds() + "s";
+                + explained + " --bursts " + bursts + " --controls " + controls
+                + " --budget " + budget.toSeconds() + "s";
     }
 
     private Score experiment(String kind, Calibration calibration, int number, Path directory)
             throws IOException, InterruptedException, CommandLineOptionException {
         String name = String.format(Locale.ROOT, "%s-%02d", kind, number);
-        BenchReport report = measure(calibration, directory.resolve(name));
+        Path place = directory.resolve(name);
+        BenchReport report = measure(handicapped(calibration, rule(place)), place);
         Ratio ratio = report.findings().only(Finding::isDecisive).all().get(0).comparison().ratio();
         int row = 1 + report.explanations().stream().flatMap(why -> why.changes().stream())
                 .map(Explanation.Change::function).toList().indexOf(Handicap.FUNCTION);
@@ -145,24 +166,84 @@ final class CalibrateCommand implements Callable<Integer> {
         if (calibration.equals(EXPLAINED)) {
             blame = "; " + Handicap.FUNCTION + (row > 0 ? " in row " + row : " is missing");
         }
-        context.out().printf(Locale.ROOT, "%s: %s, %.3f times (%.3f to %.3f) after %d rounds%s%n", name,
-                Calibration.word(ratio.direction()), ratio.value(), ratio.low(), ratio.high(),
-                ratio.rounds(), blame);
+        context.out().println(name + ": " + describe(ratio) + blame);
         return calibration.score(number, ratio, row);
     }
 
-    /** Runs an experiment silently. One that is done already is resumed without a budget, which only reads it. */
-    private BenchReport measure(Calibration calibration, Path place)
+    /** Runs a control in a benchmark and in a sweep. */
+    private List<Score> control(Control control, int number, Path directory)
             throws IOException, InterruptedException, CommandLineOptionException {
-        Path unfinished = Files.createDirectories(place).resolve("unfinished");
-        boolean isDone = Files.exists(place.resolve("report.html")) && !Files.exists(unfinished);
+        if (control == Control.REV && !Files.exists(context.home().resolve(".git"))) {
+            context.out().println("The control of --rev is skipped, because it needs a clone.");
+            return List.of();
+        }
+        Path place = directory.resolve(String.format(Locale.ROOT, "control%s-%02d", control.sweepFlag, number));
+        List<Score> scores = new ArrayList<>();
+        scores.addAll(scores("bench " + control.benchFlag, number, benchmark(control, place.resolve("bench"))));
+        scores.addAll(scores("sweep " + control.sweepFlag, number,
+                ControlSweep.measure(control, place.resolve("sweep"), budget)));
+        return scores;
+    }
+
+    private Map<Phase, Ratio> benchmark(Control control, Path place)
+            throws IOException, InterruptedException, CommandLineOptionException {
+        CommandLineOptions jmh = new CommandLineOptions(control.jmhArguments(COLD_AND_WARM));
+        Experiment experiment = new Experiment(List.of(), List.of(jmh), rule(place));
+        try {
+            experiment = experiment.with(control.variants(), context.home(), context.err()::println);
+        } catch (Revision.BuildException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        Map<Phase, Ratio> ratios = new EnumMap<>(Phase.class);
+        measure(experiment, place).findings().all().stream().map(Finding::comparison)
+                .filter(comparison -> comparison.phase().isPart())
+                .forEach(comparison -> ratios.put(comparison.phase(), comparison.ratio()));
+        return ratios;
+    }
+
+    /** Prints the ratios of a control, and returns their stored form. On a slow machine, a sweep has no warm one. */
+    private List<Score> scores(String control, int number, Map<Phase, Ratio> ratios) {
+        List<Score> scores = new ArrayList<>();
+        ratios.forEach((phase, ratio) -> {
+            String name = control + phase.suffix();
+            if (ratio.rounds() == 0) {
+                context.out().println(name + ": not measured, because the node served too few operations");
+            } else {
+                context.out().println(name + ": " + describe(ratio));
+                scores.add(Calibration.ofControl(name).score(number, ratio, 0));
+            }
+        });
+        return scores;
+    }
+
+    private static String describe(Ratio ratio) {
+        return String.format(Locale.ROOT, "%s, %.3f times (%.3f to %.3f) after %d rounds",
+                Calibration.word(ratio.direction()), ratio.value(), ratio.low(), ratio.high(), ratio.rounds());
+    }
+
+    private static Experiment handicapped(Calibration calibration, StoppingRule rule)
+            throws CommandLineOptionException {
         Profile profile = calibration.equals(EXPLAINED) ? Profile.cpu : null;
         String[] jmh = (profile == null ? BENCHMARK : SHORT_BENCHMARK).split(" ");
-        Experiment experiment = new Experiment(List.of(), List.of(new CommandLineOptions(jmh)),
+        return new Experiment(List.of(), List.of(new CommandLineOptions(jmh)),
                 List.of(variant("a", 0, calibration), variant("b", calibration.percent(), calibration)), profile,
-                StoppingRule.within(isDone ? Duration.ZERO : budget), Criteria.USUAL);
+                rule, Criteria.USUAL);
+    }
+
+    /** An experiment that is done already is resumed without a budget, which only reads it. */
+    private StoppingRule rule(Path place) {
+        return StoppingRule.within(isDone(place) ? Duration.ZERO : budget);
+    }
+
+    private static boolean isDone(Path place) {
+        return Files.exists(place.resolve(BenchReport.PAGE)) && !Files.exists(place.resolve(UNFINISHED));
+    }
+
+    /** Runs an experiment silently. */
+    private BenchReport measure(Experiment experiment, Path place) throws IOException, InterruptedException {
+        Path unfinished = Files.createDirectories(place).resolve(UNFINISHED);
         PrintStream silence = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        if (!isDone) {
+        if (!isDone(place)) {
             Files.writeString(unfinished, "");
         }
         RunDirectory directory = new RunDirectory(place.resolve(Results.FILE), true);

@@ -3,7 +3,6 @@ package gcounter.bench.wholenode;
 import com.google.common.collect.ImmutableList;
 import gcounter.bench.Home;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +38,8 @@ public enum NodeKind {
 
     /** Starts one by its launcher. Only {@code counter} gets the options in the settings. */
     Process start(NodeSettings settings, String... options) throws IOException {
-        Path program = settings.counter() == null ? program() : settings.counter().getParent().resolveSibling(launcher);
+        Path program = settings.counter() == null ? Home.launcher(launcher)
+                : settings.counter().getParent().resolveSibling(launcher);
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(ownOptions);
         command.addAll(List.of(options));
@@ -50,17 +50,5 @@ public enum NodeKind {
         builder.environment().putAll(settings.jvm().environment(program));
         builder.environment().put("GCOUNTER_AWAIT_ARCHIVE", "1");
         return builder.start();
-    }
-
-    /** A clone has the launchers beside their modules, a package has all in one place. */
-    private Path program() throws IOException {
-        Path program = Home.path().resolve(launcher);
-        Path packaged = Home.path().resolve("bin").resolve(program.getFileName());
-        if (Files.isExecutable(packaged)) {
-            return packaged;
-        } else if (!Files.isExecutable(program)) {
-            throw new IOException(program + " is missing: nodes can be measured in a clone or a package only");
-        }
-        return program;
     }
 }

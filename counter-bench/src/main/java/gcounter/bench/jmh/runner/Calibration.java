@@ -18,13 +18,15 @@ import java.util.stream.DoubleStream;
  * measured ratio. Immutable.
  *
  * @param percent how much more CPU time the second node takes on purpose
+ * @param control names the command, the flag and the figure of a {@link Kind#CONTROL}; empty for the other kinds
  */
-public record Calibration(Kind kind, int percent) {
+public record Calibration(Kind kind, int percent, String control) {
     /** The name of the table, and of the benchmark in the results. */
     public static final String NAME = "calibration";
     private static final String SLOWER = "slower";
     private static final String ROW = "row";
     private static final String BURSTS = "bursts";
+    private static final String CONTROL = "control";
     private static final int FIRST_ROWS = 3;
     /** One experiment in so many may be wrong. */
     private static final int EQUALS_PER_ERROR = 20;
@@ -37,7 +39,17 @@ public record Calibration(Kind kind, int percent) {
         /** The same, and a profile has to name the guilty function. */
         EXPLAINED,
         /** The time is spent in one burst each second, as by a collector. */
-        BURSTS
+        BURSTS,
+        /** There is no extra time, but the second node is named by a flag that changes nothing. */
+        CONTROL
+    }
+
+    public Calibration(Kind kind, int percent) {
+        this(kind, percent, "");
+    }
+
+    public static Calibration ofControl(String name) {
+        return new Calibration(Kind.CONTROL, 0, name);
     }
 
     /**
@@ -52,12 +64,17 @@ public record Calibration(Kind kind, int percent) {
             params.put(ROW, Integer.toString(row));
         } else if (kind == Kind.BURSTS) {
             params.put(BURSTS, "true");
+        } else if (kind == Kind.CONTROL) {
+            params.put(CONTROL, control);
         }
         return Score.single(NAME, params, "times", ratio.value(),
                 Map.of("low", ratio.low(), "high", ratio.high(), "rounds", (double) ratio.rounds()));
     }
 
     private static Calibration of(Score score) {
+        if (!score.param(CONTROL).isEmpty()) {
+            return ofControl(score.param(CONTROL));
+        }
         int percent = Integer.parseInt(score.param(SLOWER));
         if (!score.param(ROW).isEmpty()) {
             return new Calibration(Kind.EXPLAINED, percent);
@@ -91,9 +108,20 @@ public record Calibration(Kind kind, int percent) {
     }
 
     private long right(List<Score> experiments) {
+        if (kind == Kind.CONTROL) {
+            return experiments.stream().map(Calibration::ratio).filter(Calibration::reachesTheMargin).count();
+        }
         Direction expected = percent == 0 ? Direction.EQUAL : Direction.MORE;
         return experiments.stream().filter(score -> ratio(score).direction() == expected)
                 .filter(score -> kind != Kind.EXPLAINED || isExplained(score)).count();
+    }
+
+    /**
+     * A control is wrong if its whole interval lies beyond the margin. To demand "no difference" would fail by chance,
+     * because there are 16 such figures, and an experiment adds no rounds for the cold ones.
+     */
+    private static boolean reachesTheMargin(Ratio ratio) {
+        return ratio.low() <= 1 + Ratio.MARGIN && ratio.high() >= 1 / (1 + Ratio.MARGIN);
     }
 
     private static boolean isExplained(Score score) {
@@ -125,13 +153,12 @@ public record Calibration(Kind kind, int percent) {
     }
 
     private String rival() {
-        if (percent == 0) {
-            return "itself";
-        }
-        return "one that takes " + percent + " % more" + switch (kind) {
-            case STEADY -> " CPU time";
-            case EXPLAINED -> ", with the guilty function";
-            case BURSTS -> ", in bursts";
+        String slower = "one that takes " + percent + " % more";
+        return switch (kind) {
+            case STEADY -> percent == 0 ? "itself" : slower + " CPU time";
+            case EXPLAINED -> slower + ", with the guilty function";
+            case BURSTS -> slower + ", in bursts";
+            case CONTROL -> "itself by " + control;
         };
     }
 

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CalibrationTest {
     private static final Ratio EQUAL = new Ratio(1.01, 0.99, 1.03, 9);
@@ -74,5 +76,16 @@ class CalibrationTest {
         assertThat(Calibration.isPassed(scores)).isFalse();
         assertThat(Calibration.rows(scores).get(2))
                 .startsWith("one that takes 10 % more, in bursts", "1 of 2", "2 of 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.01, 0.99, 1.03, true", "1.02, 0.94, 1.1, true", "1.56, 1.4, 1.7, false", "0.9, 0.87, 0.93, false",
+        "1, NaN, NaN, false"})
+    void eachControlHasToReachTheMargin(double value, double low, double high, boolean isPassed) {
+        add(0, 20, EQUAL);
+        scores.add(Calibration.ofControl("sweep --jdk while cold").score(1, new Ratio(value, low, high, 6), 0));
+
+        assertThat(Calibration.isPassed(scores)).isEqualTo(isPassed);
+        assertThat(Calibration.rows(scores).get(2)).startsWith("itself by sweep --jdk while cold");
     }
 }

@@ -1,0 +1,63 @@
+package gcounter.bench.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.bench.Home;
+import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Interruption;
+import gcounter.lab.measurement.Phase;
+import gcounter.lab.stats.Ratio;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Runs a {@link Control} as a sweep, through the workbench's launcher. Main thread. */
+final class ControlSweep {
+    /** One node gets warm within such a test. Two rounds are the fewest that give an interval. */
+    private static final String FLAGS =
+            "--name control --node-count 1 --rate 400000 --concurrency 2000 --recovery-time 0 --repeat 2";
+
+    private ControlSweep() {}
+
+    /** Returns the ratios of the CPU times. A sweep that is done already is only read. */
+    static Map<Phase, Ratio> measure(Control control, Path directory, Duration budget)
+            throws IOException, InterruptedException {
+        Path done = Files.createDirectories(directory).resolve("sweep.json");
+        if (!Files.exists(done)) {
+            run(control, directory, budget);
+            Files.copy(directory.resolve("store/sweep/control/sweep.json"), done);
+        }
+        JsonNode ratios = new ObjectMapper().readTree(done.toFile()).at("/differences/0/ratios");
+        Map<Phase, Ratio> byPhase = new EnumMap<>(Phase.class);
+        byPhase.put(Phase.COLD, ratio(ratios.path("COLD_CPU")));
+        byPhase.put(Phase.WARM, ratio(ratios.path("WARM_CPU")));
+        return byPhase;
+    }
+
+    private static void run(Control control, Path directory, Duration budget) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(Home.launcher("maelstrom/maelstrom").toString(), "sweep"));
+        command.addAll(List.of("--bin", Home.launcher("maelstrom/counter").toString()));
+        command.addAll(List.of("--budget", Math.max(1, budget.toSeconds()) + "s"));
+        command.addAll(List.of(FLAGS.split(" ")));
+        command.addAll(control.sweepArguments());
+        Path log = directory.resolve("output.txt");
+        Process sweep = new ProcessBuilder(command).directory(directory.toFile())
+                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Interruption interruption = new Interruption(sweep::destroy, () -> { });
+        try (interruption) {
+            if (sweep.waitFor() != 0) {
+                throw new ExperimentException("the sweep ended with status " + sweep.exitValue() + "; see " + log);
+            }
+        }
+    }
+
+    private static Ratio ratio(JsonNode json) {
+        return new Ratio(json.path("value").asDouble(Double.NaN), json.path("low").asDouble(Double.NaN),
+                json.path("high").asDouble(Double.NaN), json.path("rounds").asInt());
+    }
+}
