@@ -27,3 +27,32 @@ jobs:
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           .ci/run
+
+  arm:
+    # ARM reorders more than x86 does, so a missing fence may show only here.
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - name: Test the node
+        run: mvn --batch-mode --no-transfer-progress -Dthorough -pl counter-node verify
+      - name: Run the stress tests
+        run: |
+          mvn --batch-mode --no-transfer-progress -DskipTests package
+          .ci/jcstress
+
+  newest-jdk:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25 # the newest with long-term support
+      - name: Build and test
+        run: mvn --batch-mode --no-transfer-progress verify
