@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.timer.Timer;
 import gcounter.node.wire.Outbox;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +26,8 @@ import java.util.random.RandomGenerator;
  *
  * <p><b>Repetition repairs losses.</b> Each node also repeats its totals, ever more rarely: to a peer whose gossip
  * has shown that it lacks something, or else to a random one. Random choices can miss a node for long, so each node
- * also <em>reports</em> to the first node at least every 30 intervals. The first node then has all totals, and answers
- * all that lack some. An idle cluster is nearly silent.
+ * also <em>reports</em> to the first node every 30 intervals, even if it has no totals. The first node then has all
+ * totals, and answers all that lack some. An idle cluster is nearly silent.
  *
  * <p>Lost, duplicate and overtaken messages do no harm. Used by the flusher; times are nanoseconds.
  */
@@ -117,18 +116,16 @@ public final class Gossip implements Timer {
         if (untilNextRound(now) > 0) {
             return 0;
         }
-        long pause = repetition;
-        Set<String> receivers = new LinkedHashSet<>(chooseReceivers(now));
-        String first = counter.nodes().get(0);
-        if (now >= nextReport || receivers.contains(first)) {
-            receivers.add(first);
-            nextReport = now + REPORT * interval;
-        }
-        send(receivers);
-        news = false;
         lastRound = now;
-        nextRound = Math.min(now + pause, Math.max(nextReport, now + interval));
-        return receivers.size();
+        nextRound = now + repetition;
+        int sent = counter.value() == 0 ? 0 : sendRound(now);
+        if (now >= nextReport) {
+            sent += send(List.of(first()), now);
+        }
+        news = false;
+        long roundOfReport = Math.max(nextReport, now + interval);
+        nextRound = Math.min(nextRound, roundOfReport);
+        return sent;
     }
 
     /** Nanoseconds until {@link #tick} may have something to do. */
@@ -171,38 +168,43 @@ public final class Gossip implements Timer {
         return heardAt[node] != NEVER && now - heardAt[node] <= LATELY * interval;
     }
 
-    private Collection<String> chooseReceivers(long now) {
-        if (counter.value() == 0) {
-            return List.of();
-        }
+    private int sendRound(long now) {
         int relay = relay(now);
         if (now >= relayDeadline() || (news && relay == rank)) {
             unconfirmed.onSentToEveryone();
-            return peers;
+            return send(peers, now);
         }
         if (news) {
             unconfirmed.onSentToRelay(relay, now);
-            return List.of(counter.nodes().get(relay));
+            return send(List.of(counter.nodes().get(relay)), now);
         }
         repetition = Math.min(repetition * 2, interval * LAST_REPETITION);
-        return receiversOfRepetition(now);
+        return send(receiversOfRepetition(now), now);
     }
 
-    private Collection<String> receiversOfRepetition(long now) {
+    private List<String> receiversOfRepetition(long now) {
         if (lacking.isEmpty()) {
-            boolean reportsInstead = now >= nextReport;
-            return reportsInstead ? List.of() : List.of(randomPeer());
+            return List.of(now >= nextReport ? first() : randomPeer());
         }
         boolean answersReports = rank == 0;
-        return answersReports ? lacking : List.of(lacking.iterator().next());
+        return answersReports ? List.copyOf(lacking) : List.of(lacking.iterator().next());
     }
 
-    private void send(Set<String> receivers) {
+    /** Any message to the first node counts as a report. */
+    private int send(List<String> receivers, long now) {
         String body = encode();
         for (String peer : receivers) {
             outbox.send(peer, body);
             lacking.remove(peer);
         }
+        if (receivers.contains(first())) {
+            nextReport = now + REPORT * interval;
+        }
+        return receivers.size();
+    }
+
+    private String first() {
+        return counter.nodes().get(0);
     }
 
     private String randomPeer() {

@@ -60,8 +60,9 @@ final class GroupCommit implements Slot.Listener, Timer {
     void begin() {
         base = further.claimedTotal();
         committed = base;
-        if (base > 0) {
-            spread(owner.node(), base); // the last process may have died before its gossip
+        counter.merge(owner.node(), base);
+        if (counter.value() > 0) {
+            gossip.onNews(clock.getAsLong()); // the last process may have died before it sent or relayed these totals
         }
         ready = true;
     }

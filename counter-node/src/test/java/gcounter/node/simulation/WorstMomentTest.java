@@ -66,6 +66,25 @@ class WorstMomentTest {
         }));
     }
 
+    /** The new relay finds both adds in the store, so their gossip brings it no news. */
+    @Test
+    void allSeeAnAddWithinASecondWhenTheRelayRestarts() {
+        assertWorst(1_000, search(NodeRig.DURABLE, node -> {
+            if (node == 0) {
+                return 0;
+            }
+            cluster.millisUntilReply(cluster.add(node));
+            cluster.millisUntilAllSeeEveryAdd();
+            cluster.pass(upTo(1_000));
+            cluster.kill(0);
+            long other = cluster.add(cluster.size() - 1);
+            cluster.millisUntilReply(cluster.add(node));
+            cluster.millisUntilReply(other);
+            cluster.agenda.in(upTo(1_000), () -> cluster.start(0));
+            return cluster.millisUntilAllSeeEveryAdd();
+        }));
+    }
+
     @Test
     void allSeeAnAddWithinASecondWhenItsMessageToTheRelayIsLost() {
         assertWorst(1_000, search(NodeRig.DURABLE, node -> {
