@@ -17,7 +17,8 @@ import picocli.CommandLine;
 
 /**
  * The program: runs a {@link NodeInstance} on stdin and stdout, after a {@link Rehearsal}. The main thread is the
- * handler of stdin; the flusher has its own thread.
+ * handler of stdin; the flusher has its own thread. It replaces {@code System.err} with a stream whose {@code println}
+ * of a text never blocks.
  *
  * <p>The code up to {@code init_ok} uses classes in place of lambdas, because the JVM is slow to link its first
  * lambda. The delay matters for the nodes of large clusters, which start without a rehearsal.

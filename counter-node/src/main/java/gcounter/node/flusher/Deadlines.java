@@ -31,11 +31,9 @@ public final class Deadlines {
         this.clock = clock;
     }
 
-    /** Adds the timers that start at init. */
+    /** Sets the timers of a program that runs its own turns. */
     public void watch(Gossip gossip, Lookups lookups, FurtherSlots further) {
-        add(gossip);
-        add(lookups);
-        add(further);
+        timers = new Timer[] {gossip, lookups, further};
     }
 
     void add(Timer timer) {

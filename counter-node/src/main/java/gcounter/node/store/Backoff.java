@@ -1,5 +1,8 @@
 package gcounter.node.store;
 
+import java.util.HashSet;
+import java.util.Set;
+
 /**
  * The failures of a loop that retries, such as a CAS, a read and the CAS again. The loop passes it with each of its
  * calls to {@link SeqKv}. A few failures are normal, because seq-kv answers from old states. After those, the pause
@@ -15,8 +18,8 @@ public final class Backoff {
     /** When the first of them happened. */
     private long since;
     private boolean hasJustFailed;
-    /** Whether {@link SeqKv} has made it, for a call that came without one. */
-    private boolean isImplicit;
+    /** The reads of an implicit loop that have found no key. Null for a back-off that a caller has made. */
+    private Set<String> misses;
 
     /**
      * Returns the back-off for a call that came without one. It is a copy, because one answer may lead to many calls.
@@ -25,8 +28,10 @@ public final class Backoff {
      */
     static Backoff implicit(Backoff cause) {
         Backoff backoff = new Backoff();
-        backoff.isImplicit = true;
-        if (cause != null && cause.isImplicit) {
+        if (cause == null || cause.misses == null) {
+            backoff.misses = new HashSet<>();
+        } else {
+            backoff.misses = cause.misses;
             backoff.failures = cause.failures;
             backoff.since = cause.since;
             backoff.hasJustFailed = cause.hasJustFailed;
@@ -44,6 +49,11 @@ public final class Backoff {
         if (hasJustFailed && ++failures == 1) {
             since = now;
         }
+    }
+
+    /** Notes a read that has found no key, and returns whether it is new to an implicit loop. */
+    boolean addMiss(String read) {
+        return misses != null && misses.add(read);
     }
 
     long since() {

@@ -3,7 +3,9 @@ package gcounter.node.store;
 import gcounter.node.intake.Event;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.ByteBuilder;
+import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -23,6 +25,7 @@ public final class SeqKv {
     /** Ids start below this, so that they stay among the integers that every JSON library keeps exact. */
     private static final long FIRST_ID_BOUND = 1L << 52;
     private static final long NEVER = Long.MAX_VALUE;
+    private static final String READ = "{\"type\":\"read\",\"key\":";
 
     private final Outbox outbox;
     private final LongSupplier clock;
@@ -53,7 +56,7 @@ public final class SeqKv {
     }
 
     public void read(String key, Backoff backoff, Consumer<Event.Answer> onAnswer) {
-        call("{\"type\":\"read\",\"key\":" + key, backoff, onAnswer);
+        call(READ + key, backoff, onAnswer);
     }
 
     public void write(String key, String value, Consumer<Event.Answer> onAnswer) {
@@ -114,11 +117,23 @@ public final class SeqKv {
     }
 
     private void passOn(Call call, Event.Answer answer) {
-        call.backoff.onAnswer(answer.succeeded(), clock.getAsLong());
+        call.backoff.onAnswer(answer.succeeded() || isFirstMiss(call, answer), clock.getAsLong());
         boolean hasWritten = answer.succeeded() && answer.value().isMissingNode();
         answered = hasWritten ? null : call.backoff;
-        call.onAnswer.accept(answer);
-        answered = null;
+        try {
+            call.onAnswer.accept(answer);
+        } finally {
+            answered = null;
+        }
+    }
+
+    /** A chain of reads of different missing keys retries nothing, so it must not slow down. */
+    private static boolean isFirstMiss(Call call, Event.Answer answer) {
+        if (answer.error() != ErrorCode.KEY_DOES_NOT_EXIST) {
+            return false;
+        }
+        String body = new String(call.bodyStart, StandardCharsets.UTF_8);
+        return body.startsWith(READ) && call.backoff.addMiss(body);
     }
 
     Backoff implicitBackoff() {

@@ -38,6 +38,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Small programs that use the public types as the javadoc of a release describes them. They stand for users' programs,
@@ -54,6 +56,7 @@ class ReleasedProgramsTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final StreamOutbox outbox = new StreamOutbox(out);
     private final SeqKv kv = new SeqKv(outbox, clock, random);
+    private int errorOfRead = Event.Answer.NO_ERROR;
 
     @Test
     void aLoopWithoutABackoffSlowsDownUntilItWrites() throws IOException {
@@ -67,6 +70,19 @@ class ReleasedProgramsTest {
 
     private void incrementForEver() {
         kv.read(KEY, found -> kv.call(CAS, answer -> incrementForEver()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 10, 20", "2, 10, 20", "1000, 1000, 1000"})
+    void readsOfMissingKeysSlowDownOnlyIfTheyRepeat(int keys, int fewestCalls, int mostCalls) throws IOException {
+        errorOfRead = ErrorCode.KEY_DOES_NOT_EXIST;
+        scan(0, keys);
+
+        assertThat(serve(1_000, Event.Answer.NO_ERROR)).isBetween(fewestCalls, mostCalls);
+    }
+
+    private void scan(int key, int keys) {
+        kv.read(Integer.toString(key), answer -> scan((key + 1) % keys, keys));
     }
 
     @Test
@@ -178,7 +194,7 @@ class ReleasedProgramsTest {
                 calls++;
                 long id = call.get("msg_id").longValue();
                 kv.onAnswer(call.has("to") ? new Event.Answer(SeqKv.SERVICE, id, errorOfCas, MissingNode.getInstance())
-                        : new Event.Answer(SeqKv.SERVICE, id, Event.Answer.NO_ERROR, IntNode.valueOf(5)));
+                        : new Event.Answer(SeqKv.SERVICE, id, errorOfRead, IntNode.valueOf(5)));
             }
             kv.resendLate();
         }
