@@ -71,6 +71,7 @@ final class SweepCommand implements Callable<Integer> {
     private static final double MOST = 1000;
     private static final int FEWEST_AT_KNEE = 3;
     private static final int WARM_UP = 4;
+    private static final String FULL_WARM_UP = Integer.toString(WARM_UP);
     private static final double MOST_RATE = 1e9;
 
     @Spec
@@ -160,7 +161,12 @@ final class SweepCommand implements Callable<Integer> {
         Console console = new Console(spec.commandLine().getErr());
         Grid grid = grid(true);
         try {
-            grid = withStoredWarmUp(grid);
+            if (continuesWithoutLatencies()) {
+                console.line("The stored tests have no latencies, because they are all warm-up. To get some, "
+                        + "add --again.");
+                warmUp = FULL_WARM_UP;
+                grid = grid(true);
+            }
             // Compared series are profiled after the rounds, unless a stored sweep has profiled them in each test.
             boolean explains = profile != null && grid.compares() && (again || !store(grid).holds(grid));
             grid = grid(!explains);
@@ -178,20 +184,13 @@ final class SweepCommand implements Callable<Integer> {
     }
 
     /** Releases up to 1.4.0 stored tests of 4 s with a warm-up of 4 s. Their command still continues such a sweep. */
-    Grid withStoredWarmUp(Grid grid) throws IOException {
-        if (again || warmUp != null || timeLimit != WARM_UP || isStored()) {
-            return grid;
-        }
-        warmUp = Integer.toString(WARM_UP);
-        if (!isStored()) {
-            warmUp = null;
-        }
-        return grid(true);
+    boolean continuesWithoutLatencies() throws IOException {
+        return !again && timeLimit == WARM_UP && warmUp == null && !isStored(warmUp()) && isStored(FULL_WARM_UP);
     }
 
-    private boolean isStored() throws IOException {
-        Grid profiled = grid(true);
-        Grid plain = grid(false);
+    private boolean isStored(String warmUpSeconds) throws IOException {
+        Grid profiled = grid(true, warmUpSeconds);
+        Grid plain = grid(false, warmUpSeconds);
         return store(profiled).holds(profiled) || store(plain).holds(plain);
     }
 
@@ -265,9 +264,13 @@ final class SweepCommand implements Callable<Integer> {
      * @throws OptionRules.InvalidOptionException if a flag is invalid for any test
      */
     Grid grid(boolean profilesEachTest) {
+        return grid(profilesEachTest, warmUp());
+    }
+
+    private Grid grid(boolean profilesEachTest, String warmUpSeconds) {
         Grid grid = new Grid(clusters.series(arguments), rates.stream().distinct().sorted().toList(),
                 findKnee ? Math.max(FEWEST_AT_KNEE, repetitions) : repetitions, findKnee ? mostP99 : Double.NaN,
-                flags(profilesEachTest));
+                flags(profilesEachTest, warmUpSeconds));
         OptionRules.requireRange("--repeat", repetitions, 1, MOST);
         OptionRules.requireRange("--most-p99", mostP99, 0.001, MOST_RATE);
         OptionRules.require(!findKnee || rates.size() == 1, "--rate has " + rates.size()
@@ -287,10 +290,13 @@ final class SweepCommand implements Callable<Integer> {
         return grid;
     }
 
-    private List<String> flags(boolean profilesEachTest) {
-        String seconds = warmUp != null ? warmUp : OptionRules.plain(timeLimit <= WARM_UP ? timeLimit / 2.0 : WARM_UP);
-        List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit), "--warm-up", seconds,
-                "--recovery-time", recoveryTime, "--no-report"));
+    private String warmUp() {
+        return warmUp != null ? warmUp : OptionRules.plain(timeLimit <= WARM_UP ? timeLimit / 2.0 : WARM_UP);
+    }
+
+    private List<String> flags(boolean profilesEachTest, String warmUpSeconds) {
+        List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit),
+                "--warm-up", warmUpSeconds, "--recovery-time", recoveryTime, "--no-report"));
         if (profile != null && profilesEachTest) {
             flags.add("--profile=" + profile);
         }

@@ -36,7 +36,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
     private static final String RATIOS =
             "Each figure is a ratio, compared round by round, with its 95 % confidence interval.";
     private static final String TRADE = "A dot is the median latency of a series' adds, and its line reaches up to "
-            + "their 99th percentile. Lower and further left is better. Repeated tests are summarised by medians.";
+            + "their 99th percentile. Lower and further left is better. Repeated tests are summarised by medians. "
+            + "The other latencies on this page include the reads.";
     private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
 
     /**
@@ -104,8 +105,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             double p50 = step.ofAdds(Percentiles::p50);
             double p99 = step.ofAdds(Percentiles::p99);
             String verdict = step.valid() == Verdict.VALID ? "" : ", " + step.verdict();
-            String label = curve.label() + ": " + Numbers.format(messages) + " messages, p50 " + Numbers.format(p50)
-                    + " ms, p99 " + Numbers.format(p99) + " ms" + verdict;
+            String label = curve.label() + ": " + Numbers.format(messages) + " messages, add p50 "
+                    + Numbers.format(p50) + " ms, p99 " + Numbers.format(p99) + " ms" + verdict;
             plot.add(label, messages, p50, p99);
         }
         if (plot.size() > 1) {

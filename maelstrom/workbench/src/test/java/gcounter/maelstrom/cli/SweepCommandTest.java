@@ -75,12 +75,12 @@ class SweepCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--name=old, 4", "--name=old --again, 2", "--name=new, 2"})
-    void aStoredSweepKeepsItsWarmUp(String flags, String warmUp, @TempDir Path directory) throws IOException {
+    @CsvSource({"--name=old, true", "--name=old --again, false", "--name=new, false"})
+    void aStoredSweepKeepsItsWarmUp(String flags, boolean keeps, @TempDir Path directory) throws IOException {
         new SweepDirectory(directory.resolve("store/sweep/old"))
                 .open(command(directory, "--time-limit=4", "--warm-up=4").grid(true));
         SweepCommand sweep = command(directory, ("--time-limit=4 " + flags).split(" "));
 
-        assertThat(sweep.withStoredWarmUp(sweep.grid(true)).flags()).containsSequence("--warm-up", warmUp);
+        assertThat(sweep.continuesWithoutLatencies()).isEqualTo(keeps);
     }
 }

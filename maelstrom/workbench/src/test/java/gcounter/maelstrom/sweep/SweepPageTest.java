@@ -13,6 +13,7 @@ class SweepPageTest {
         SampleSweep.write(directory);
 
         assertThat(directory.resolve("report.html")).content().contains("Latency against messages",
-                "counter: 0.5 messages, p50 7 ms, p99 10 ms", "cas-per-add-node: 0.5 messages, p50 7 ms, p99 63 ms");
+                "counter: 0.5 messages, add p50 7 ms, p99 10 ms",
+                "cas-per-add-node: 0.5 messages, add p50 7 ms, p99 63 ms");
     }
 }
