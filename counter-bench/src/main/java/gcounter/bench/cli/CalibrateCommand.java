@@ -52,7 +52,8 @@ import picocli.CommandLine.Option;
             + " keeps the experiments that are done.",
             "Exits 0 when the node equalled itself in 19 of 20 experiments, and the slower one, its guilty"
             + " function and the bursts were each found in 9 of 10. With fewer experiments, all have to be right."
-            + " No control may prove a difference of more than 5 %%. Exits 1 otherwise.", ""})
+            + " The interval of each control has to come within 5 %% of 1, and to rule out a difference of 40 %%."
+            + " Exits 1 otherwise.", ""})
 final class CalibrateCommand implements Callable<Integer> {
     private static final int NOT_PASSED = 1;
     private static final Calibration SAME = new Calibration(Calibration.Kind.STEADY, 0);
@@ -206,7 +207,7 @@ final class CalibrateCommand implements Callable<Integer> {
         List<Score> scores = new ArrayList<>();
         ratios.forEach((phase, ratio) -> {
             String name = control + phase.suffix();
-            if (ratio.rounds() == 0) {
+            if (phase == Phase.WARM && ratio.rounds() == 0) {
                 context.out().println(name + ": not measured, because the node served too few operations");
             } else {
                 context.out().println(name + ": " + describe(ratio));

@@ -34,8 +34,8 @@ final class ControlSweep {
         }
         JsonNode ratios = new ObjectMapper().readTree(done.toFile()).at("/differences/0/ratios");
         Map<Phase, Ratio> byPhase = new EnumMap<>(Phase.class);
-        byPhase.put(Phase.COLD, ratio(ratios.path("COLD_CPU")));
-        byPhase.put(Phase.WARM, ratio(ratios.path("WARM_CPU")));
+        byPhase.put(Phase.COLD, ratio(ratios.required("COLD_CPU")));
+        byPhase.put(Phase.WARM, ratio(ratios.required("WARM_CPU")));
         return byPhase;
     }
 

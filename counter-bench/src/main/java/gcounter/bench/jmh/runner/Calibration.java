@@ -28,6 +28,8 @@ public record Calibration(Kind kind, int percent, String control) {
     private static final String BURSTS = "bursts";
     private static final String CONTROL = "control";
     private static final int FIRST_ROWS = 3;
+    /** A control whose interval reaches further from 1 could hide even a gross bias. */
+    private static final double WIDEST_CONTROL = 0.4;
     /** One experiment in so many may be wrong. */
     private static final int EQUALS_PER_ERROR = 20;
     private static final int DIFFERENCES_PER_ERROR = 10;
@@ -109,7 +111,7 @@ public record Calibration(Kind kind, int percent, String control) {
 
     private long right(List<Score> experiments) {
         if (kind == Kind.CONTROL) {
-            return experiments.stream().map(Calibration::ratio).filter(Calibration::reachesTheMargin).count();
+            return experiments.stream().map(Calibration::ratio).filter(Calibration::showsNoBias).count();
         }
         Direction expected = percent == 0 ? Direction.EQUAL : Direction.MORE;
         return experiments.stream().filter(score -> ratio(score).direction() == expected)
@@ -120,8 +122,9 @@ public record Calibration(Kind kind, int percent, String control) {
      * A control is wrong if its whole interval lies beyond the margin. To demand "no difference" would fail by chance,
      * because there are 16 such figures, and an experiment adds no rounds for the cold ones.
      */
-    private static boolean reachesTheMargin(Ratio ratio) {
-        return ratio.low() <= 1 + Ratio.MARGIN && ratio.high() >= 1 / (1 + Ratio.MARGIN);
+    private static boolean showsNoBias(Ratio ratio) {
+        boolean reachesMargin = ratio.low() <= 1 + Ratio.MARGIN && ratio.high() >= 1 / (1 + Ratio.MARGIN);
+        return reachesMargin && ratio.isWithin(WIDEST_CONTROL);
     }
 
     private static boolean isExplained(Score score) {

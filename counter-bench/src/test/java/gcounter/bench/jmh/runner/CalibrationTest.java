@@ -80,7 +80,7 @@ class CalibrationTest {
 
     @ParameterizedTest
     @CsvSource({"1.01, 0.99, 1.03, true", "1.02, 0.94, 1.1, true", "1.56, 1.4, 1.7, false", "0.9, 0.87, 0.93, false",
-        "1, NaN, NaN, false"})
+        "1.6, 0.5, 5, false", "1, NaN, NaN, false"})
     void eachControlHasToReachTheMargin(double value, double low, double high, boolean isPassed) {
         add(0, 20, EQUAL);
         scores.add(Calibration.ofControl("sweep --jdk while cold").score(1, new Ratio(value, low, high, 6), 0));
