@@ -102,12 +102,23 @@ public final class Gossip implements Timer {
         if (index >= 0 && index < rank) {
             unconfirmed.confirm(totals);
         }
-        if (changed && index != relay(now)) {
-            onNews(now); // the relay sends its totals to everyone itself
+        if (changed && index != relay(now)) { // the relay sends its totals to everyone itself
+            forward(now);
         } else if (!news && peers.contains(source) && lacksSome(totals)) {
             lacking.add(source);
             soon(now);
         }
+    }
+
+    /**
+     * Schedules a round for a peer's news. In a quiet cluster, many nodes get them at once, and each is its own relay.
+     * So all but the first wait for a random part of an interval, in which most of them hear an earlier node.
+     */
+    private void forward(long now) {
+        if (rank > 0 && relay(now) == rank) {
+            lastRound = Math.max(lastRound, now - random.nextLong(interval));
+        }
+        onNews(now);
     }
 
     /** Starts a round if one is due; returns how many messages it sent. */

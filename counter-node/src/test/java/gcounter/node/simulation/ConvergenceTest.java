@@ -6,6 +6,7 @@ import gcounter.node.NodeRig;
 import gcounter.testkit.TestSize;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,6 +56,17 @@ class ConvergenceTest {
         cluster.messages = 0;
         cluster.pass(60_000);
         assertThat(cluster.messages / 60.0 / count).as("messages for a node and second").isBetween(0.1, 0.99);
+    }
+
+    @Test
+    void spreadsASingleAddWithAFewMessagesForEachNode() {
+        start(25, new Random(1));
+        cluster.pass(100);
+        cluster.messages = 0;
+        cluster.add(24);
+        cluster.pass(800);
+        assertThat(cluster.lowestValue()).isEqualTo(1);
+        assertThat(cluster.messages).isLessThan(5 * 25);
     }
 
     private void start(int count, Random random) {
