@@ -70,7 +70,8 @@ public final class Claim implements Consumer<Event.Answer> {
         if (answer.error() == ErrorCode.KEY_DOES_NOT_EXIST) {
             start();
         } else if (found.total() < 0) {
-            owner.fence("seq-kv holds " + answer.value() + " under " + key + ", which is no slot of this counter");
+            owner.fence("seq-kv holds " + JsonText.of(answer.value()) + " under " + key
+                    + ", which is no slot of this counter");
         } else if (isOlder) {
             // A state from before another process committed to this slot. The CAS fails, unless the store went back.
             cas(JsonText.of(answer.value()), new SlotValue(inherited, Math.max(found.slots(), target.slots())));

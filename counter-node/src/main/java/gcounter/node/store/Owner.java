@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.intake.Event;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.JsonText;
 import gcounter.node.wire.Outbox;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,8 @@ public final class Owner {
         if (hasWritten(value)) {
             return true;
         }
-        String reason = "another process has claimed the slot " + Outbox.quote(slot) + ": it holds " + value;
+        String reason = "another process has claimed the slot " + Outbox.quote(slot)
+                + ": it holds " + JsonText.of(value);
         if (wentBack) {
             reason += "; the store went back, because this process had committed a total of " + committed;
         }

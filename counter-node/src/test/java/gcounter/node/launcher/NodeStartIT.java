@@ -71,6 +71,24 @@ class NodeStartIT {
         }
     }
 
+    /** {@code JsonNode.toString} loads hundreds of classes. On a busy machine, waiting requests expire meanwhile. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void loadsNoObjectMapperToSayWhyItStops(boolean hasClaimed) throws Exception {
+        try (LaunchedNode node = logClasses()) {
+            node.send(INIT);
+            if (hasClaimed) {
+                node.confirmCas();
+                node.send(message("c1", "\"type\":\"add\",\"delta\":3,\"msg_id\":2"));
+            }
+            node.answer(node.next("cas"), "\"type\":\"error\",\"code\":22");
+            node.answer(node.next("read"), "\"type\":\"read_ok\",\"value\":{\"owner\":\"thief\"}");
+            assertThat(Await.exit(node.process)).isEqualTo(1);
+            assertThat(node.stderr()).contains("holds {\"owner\":\"thief\"}");
+            assertThat(classes()).doesNotContain("databind.ObjectMapper ");
+        }
+    }
+
     /** The JVM is slow to link its first lambda, which would delay the start of each node. */
     @Test
     @EnabledForJreRange(maxVersion = 23, disabledReason = "later archives hold lambdas that are linked already")
