@@ -46,6 +46,23 @@ class ClaimTest extends ProtocolTest {
         }
     }
 
+    /** A predecessor that took no add may still have answered reads with its peers' totals. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readsItsPeersAfterAPredecessorWithoutAdds(boolean answerIsLost) {
+        JsonNode cas = call(reply(call(reply(call(init()), error(22))), found("older", 0)));
+        JsonNode next = call(reply(cas, answerIsLost ? error(22) : ok()));
+        if (answerIsLost) {
+            next = call(reply(next, found(cas.get("to"))));
+        }
+        assertThat(node.flusher().isReady()).isFalse();
+        reply(next, found("peer", 7));
+        assertThat(node.flusher().isReady()).isTrue();
+        clock.advanceMillis(300);
+        assertThat(allTo("n1", node.turn())).as("gossip of what it has read").hasSize(1);
+        assertThat(value()).isEqualTo(7);
+    }
+
     @Test
     void readsAgainWhenTheSlotHasChanged() {
         JsonNode read = call(reply(call(init()), error(22)));

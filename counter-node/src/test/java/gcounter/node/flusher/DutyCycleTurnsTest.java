@@ -203,6 +203,29 @@ class DutyCycleTurnsTest {
     }
 
     @Test
+    void commitsAndAcknowledgesAWaitingAddBeforeItEnds() {
+        init();
+        dutyCycle.serve();
+        answer("\"type\":\"cas_ok\"");
+        dutyCycle.serve();
+        line("c1", "{\"type\":\"add\",\"msg_id\":9,\"delta\":5}");
+        out.onFlush = () -> answer("\"type\":\"cas_ok\"");
+        dutyCycle.end(DutyCycle.End.FINISH);
+        dutyCycle.run();
+        assertThat(out.text()).contains("add_ok");
+    }
+
+    @Test
+    void runsNoLastTurnAfterOneThatHasThrown() {
+        intake.offer(new Event.Task(() -> {
+            throw new IllegalStateException("a bug");
+        }));
+        dutyCycle.serve();
+        dutyCycle.end(DutyCycle.End.NO_INPUT);
+        assertThatThrownBy(dutyCycle::run).hasMessageContaining("a bug");
+    }
+
+    @Test
     void endsAtOnceWithoutInput() {
         init();
         line("c1", "{\"type\":\"add\",\"msg_id\":9,\"delta\":5}");
@@ -232,6 +255,7 @@ class DutyCycleTurnsTest {
         await(() -> input.closed);
         thread.join(300); // longer than it waits for a read
         read(9);
+        await(intake::isEmpty); // a handler with a full lane needs these turns
         dutyCycle.end(DutyCycle.End.NO_INPUT);
         Await.end(thread);
         assertThat(out.text()).contains("\"in_reply_to\":9");
@@ -292,6 +316,7 @@ class DutyCycleTurnsTest {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         DutyCycle cycle = dutyCycle(err, interval);
         statsClock.advanceMillis(millis);
+        cycle.serve(); // a second turn must not print the line again
         cycle.end(DutyCycle.End.FINISH);
         cycle.run();
         return err.toString(StandardCharsets.UTF_8);
@@ -397,6 +422,12 @@ class DutyCycleTurnsTest {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private volatile boolean broken;
         private volatile Runnable onWrite = () -> { };
+        private volatile Runnable onFlush = () -> { };
+
+        @Override
+        public void flush() {
+            onFlush.run();
+        }
 
         @Override
         public void write(int b) throws IOException {

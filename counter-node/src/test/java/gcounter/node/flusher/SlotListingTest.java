@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
+import gcounter.node.store.Rollback;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a node whose store can list its keys. Every slot then counts, even if its node is not in the cluster. */
 class SlotListingTest extends ProtocolTest {
@@ -64,6 +67,29 @@ class SlotListingTest extends ProtocolTest {
         open("");
         assertThat(reply(call(freshRead(1)), all("\"g-counter/n0\":{\"owner\":\"next\",\"total\":0}"))).isEmpty();
         assertThat(node.flusher().failure()).contains("another process").contains("next");
+    }
+
+    @Test
+    void writesItsTotalAgainWhenALookUpShowsThatTheStoreWentBack() {
+        open("");
+        JsonNode commit = call(add(2, 5));
+        reply(commit, ok());
+        clock.advanceMillis(1_000);
+        List<JsonNode> whileIntact = reply(call(node.turn()), all("\"g-counter/n0\":" + commit.get("to")));
+        assertThat(allTo("seq-kv", whileIntact)).isEmpty();
+
+        clock.advanceMillis(1_000);
+        JsonNode read = call(reply(call(node.turn()), all("\"g-counter/n0\":" + commit.get("from"))));
+
+        assertThat(node.flusher().store().takeRollback()).isEqualTo(new Rollback("g-counter/n0", 0, 5));
+        assertThat(total(call(reply(read, found(commit.get("from")))))).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1/1, 7", "n1/63, 7", "n1/, 0", "n1/x, 0"})
+    void countsTheExtraSlotsOfOthers(String name, long counted) {
+        open("\"g-counter/" + name + "\":{\"owner\":\"b\",\"total\":7}");
+        assertThat(value()).isEqualTo(counted);
     }
 
     private void open(String slots) {

@@ -63,7 +63,7 @@ class ReleasedProgramsTest {
         incrementForEver();
 
         assertThat(serve(10_000, ErrorCode.PRECONDITION_FAILED)).isEqualTo(66);
-        assertThat(kv.stuck()).isGreaterThan(9 * SECOND);
+        assertThat(kv.stuck()).isBetween(9 * SECOND, 10 * SECOND);
         assertThat(serve(2_000, Event.Answer.NO_ERROR)).isGreaterThan(1_400);
         assertThat(kv.stuck()).isZero();
     }
@@ -102,7 +102,7 @@ class ReleasedProgramsTest {
 
         serve(10_000, ErrorCode.PRECONDITION_FAILED);
 
-        assertThat(kv.stuck()).isGreaterThan(9 * SECOND);
+        assertThat(kv.stuck()).isBetween(9 * SECOND, 10 * SECOND);
         assertThat(roundTrips).hasSize(33).containsOnly(SECOND / 1_000);
     }
 

@@ -158,6 +158,18 @@ class SeqKvTest {
     }
 
     @Test
+    void countsAnInconclusiveErrorAndGoesOnWaiting() throws IOException {
+        kv.read("1", this::note);
+        long id = sent().get(0).get("msg_id").longValue();
+        clock.advanceMillis(30);
+        kv.onAnswer(new Event.Answer("seq-kv", id + 1, 0, MissingNode.getInstance()));
+        assertThat(kv.errors()).as("after an answer to no call").isZero();
+        kv.onAnswer(new Event.Answer("seq-kv", id, 0, MissingNode.getInstance()));
+        assertThat(kv.errors()).isEqualTo(1);
+        assertThat(kv.waited()).isEqualTo(30 * MS);
+    }
+
+    @Test
     void startsOneLookupAtATime() throws IOException {
         Lookups lookups = lookups();
         clock.advanceMillis(100);
