@@ -18,6 +18,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>A loop that retries slows down, and shows in {@link #stuck}. It may pass its own {@link Backoff} with each call.
  * Calls without one count as a loop if each starts in the callback of the one before, until a write or a CAS succeeds.
+ * Until then, such a loop remembers the keys that it has found missing, and only a repeated miss counts as a failure.
  */
 public final class SeqKv {
     public static final String SERVICE = "seq-kv";
