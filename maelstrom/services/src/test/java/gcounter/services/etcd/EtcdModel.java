@@ -46,8 +46,12 @@ final class EtcdModel {
         this.time = time;
     }
 
-    /** Returns the response that belongs to the request. */
-    Object execute(Object request) throws StatusException {
+    /**
+     * Returns the response that belongs to the request.
+     *
+     * @param sentAt when the life of its keys begins. The request may have been on its way for any time since
+     */
+    Object execute(Object request, long sentAt) throws StatusException {
         expire();
         if (request instanceof LeaseGrantRequest grant) {
             startLease(++grants, TimeUnit.SECONDS.toMillis(grant.getTTL()));
@@ -55,7 +59,7 @@ final class EtcdModel {
         }
         List<PutRequest> puts = new ArrayList<>();
         TxnResponse response = evaluate((TxnRequest) request, puts);
-        apply(puts);
+        apply(puts, sentAt);
         return response;
     }
 
@@ -104,7 +108,7 @@ final class EtcdModel {
         };
     }
 
-    private void apply(List<PutRequest> puts) throws StatusException {
+    private void apply(List<PutRequest> puts, long sentAt) throws StatusException {
         if (puts.stream().anyMatch(put -> isGone(put.getLease()))) {
             throw Status.NOT_FOUND.withDescription("etcdserver: requested lease not found").asException();
         }
@@ -112,7 +116,8 @@ final class EtcdModel {
         for (PutRequest put : puts) {
             values.put(put.getKey().toStringUtf8(), stored(put, revision));
         }
-        puts.stream().mapToLong(PutRequest::getLease).filter(lease -> lease != 0).forEach(this::countKey);
+        puts.stream().mapToLong(PutRequest::getLease).filter(lease -> lease != 0)
+                .forEach(lease -> countKey(lease, sentAt));
     }
 
     private static KeyValue stored(PutRequest put, long revision) {
@@ -120,10 +125,10 @@ final class EtcdModel {
                 .setModRevision(revision).build();
     }
 
-    private void countKey(long lease) {
+    private void countKey(long lease, long sentAt) {
         long keys = keysOnLeases.merge(lease, 1L, Long::sum);
         mostKeysOnALease = Math.max(mostKeysOnALease, keys);
-        shortestKeyLife = Math.min(shortestKeyLife, leases.get(lease).expiresAt - time.now());
+        shortestKeyLife = Math.min(shortestKeyLife, leases.get(lease).expiresAt - sentAt);
     }
 
     /** A read in a transaction sees the puts before it. */

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  *
  * <ul>
  * <li>No key counts twice within the retention, unless a restore has erased it.
- * <li>Each key lives for the retention, on a lease with at most 200 keys.
+ * <li>Each key lives for the retention after its add's answer is due, on a lease with at most 200 keys.
  * <li>No acknowledged add is lost, except as "What a restore loses" in the daemon's {@code doc/operating.md} says.
  * <li>Adds succeed again when the faults have ended, and take few calls.
  * </ul>
@@ -86,7 +86,8 @@ final class EtcdSimulation {
         recover();
         checkRecovery();
         checkCounts();
-        assertThat(model.shortestKeyLife()).as("the shortest life of a key").isGreaterThanOrEqualTo(retention);
+        assertThat(model.shortestKeyLife()).as("the shortest life of a key")
+                .isGreaterThanOrEqualTo(ANSWER_TIME + retention);
         assertThat(model.mostKeysOnALease()).as("the most keys on a lease").isLessThanOrEqualTo(200);
     }
 

@@ -66,18 +66,19 @@ final class FaultyEtcd implements Etcd {
     @Override
     public <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
         calls++;
+        long sentAt = time.now();
         Consumer<EtcdResult<A>> first = new FirstOnly<>(to);
         time.after(DEADLINE, () -> first.accept(new EtcdResult<>(MEMBER, null, Status.DEADLINE_EXCEEDED, true)));
         transmit(() -> {
-            EtcdResult<A> result = execute(request);
+            EtcdResult<A> result = execute(request, sentAt);
             transmit(() -> first.accept(result));
         });
     }
 
     @SuppressWarnings("unchecked") // the model returns the response that belongs to the request
-    private <A> EtcdResult<A> execute(Object request) {
+    private <A> EtcdResult<A> execute(Object request, long sentAt) {
         try {
-            return new EtcdResult<>(MEMBER, (A) model.execute(request), Status.OK, true);
+            return new EtcdResult<>(MEMBER, (A) model.execute(request, sentAt), Status.OK, true);
         } catch (StatusException e) {
             return new EtcdResult<>(MEMBER, null, e.getStatus(), true);
         }

@@ -245,11 +245,11 @@ final class SimulatedMembers implements EtcdNetwork {
             }
         }
 
-        private static TxnResponse execute(Server server, TxnRequest request) {
+        private TxnResponse execute(Server server, TxnRequest request) {
             EtcdModel data = server.cluster.data();
             TxnResponse response;
             try {
-                response = (TxnResponse) data.execute(request);
+                response = (TxnResponse) data.execute(request, time.now());
             } catch (StatusException e) {
                 throw new AssertionError("these tests use no lease", e);
             }
