@@ -93,8 +93,11 @@ final class NodeOptions {
     FlusherSettings flusherSettings() {
         return new FlusherSettings(ack == Ack.local, reads == Reads.fresh, FlusherSettings.DRAIN_LIMIT, maxWaiting,
                 TimeUnit.MILLISECONDS.toNanos(gossipMillis), TimeUnit.MILLISECONDS.toNanos(lookupMillis))
-                .withSlots(slots)
-                .withCommitNanos(Math.round(commitMillis * NANOS_PER_MILLI));
+                .withSlots(slots);
+    }
+
+    long commitNanos() {
+        return Math.round(commitMillis * NANOS_PER_MILLI);
     }
 
     /** The first invalid value, as a sentence; null if all are valid. */

@@ -34,6 +34,7 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
     private final SeqKv kv;
     private final Deadlines deadlines;
     private final Replica.Parts parts;
+    private long commitNanos;
     /** Null before init. */
     private Replica replica;
 
@@ -134,9 +135,14 @@ public final class Flusher implements MessagePassingQueue.Consumer<Event>, Lane.
         outbox.identify(init.nodeId());
         outbox.initOk(init.client(), init.messageId());
         if (replica == null) {
-            replica = new Replica(init, parts, settings);
+            replica = new Replica(init, parts, settings, commitNanos);
             replica.start(deadlines, settings.listsSlots());
         }
+    }
+
+    /** Sets the shortest time between the starts of two commits; 0 by default. Call this before the first turn. */
+    public void commitInterval(long nanos) {
+        commitNanos = nanos;
     }
 
     /** Sets the line of statistics that turns print at its interval. Call this before the first turn. */

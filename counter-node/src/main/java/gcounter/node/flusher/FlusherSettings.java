@@ -14,10 +14,9 @@ import gcounter.node.store.FurtherSlots;
  * @param listsSlots      whether the store lists its keys ({@code read_all}): then every slot counts, also those of
  *                        nodes that have left or joined later
  * @param slots           how many slots the node may use at a time
- * @param commitNanos     the shortest time between the starts of two commits
  */
 public record FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimit, int maxWaitingReads,
-        long gossipNanos, long lookupNanos, boolean listsSlots, int slots, long commitNanos) {
+        long gossipNanos, long lookupNanos, boolean listsSlots, int slots) {
     /** The default of {@code drainLimit}. */
     public static final int DRAIN_LIMIT = 4096;
     /** The default of {@code maxWaitingReads}, and of the number of adds that may wait. */
@@ -31,12 +30,6 @@ public record FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimi
     /** The most slots that a node may use. */
     public static final int MOST_SLOTS = FurtherSlots.MOST;
 
-    /** Settings without a commit interval. */
-    public FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimit, int maxWaitingReads,
-            long gossipNanos, long lookupNanos, boolean listsSlots, int slots) {
-        this(ackLocal, readFresh, drainLimit, maxWaitingReads, gossipNanos, lookupNanos, listsSlots, slots, 0);
-    }
-
     /** Settings for a store that does not list its keys. */
     public FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimit, int maxWaitingReads,
             long gossipNanos, long lookupNanos) {
@@ -46,18 +39,12 @@ public record FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimi
     /** The same settings for a store that lists its keys. */
     public FlusherSettings listingSlots() {
         return new FlusherSettings(ackLocal, readFresh, drainLimit, maxWaitingReads, gossipNanos, lookupNanos, true,
-                slots, commitNanos);
+                slots);
     }
 
     /** The same settings with this number of slots. */
     public FlusherSettings withSlots(int count) {
         return new FlusherSettings(ackLocal, readFresh, drainLimit, maxWaitingReads, gossipNanos, lookupNanos,
-                listsSlots, count, commitNanos);
-    }
-
-    /** The same settings with this commit interval. */
-    public FlusherSettings withCommitNanos(long nanos) {
-        return new FlusherSettings(ackLocal, readFresh, drainLimit, maxWaitingReads, gossipNanos, lookupNanos,
-                listsSlots, slots, nanos);
+                listsSlots, count);
     }
 }

@@ -42,14 +42,14 @@ final class GroupCommit implements Slot.Listener, Timer {
     private boolean ready;
 
     GroupCommit(Owner owner, GCounter counter, Gossip gossip, HandOver intake, Replies replies, LongSupplier clock,
-            FlusherSettings settings) {
+            FlusherSettings settings, long interval) {
         this.owner = owner;
         this.counter = counter;
         this.gossip = gossip;
         this.intake = intake;
         this.clock = clock;
         this.ackLocal = settings.ackLocal();
-        this.interval = settings.commitNanos();
+        this.interval = interval;
         this.adds = new WaitingRequests(replies, ErrorCode.TIMED_OUT,
                 "seq-kv has not confirmed the add for 4 s; it may still be counted");
         this.main = new Slot(owner, 0, this);

@@ -39,7 +39,7 @@ public final class Replica {
     record Parts(HandOver intake, Outbox outbox, Replies replies, SeqKv kv, LongSupplier clock, Random random,
             Extension extension) {}
 
-    Replica(Event.Init init, Parts parts, FlusherSettings settings) {
+    Replica(Event.Init init, Parts parts, FlusherSettings settings, long commitNanos) {
         @Safeguard("departed nodes count")
         boolean countsAll = settings.listsSlots();
         clock = parts.clock;
@@ -49,7 +49,7 @@ public final class Replica {
         counter = new GCounter(init.nodeIds(), countsAll);
         gossip = new Gossip(counter, owner.node(), parts.outbox, parts.random, settings.gossipNanos(),
                 clock.getAsLong());
-        groupCommit = new GroupCommit(owner, counter, gossip, parts.intake, replies, clock, settings);
+        groupCommit = new GroupCommit(owner, counter, gossip, parts.intake, replies, clock, settings, commitNanos);
         reader = settings.listsSlots() ? new SlotListing(owner, counter, groupCommit.further)
                 : new Survey(owner, counter, groupCommit.main, parts.random);
         admission = new Admission(groupCommit, parts.intake, replies);

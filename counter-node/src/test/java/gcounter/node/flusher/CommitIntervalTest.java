@@ -13,7 +13,8 @@ class CommitIntervalTest extends ProtocolTest {
 
     /** Starts a node, and returns the commit of its first add. */
     private JsonNode firstCommit(FlusherSettings settings) {
-        node = new NodeRig(clock, 1, settings.withCommitNanos(5 * MILLI));
+        node = new NodeRig(clock, 1, settings);
+        node.flusher().commitInterval(5 * MILLI);
         claim();
         return call(add(2, 1));
     }

@@ -34,6 +34,7 @@ import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.StreamOutbox;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -148,6 +149,14 @@ class ReleasedProgramsTest {
             assertThat(sentTypes()).containsExactly("add_ok");
         }
         assertThat(flusher.value()).isEqualTo(8);
+    }
+
+    /** From Java 21 on, a pattern names all components of a record. A further component breaks such a program. */
+    @Test
+    void aPatternCanTakeTheSettingsApart() {
+        assertThat(FlusherSettings.class.getRecordComponents()).extracting(RecordComponent::getName).containsExactly(
+                "ackLocal", "readFresh", "drainLimit", "maxWaitingReads", "gossipNanos", "lookupNanos", "listsSlots",
+                "slots");
     }
 
     private record Node(RequestHandler handler, DutyCycle dutyCycle) {

@@ -70,7 +70,7 @@ class ConvergenceTest {
     }
 
     private void start(int count, Random random) {
-        cluster = new ScriptedCluster(count, NodeRig.DURABLE, random);
+        cluster = new ScriptedCluster(count, NodeRig.DURABLE, 0, random);
         cluster.pass(1_000);
     }
 

@@ -108,8 +108,10 @@ final class PipedNode {
         submitter = new Submitter(intake, intake.lane(0), agenda, maxWaiting);
         FlusherSettings settings = new FlusherSettings(oneOf(false, false, true), oneOf(false, false, true),
                 FlusherSettings.DRAIN_LIMIT, maxWaiting, FlusherSettings.GOSSIP_MILLIS * Agenda.MILLI,
-                FlusherSettings.LOOKUP_MILLIS * Agenda.MILLI).withCommitNanos(Scenario.commitNanos(random));
+                FlusherSettings.LOOKUP_MILLIS * Agenda.MILLI);
+        long commitNanos = Scenario.commitNanos(random);
         Flusher flusher = new Flusher(intake, outbox, this::passTime, random, settings, null);
+        flusher.commitInterval(commitNanos);
         dutyCycle = new DutyCycle(flusher, intake, false, IdleStrategy.spin, new StatsLine(System.err, 0, agenda),
                 reason -> {
                     throw violation("failed", reason);

@@ -36,6 +36,7 @@ final class ScriptedCluster {
     /** How many messages the servers have sent to each other. */
     long messages;
     private final FlusherSettings settings;
+    private final long commitNanos;
     private final StaleStore store;
     private final List<String> ids;
     /** Null for a node that is down. */
@@ -44,9 +45,10 @@ final class ScriptedCluster {
     private final Map<Long, JsonNode> replies = new HashMap<>();
     private long lastRequest;
 
-    ScriptedCluster(int size, FlusherSettings settings, Random random) {
+    ScriptedCluster(int size, FlusherSettings settings, long commitNanos, Random random) {
         this.random = random;
         this.settings = settings;
+        this.commitNanos = commitNanos;
         this.store = new StaleStore(random);
         this.ids = IntStream.range(0, size).mapToObj(node -> "n" + node).toList();
         this.nodes = new NodeRig[size];
@@ -62,6 +64,7 @@ final class ScriptedCluster {
     /** Starts a process of the node, in place of any earlier one. */
     void start(int node) {
         nodes[node] = new NodeRig(agenda, random.nextLong(), settings);
+        nodes[node].flusher().commitInterval(commitNanos);
         String all = String.join("\",\"", ids);
         request(node, "\"type\":\"init\",\"node_id\":\"" + ids.get(node) + "\",\"node_ids\":[\"" + all + "\"]");
     }

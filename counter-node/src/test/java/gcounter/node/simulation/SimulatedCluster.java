@@ -44,6 +44,7 @@ final class SimulatedCluster {
     final Random random;
     final Agenda agenda = new Agenda();
     final FlusherSettings settings;
+    final long commitNanos;
     final StaleStore store;
     final Keys keys;
     final List<SimulatedNode> nodes = new ArrayList<>();
@@ -108,8 +109,8 @@ final class SimulatedCluster {
         this.random = new Random(seed);
         this.keysAlone = scenario == Scenario.EXPIRING_KEYS;
         this.faults = keysAlone ? new Faults(0, 0.9, false, false, false, false) : Faults.random(random);
-        this.settings = scenario.settings.withSlots(1 + random.nextInt(4))
-                .withCommitNanos(Scenario.commitNanos(random));
+        this.settings = scenario.settings.withSlots(1 + random.nextInt(4));
+        this.commitNanos = Scenario.commitNanos(random);
         long retention = keysAlone ? random.nextInt(40) * Agenda.MILLI
                 : random.nextBoolean() ? Keys.FOR_LONG : random.nextInt(200) * Agenda.MILLI;
         // A process of another name does not fence off what is under way: the store has to know its keys.

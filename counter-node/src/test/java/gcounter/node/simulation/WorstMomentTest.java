@@ -200,7 +200,7 @@ class WorstMomentTest {
         List<Trial> trials = new ArrayList<>();
         for (long seed = SimulationTest.FIRST_SEED; seed < SimulationTest.FIRST_SEED + SEEDS; seed++) {
             random = new Random(new SplittableRandom(seed).nextLong()); // Random starts alike for close seeds
-            startClusterWithAPast(settings.withCommitNanos(Scenario.commitNanos(random)));
+            startClusterWithAPast(settings);
             trials.add(new Trial(seed, trial.applyAsLong(random.nextInt(cluster.size()))));
         }
         trials.sort(Comparator.comparingLong(Trial::millis));
@@ -208,8 +208,9 @@ class WorstMomentTest {
     }
 
     private void startClusterWithAPast(FlusherSettings settings) {
-        interval = (long) Math.ceil(settings.commitNanos() / (double) Agenda.MILLI);
-        cluster = new ScriptedCluster(SIZES[random.nextInt(SIZES.length)], settings, random);
+        long commitNanos = Scenario.commitNanos(random);
+        interval = (long) Math.ceil(commitNanos / (double) Agenda.MILLI);
+        cluster = new ScriptedCluster(SIZES[random.nextInt(SIZES.length)], settings, commitNanos, random);
         cluster.pass(10);
         for (long adds = upTo(20); adds > 0; adds--) {
             cluster.pass(upTo(500));
