@@ -45,7 +45,19 @@ final class Login {
 
     /** Sends a call with the token. It logs in first if necessary, and once more if etcd refuses the token. */
     <Q, A> void send(MethodDescriptor<Q, A> method, Q request, Patience limit, Consumer<EtcdResult<A>> to) {
+        dropTokenIfSilent();
         send(method, request, limit, true, to);
+    }
+
+    /**
+     * The token may be why a member is silent. Etcd's default token contains raft's index, and etcd holds each call
+     * back until it has reached that index. A restore begins the index anew (etcd#11377). Such a member refuses a call
+     * without a token at once, and a login follows. A member that is really gone gets no login for calls to wait for.
+     */
+    private void dropTokenIfSilent() {
+        if (connection.staysSilent() && headers.containsKey(TOKEN)) {
+            headers = new Metadata();
+        }
     }
 
     private <Q, A> void send(MethodDescriptor<Q, A> method, Q request, Patience limit, boolean mayRenew,

@@ -46,6 +46,11 @@ final class MemberConnection {
         return isAwaited ? clock.getAsLong() - awaitedSince : 0;
     }
 
+    /** Returns whether the member has owed a response for longer than a slow one would. */
+    boolean staysSilent() {
+        return silence() > SILENCE * timeout.toNanos();
+    }
+
     /** Sends a call once. One that has to wait for a handshake gets more time. */
     <Q, A> void send(MethodDescriptor<Q, A> method, Q request, Metadata headers, Patience patience,
             Consumer<EtcdResult<A>> to) {

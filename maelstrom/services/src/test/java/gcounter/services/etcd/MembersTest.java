@@ -592,4 +592,18 @@ class MembersTest {
 
         assertThat(load(3000)).hasSize(30);
     }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "1, 3000", "3, 0", "3, 3000"})
+    void logsInAgainWhenARestoredMemberHoldsTheOldTokenBack(int members, int downtime) {
+        connect(Layout.THREE_ADDRESSES, Security.LOGIN, members, 1, new Random(1));
+        load(2000);
+        servers.forEach(server -> server.isDead = true);
+        load(downtime);
+
+        servers.forEach(server -> server.holdsOldTokensBack = true);
+        restart(0, members, ours);
+
+        assertServedBy(ours);
+    }
 }

@@ -55,6 +55,8 @@ final class SimulatedMembers implements EtcdNetwork {
         /** Its name no longer has its address. */
         boolean isUnlisted;
         boolean rejectsThePassword;
+        /** It never answers a call with a token from an earlier life, as after a restore. */
+        boolean holdsOldTokensBack;
         boolean isLearner;
         /** If it is a TCP balancer: the members that get its connections in turn. */
         final Queue<Server> balanced = new ArrayDeque<>();
@@ -236,6 +238,9 @@ final class SimulatedMembers implements EtcdNetwork {
                 A login = (A) AuthenticateResponse.newBuilder().setToken(server.token()).build();
                 time.after(HASH_MILLIS + back, () -> call.end(login, Status.OK));
             } else if (server.needsLogin && !server.token().equals(headers.get(TOKEN))) {
+                if (server.holdsOldTokensBack && headers.containsKey(TOKEN)) {
+                    return;
+                }
                 Status status = server.isProxied ? Status.UNKNOWN : Status.UNAUTHENTICATED;
                 String text = headers.containsKey(TOKEN) ? "invalid auth token" : "user name is empty";
                 time.after(back, () -> call.end(null, status.withDescription("etcdserver: " + text)));
