@@ -20,9 +20,15 @@ import java.util.function.Predicate;
 final class StoreChoice {
     /** For so many timeouts, new connections look for a lost id, because a balancer may lead to a wiped member. */
     private static final int SEARCH_TIMEOUTS = 3;
+    /**
+     * Our store is left only after so many timeouts of silence. No rule can tell a restored store from an old copy,
+     * but a restore takes longer than most stalls.
+     */
+    private static final int SILENT_TIMEOUTS = 10;
 
     private final StoreKey key;
     private final long searchNanos;
+    private final long silentNanos;
     private final BiConsumer<Member, ByteString> writeId;
     private final BiConsumer<String, String> log;
     /** What has answered beside our store. It stays, because a copy that is down may return out of date. */
@@ -32,6 +38,9 @@ final class StoreChoice {
     private long searchEndsAt;
     /** The last moment at which no member served our store. */
     private long missedAt;
+    private boolean wasServed;
+    /** When our store was first missed. Its last answer won't do, because an idle node seldom asks. */
+    private long silentSince;
     private volatile Contents ours = Contents.UNKNOWN;
 
     /** @param writeId gives a member an id, unless it has one; an {@link #update} follows */
@@ -39,6 +48,7 @@ final class StoreChoice {
             BiConsumer<String, String> log) {
         this.key = key;
         this.searchNanos = SEARCH_TIMEOUTS * options.timeout().toNanos();
+        this.silentNanos = SILENT_TIMEOUTS * options.timeout().toNanos();
         this.writeId = writeId;
         this.log = log;
     }
@@ -66,6 +76,10 @@ final class StoreChoice {
         long holders = count(members, this::isOurs);
         mostHolders = Math.max(mostHolders, holders);
         boolean isServed = serving.stream().anyMatch(this::isServedBy);
+        if (wasServed) {
+            silentSince = now;
+        }
+        wasServed = isServed;
         if (!isServed) {
             missedAt = now;
         }
@@ -85,7 +99,7 @@ final class StoreChoice {
             }
         } else if (isRealStore(found, serving)) {
             take(best, found.newId());
-        } else if (!isServed) {
+        } else if (!isServed && now - silentSince >= silentNanos) {
             findAgain(serving, holders > 0, !isWaiting && now - searchEndsAt >= 0);
         }
     }
@@ -149,6 +163,7 @@ final class StoreChoice {
         }
         ours = found;
         mostHolders = 1;
+        wasServed = true;
     }
 
     /** Returns whether a member has shown something else while our store seemed to serve. */

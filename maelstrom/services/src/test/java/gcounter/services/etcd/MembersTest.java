@@ -38,6 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MembersTest {
     private static final int INTERVAL = 100;
     private static final int RECOVERY = 5000;
+    /** For how long a store has to be silent before the client leaves it. */
+    private static final int SILENCE = 10_000;
     private static final long OUR_CLUSTER = 0xC1;
     private static final long OTHER_CLUSTER = 0xF0;
     private static final String ID_KEY = "p/store-id";
@@ -150,7 +152,7 @@ class MembersTest {
 
     private void killAll() {
         servers.forEach(server -> server.isDead = true);
-        load(3000);
+        load(SILENCE);
     }
 
     private void start(Fault fault, Server server) {
@@ -194,6 +196,7 @@ class MembersTest {
         start(schedule.fault, servers.get(0));
         if (schedule.hasOneAddress()) {
             load(random.nextInt(1000, 20_000));
+            load(schedule.fault == Fault.IS_REPLACED ? SILENCE : 0);
             heal(servers.get(0), schedule.roundTrip);
         }
         load(RECOVERY);
@@ -297,7 +300,7 @@ class MembersTest {
         restart(2, 3, other);
         load(2 * RECOVERY);
         servers.subList(0, 2).forEach(server -> server.isDead = true);
-        assertThat(load(10_000)).isEmpty();
+        assertThat(load(SILENCE + RECOVERY)).isEmpty();
         assertThat(log).anyMatch(line ->
                 line.endsWith("etcdctl --endpoints http://etcd2:2379 put " + ID_KEY + " " + ID));
 
@@ -314,6 +317,7 @@ class MembersTest {
 
         Cluster wiped = cluster(OUR_CLUSTER, Data.NOTHING);
         restart(1, 2, wiped);
+        load(SILENCE);
 
         assertServedBy(wiped);
     }
@@ -331,7 +335,7 @@ class MembersTest {
         servers.get(2).roundTrip = 500;
         load(10_000);
         servers.get(2).isPaused = true;
-        load(10_000);
+        load(SILENCE + RECOVERY);
         heal(servers.get(2), 1);
 
         assertServedBy(restored);
@@ -443,12 +447,29 @@ class MembersTest {
 
         for (int stall = 0; stall < 5; stall++) {
             servers.get(0).isPaused = true;
-            load(4000);
+            load(SILENCE + 4000);
             servers.get(0).isPaused = false;
             load(uptime);
         }
 
         assertServedBy(ours);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 4000", "0, 9900", "8000, 4000", "60000, 9900"})
+    void aStallDoesNotMoveTheClientToACopyThatItHasNotSeen(int idleTime, int stall) {
+        connect(2);
+        servers.get(1).isDead = true;
+        load(2000);
+        time.pass(idleTime);
+
+        servers.get(0).isPaused = true;
+        restart(1, 2, cluster(OTHER_CLUSTER, Data.OURS));
+        load(stall);
+        servers.get(0).isPaused = false;
+
+        assertServedBy(ours);
+        assertThat(servers.get(1).transactions).isZero();
     }
 
     /** A later restore on its machines looks the same, so that needs the command in the log. */
@@ -506,7 +527,7 @@ class MembersTest {
             server.isPaused = true;
             server.isUnlisted = true;
         });
-        assertThat(load(10_000)).isEmpty();
+        assertThat(load(SILENCE + RECOVERY)).isEmpty();
         servers.forEach(server -> {
             server.isPaused = false;
             server.isUnlisted = false;
