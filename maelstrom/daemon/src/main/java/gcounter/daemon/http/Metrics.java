@@ -80,6 +80,8 @@ final class Metrics {
                 now -> now.storeSize().used());
         gauge("store_quota_bytes", "The size at which etcd refuses to write; +Inf for no quota; 0 while unknown.",
                 now -> now.storeSize().limit());
+        gauge("store_refused_members", "Members of etcd that answer with a second copy of the store, or another store.",
+                Figures::refused);
         gauge("clients", "Connections of clients, by lines and HTTP.", Figures::clients);
         gauge("client_memory_bytes", "Memory for unread replies, incomplete requests and open streams.",
                 Figures::memoryUsed);

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param storeWaited  the age of the oldest unanswered call to the store, in nanoseconds; 0 for none
  * @param storeErrors  how many of the store's replies were indefinite errors
  * @param storeSize    how full the store is
+ * @param refused      how many members of etcd are refused for what they hold
  * @param totals       of each node of the cluster and of those that have left it, as known here
  * @param flusher      the flusher's counters
  * @param repeatedAdds how many adds had keys under which they were counted before
@@ -30,9 +31,9 @@ import java.util.TreeMap;
  * @param peers        whether there is a connection, for each peer
  */
 public record Figures(String node, String store, boolean draining, boolean open, String storeProblem, long storeWaited,
-                      long storeErrors, StoreSize storeSize, Map<String, Long> totals, FlusherStats flusher,
-                      long repeatedAdds, Map<String, Long> lineOutcomes, int clients, long memoryUsed, long memoryLimit,
-                      Map<String, Boolean> peers) {
+                      long storeErrors, StoreSize storeSize, long refused, Map<String, Long> totals,
+                      FlusherStats flusher, long repeatedAdds, Map<String, Long> lineOutcomes, int clients,
+                      long memoryUsed, long memoryLimit, Map<String, Boolean> peers) {
     /** Flusher. */
     public static Figures of(DaemonOptions options, Flusher flusher, KeyedAdds keyedAdds, NetworkOutbox outbox,
                       StoreLink store, boolean draining, ClientLimits limits, Map<String, PeerLink> peers) {
@@ -44,8 +45,8 @@ public record Figures(String node, String store, boolean draining, boolean open,
         peers.forEach((name, link) -> up.put(name, link.isUp()));
         SeqKv kv = flusher.store();
         String storeProblem = StoreWatch.problem(kv, outbox.recentAdds());
-        return new Figures(options.node(), options.store(), draining, flusher.isReady(), storeProblem,
-                kv.waited(), kv.errors(), store.size(), totals, flusher.stats(), keyedAdds.repeated(),
+        return new Figures(options.node(), options.store(), draining, flusher.isReady(), storeProblem, kv.waited(),
+                kv.errors(), store.size(), store.refusedMembers(), totals, flusher.stats(), keyedAdds.repeated(),
                 outbox.lineOutcomes(), limits.connectedClients(), limits.budget().used(), limits.budget().limit(), up);
     }
 }

@@ -67,6 +67,11 @@ public final class StoreLink {
         return backend instanceof EtcdStore etcd ? etcd.size() : StoreSize.UNKNOWN;
     }
 
+    /** See {@link EtcdStore#refusedMembers}. Any thread. */
+    long refusedMembers() {
+        return backend instanceof EtcdStore etcd ? etcd.refusedMembers() : 0;
+    }
+
     private void drain() {
         if (backend.drain(this::answer) > 0) {
             serve.run();

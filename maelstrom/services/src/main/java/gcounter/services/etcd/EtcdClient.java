@@ -75,6 +75,11 @@ final class EtcdClient implements Etcd, Closeable {
         return members.store();
     }
 
+    /** Any thread. */
+    long refusedMembers() {
+        return members.refusedMembers();
+    }
+
     /** Delivers the results that have arrived. */
     void drain() {
         for (Runnable result = arrived.poll(); result != null; result = arrived.poll()) {

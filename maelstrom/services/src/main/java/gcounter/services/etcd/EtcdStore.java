@@ -62,6 +62,11 @@ public final class EtcdStore implements Backend {
         return size.latest();
     }
 
+    /** How many members answer, but are refused because they hold a second copy or another store. Any thread. */
+    public long refusedMembers() {
+        return client.refusedMembers();
+    }
+
     /** Returns {@link StoreName#UNKNOWN} until etcd has answered. Any thread. */
     public StoreName name() {
         Contents store = client.store();

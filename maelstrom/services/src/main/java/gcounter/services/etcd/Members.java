@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Probes the members of etcd, and picks the one for each call. For the client's thread, except for {@link #store}.
+ * Probes the members of etcd, and picks the one for each call. For the client's thread, except where noted.
  *
  * <p>Calls go to the first member in the list that serves our store, which {@link StoreChoice} names. A name with
  * several addresses is a member at each address. The client stays with its member until a call or a probe fails there,
@@ -89,6 +89,11 @@ final class Members {
     /** Returns our store, or {@link Contents#UNKNOWN}. Any thread. */
     Contents store() {
         return store.ours();
+    }
+
+    /** Any thread. */
+    long refusedMembers() {
+        return store.refusedMembers();
     }
 
     /**

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 /**
  * Decides where the counter's store is, from the {@link Contents} of etcd's members. The store id shows whose data a
  * member has. Etcd's cluster id can't show that, because a restore may change it and a wiped member may keep it. It
- * only tells two copies of the data apart. For the client's thread, except for {@link #ours}. Times are nanoseconds.
+ * only tells two copies of the data apart. For the client's thread, except for {@link #ours} and
+ * {@link #refusedMembers}. Times are nanoseconds.
  */
 final class StoreChoice {
     /** For so many timeouts, new connections look for a lost id, because a balancer may lead to a wiped member. */
@@ -42,6 +43,7 @@ final class StoreChoice {
     /** When our store was first missed. Its last answer won't do, because an idle node seldom asks. */
     private long silentSince;
     private volatile Contents ours = Contents.UNKNOWN;
+    private volatile long refusedMembers;
 
     /** @param writeId gives a member an id, unless it has one; an {@link #update} follows */
     StoreChoice(StoreKey key, EtcdOptions options, BiConsumer<Member, ByteString> writeId,
@@ -55,6 +57,11 @@ final class StoreChoice {
 
     Contents ours() {
         return ours;
+    }
+
+    /** Returns how many members answer with contents that are ruled out. */
+    long refusedMembers() {
+        return refusedMembers;
     }
 
     boolean isOurs(Contents contents) {
@@ -73,6 +80,7 @@ final class StoreChoice {
      */
     void update(Collection<Member> members, boolean isWaiting, long now) {
         List<Member> serving = members.stream().filter(Member::serves).toList();
+        refusedMembers = count(serving, contents -> ruledOut.contains(contents) && !isOurs(contents));
         long holders = count(members, this::isOurs);
         mostHolders = Math.max(mostHolders, holders);
         boolean isServed = serving.stream().anyMatch(this::isServedBy);

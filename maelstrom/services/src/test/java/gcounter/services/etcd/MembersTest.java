@@ -627,4 +627,21 @@ class MembersTest {
 
         assertServedBy(ours);
     }
+
+    @ParameterizedTest
+    @EnumSource(Data.class)
+    void countsRefusedMembersWhileTheyAnswer(Data held) {
+        connect(5);
+        load(2000);
+        assertThat(client.refusedMembers()).isZero();
+
+        restart(3, 5, cluster(OTHER_CLUSTER, held));
+        load(2 * RECOVERY);
+        assertThat(client.refusedMembers()).isEqualTo(2);
+
+        servers.get(3).isDead = true;
+        restart(4, 5, ours);
+        load(RECOVERY);
+        assertThat(client.refusedMembers()).isZero();
+    }
 }
