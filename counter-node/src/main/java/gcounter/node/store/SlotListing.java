@@ -72,6 +72,24 @@ public final class SlotListing implements SlotReader {
         return news;
     }
 
+    /**
+     * Returns the total from which a new process would continue an entry of the counter: the largest in its main slot
+     * and in the slots that the main slot announces. Returns -1 if the main slot's key holds something else.
+     *
+     * @param values the answer to {@code read_all}
+     */
+    public static long inheritedTotal(JsonNode values, String entry) {
+        JsonNode main = values.path(SlotKeys.name(entry, 0));
+        long total = main.isMissingNode() ? 0 : SlotValue.totalOf(main);
+        if (total == SlotValue.NO_TOTAL) {
+            return total;
+        }
+        for (int number = 1; number < SlotValue.slotsOf(main); number++) {
+            total = Math.max(total, SlotValue.totalOf(values.path(SlotKeys.name(entry, number))));
+        }
+        return total;
+    }
+
     /** Whether the node reads all slots of others. Earlier versions, and nodes that have not started, do not say so. */
     private static boolean readsAll(JsonNode values, String node) {
         return SlotValue.slotsOf(values.path(SlotKeys.name(node, 0))) > 0;

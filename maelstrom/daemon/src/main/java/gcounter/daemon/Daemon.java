@@ -10,6 +10,7 @@ import gcounter.daemon.server.Figures;
 import gcounter.daemon.server.LineConnection;
 import gcounter.daemon.server.Log;
 import gcounter.daemon.server.LoopHandler;
+import gcounter.daemon.server.LostAdds;
 import gcounter.daemon.server.NetworkOutbox;
 import gcounter.daemon.server.PeerLink;
 import gcounter.daemon.server.StoreLink;
@@ -120,8 +121,9 @@ public final class Daemon {
                         TimeUnit.MILLISECONDS.toNanos(FlusherSettings.GOSSIP_MILLIS),
                         TimeUnit.MILLISECONDS.toNanos(FlusherSettings.LOOKUP_MILLIS)).listingSlots()
                         .withSlots(options.slots()), keyedAdds);
+        Consumer<String> reportLoss = reason -> new LostAdds(options.node(), flusher.totals()).report(store, log);
         dutyCycle = new DutyCycle(flusher, intake, true, IdleStrategy.park,
-                new StatsLine(System.err, 0, System::nanoTime), onFailure);
+                new StatsLine(System.err, 0, System::nanoTime), reportLoss.andThen(onFailure));
         flusherThread = threads("flusher", onFailure).newThread(dutyCycle);
         watchdog = new Watchdog(handlers.values(), onFailure);
         watchdogThread = threads("watchdog", onFailure).newThread(watchdog);

@@ -13,12 +13,20 @@ import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The connection to the store that serves as seq-kv. It runs on one of the event loops. */
 public final class StoreLink {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final byte[] READ_ALL = ByteBuilder.utf8("{\"type\":\"read_all\"");
+    /** The message id of {@link #list}. The flusher's ids are positive. */
+    private static final long LISTING_ID = 0;
 
     private final EventExecutor loop;
     private final String node;
@@ -26,6 +34,7 @@ public final class StoreLink {
     private final Backend backend;
     private final Consumer<Event> intake;
     private final Runnable serve;
+    private final BlockingQueue<JsonNode> listings = new LinkedBlockingQueue<>();
 
     /**
      * @param backendFactory creates the backend, given the callback that the backend runs when answers are ready
@@ -50,6 +59,17 @@ public final class StoreLink {
             backend.submit(new Message(node, service, "", body));
             drain();
         });
+    }
+
+    /** Reads all slots without the flusher. Returns nothing if they don't come in time. Blocks. */
+    Optional<JsonNode> list(Duration timeout) {
+        call(READ_ALL, LISTING_ID);
+        try {
+            return Optional.ofNullable(listings.poll(timeout.toNanos(), TimeUnit.NANOSECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     /** Whether the store can take more keys of adds. Etcd enforces its own quota. Any thread. */
@@ -80,8 +100,12 @@ public final class StoreLink {
 
     private void answer(Message message) {
         try {
-            JsonNode body = JSON.readTree(message.body());
-            intake.accept(Event.Answer.of(SeqKv.SERVICE, body));
+            Event.Answer answer = Event.Answer.of(SeqKv.SERVICE, JSON.readTree(message.body()));
+            if (answer.inReplyTo() != LISTING_ID) {
+                intake.accept(answer);
+            } else if (answer.succeeded()) {
+                listings.add(answer.value());
+            }
         } catch (IOException e) {
             throw new IllegalStateException("the backend's answer is not JSON: " + message.text(), e);
         }
