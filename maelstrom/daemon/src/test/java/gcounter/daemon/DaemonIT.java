@@ -53,6 +53,17 @@ class DaemonIT {
     }
 
     @Test
+    void aNameThatIsTooLongIsToldTheLimit() throws Exception {
+        daemons.start("n0");
+        try (Talker client = talker()) {
+            assertThat(client.read("x".repeat(128))).isZero();
+            client.send("{\"src\":\"" + "x".repeat(129) + "\",\"body\":{\"type\":\"read\",\"msg_id\":1}}\n");
+            assertThat(client.line()).contains("\"code\":12", "has 129 characters, but the limit is 128");
+            assertThat(client.line()).isNull();
+        }
+    }
+
+    @Test
     void nobodyPassesForAPeerOrForTheStore() throws Exception {
         daemons.start("n0");
         try (Talker good = talker(); Talker bad = talker()) {

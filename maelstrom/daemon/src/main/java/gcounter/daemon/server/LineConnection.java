@@ -177,8 +177,12 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
         } else if (!admitOrEnd()) {
             return;
         }
-        if (!body.path("type").isTextual() || source.isEmpty() || source.length() > Client.MAX_NAME) {
+        if (!body.path("type").isTextual() || source.isEmpty()) {
             end(problem + ": " + new String(bytes, offset, Math.min(length, SHOWN), StandardCharsets.UTF_8));
+            return;
+        }
+        if (source.length() > Client.MAX_NAME) {
+            end("\"src\" has " + source.length() + " characters, but the limit is " + Client.MAX_NAME);
             return;
         }
         switch (body.path("type").textValue()) {
