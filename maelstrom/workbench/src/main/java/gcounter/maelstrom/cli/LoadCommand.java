@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
         customSynopsis = "maelstrom load --connect NAME=HOST:PORT [--connect ...] [OPTIONS]",
         description = {"Sends adds and reads to a counter on a real network (counterd), and checks the results as "
             + "a test does.", ""},
-        footer = {"",
+        footer = {"", LoadCommand.PERMANENT, "",
             "This command injects no faults: kill, disconnect and restart nodes yourself while it runs. When a "
                 + "connection is lost, its operations count as in doubt, or are repeated with --retry. The node's "
                 + "clients pause until it is reachable again, and the final reads wait for all nodes. With TLS, each "
@@ -43,6 +43,9 @@ import picocli.CommandLine.Spec;
                 + "written to store/load/TIME/. \"maelstrom serve\" shows them, even while the load runs.", "",
             "Exit status: 0 valid, 1 not valid, 2 can't tell, 254 bad arguments, 255 the nodes could not be reached."})
 final class LoadCommand implements Callable<Integer> {
+    static final String PERMANENT = "The adds of this load are permanent, and each may be as large as 2^40. Use "
+            + "daemons with a --cluster of their own, not a counter whose value matters.";
+
     private static final int MOST_CONNECTIONS = 1000;
     private static final int MOST_CLIENTS = 4096;
 
@@ -100,6 +103,7 @@ final class LoadCommand implements Callable<Integer> {
         LoadOptions options = options();
         PrintWriter out = spec.commandLine().getOut();
         Console console = new Console(spec.commandLine().getErr());
+        console.line(PERMANENT);
         try {
             LoadResults result = run(options, console);
             out.println(ResultsJson.text(result));

@@ -84,18 +84,20 @@ class LoadIT {
     @Test
     void itIsSeenWhileItRunsAndWhenItIsOver(@TempDir Path directory) throws Exception {
         StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (Daemons daemons = new Daemons(1);
                 WebServer web = new WebServer(directory.resolve("store"), anyPort, null)) {
             daemons.start("n0");
             web.start();
             Future<Integer> exit = other.submit(() -> Main.commandLine(directory).setOut(new PrintWriter(out))
-                    .setErr(new PrintWriter(new StringWriter())).execute("load", "--connect",
+                    .setErr(new PrintWriter(err)).execute("load", "--connect",
                             "n0=" + daemons.address("n0"), "--time-limit", "3", "--recovery-time", "0.5"));
             String page = Await.value("live figures", () -> get(web),
                     seen -> seen.contains("op/s  p50") || exit.isDone());
             assertThat(page).contains("class=\"card\"").contains("counterd n0=" + daemons.address("n0"));
             assertThat(exit.get()).as(out::toString).isZero();
+            assertThat(err.toString()).containsSubsequence("adds of this load are permanent", "The counter stands");
             assertThat(get(web)).doesNotContain("class=\"card\"").contains("<td class=\"state\">valid</td>");
             try (Stream<Path> loads = Files.list(directory.resolve("store/load"))) {
                 Path load = loads.findFirst().orElseThrow();
