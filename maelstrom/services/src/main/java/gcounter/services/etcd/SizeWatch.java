@@ -78,7 +78,7 @@ final class SizeWatch {
                     + (size.used() >> 20) + " of " + (size.quota() >> 20) + " MiB" + (quota.isEmpty()
                     ? " by default" : "") + "). When that is full, adds fail. Etcd keeps every former value until it "
                     + "is compacted: start it with --auto-compaction-mode periodic --auto-compaction-retention 1h. "
-                    + "Only etcdctl defrag shrinks its file, by about "
+                    + "Only etcdctl defrag --cluster shrinks its file, by about "
                     + (size.used() - status.getDbSizeInUse() >> 20) + " MiB now.");
         }
     }

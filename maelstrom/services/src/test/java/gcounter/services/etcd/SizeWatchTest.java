@@ -60,7 +60,8 @@ class SizeWatchTest {
     void countsTheSpaceThatOnlyADefragmentationReturns() throws Exception {
         pass(StatusResponse.newBuilder().setDbSize(2048L * MIB).setDbSizeInUse(139_264));
         assertThat(watch.latest().used()).isEqualTo(2048L * MIB);
-        assertThat(warnings).singleElement().asString().contains("100 %", "defrag shrinks its file, by about 2047 MiB");
+        assertThat(warnings).singleElement().asString()
+                .contains("100 %", "defrag --cluster shrinks its file, by about 2047 MiB");
     }
 
     @Test

@@ -2,22 +2,20 @@ package gcounter.maelstrom.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.daemon.cli.Counterd;
-import gcounter.maelstrom.cli.Main;
 import gcounter.services.Fixtures;
-import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,120 +23,226 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs the commands of {@code cluster.md} as they stand, kills each member of etcd in turn, and takes a backup. The
- * machines are three addresses on loopback, {@code sudo} does nothing, and the launchers run this build's classes.
+ * Takes the commands from the daemon's pages, and runs them as they stand. The machines are addresses on loopback. One
+ * cluster goes through all procedures, and its value has to be exact after each.
  */
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
-@Thorough
 class ClusterPageIT {
-    private static final Path PAGE = Path.of("../daemon/doc/cluster.md");
-    private static final Path BACKUP_PAGE = PAGE.resolveSibling("operating.md");
-    private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
+    private static final Path README = Path.of("../daemon/README.md");
+    private static final Path CLUSTER_PAGE = README.resolveSibling("doc/cluster.md");
+    private static final Path OPERATING_PAGE = README.resolveSibling("doc/operating.md");
+    private static final String SET_UP = "Setting up";
+    private static final String CHECK = "Checking the cluster";
+    private static final String REPLACE = "Replacing a member of etcd";
+    private static final String RESTORE = "Backup and restore";
+    private static final Pattern CURL_EXAMPLE = Pattern.compile("\\$ (curl .*)\n(.*)");
+    private static final String ADD = "ask https://$HERE:8080/v1/counter/add -H Content-Type:application/json";
     private static final int MACHINES = 3;
-    /** How long the page's check runs, with the time that it allows for recovery. */
-    private static final Duration CHECK_TIME = Duration.ofSeconds(30);
+    private static final int QUOTA_BYTES = 16 << 20;
 
     @TempDir
     private Path directory;
 
-    /** The page's ports are fixed, so each run takes addresses of its own. */
+    /** The pages' ports are fixed, so each run takes addresses of its own. */
     private final String network = "127.77." + ThreadLocalRandom.current().nextInt(1, 255) + '.';
-    private final List<Process> shells = new ArrayList<>();
-    private String addresses;
+    private final List<OperatorShell> shells = new ArrayList<>();
+    private final List<OperatorShell> machines = new ArrayList<>();
+    private PageCommands pages;
+    private long acknowledged;
 
     @AfterEach
     void stop() {
-        for (Process shell : shells) {
-            List<ProcessHandle> children = shell.descendants().toList();
-            children.forEach(ProcessHandle::destroyForcibly);
-            children.forEach(child -> assertThat(child.onExit()).succeedsWithin(Await.DEADLINE));
-            shell.destroyForcibly();
-        }
+        shells.forEach(OperatorShell::close);
     }
 
     @Test
-    void survivesTheLossOfEachMemberOfEtcd() throws Exception {
+    void theFirstTrialPrintsWhatTheReadmeShows() throws IOException {
+        Fixtures.require("curl", "curl");
+        String host = network + (MACHINES + 1);
+        String start = new PageCommands(README).take("`counterd`: the counter on a network", "counterd");
+        String readme = Files.readString(README).replace("127.0.0.1", host);
+        OperatorShell shell = openShell();
+
+        shell.run(start.replace("127.0.0.1", host).strip() + " 2>counterd.log &");
+        shell.run(repeated("curl -sf http://" + host + ":8080/readyz"));
+
+        assertThat(CURL_EXAMPLE.matcher(readme).results()).isNotEmpty()
+                .allSatisfy(example -> assertThat(shell.run(example.group(1))).isEqualTo(example.group(2)));
+    }
+
+    @Test
+    @Thorough
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void eachProcedureKeepsTheValueExact() throws IOException {
         Fixtures.require("etcd", "etcd-server");
         Fixtures.require("etcdctl", "etcd-client");
         Fixtures.require("openssl", "openssl");
         Fixtures.require("curl", "curl");
-        List<String> blocks = BLOCK.matcher(Files.readString(PAGE)).results().map(block -> block.group(1)).toList();
-        assertThat(blocks).as("addresses, certificates, start and check").hasSize(4);
-        addresses = blocks.get(0).replace("10.0.0.", network);
-        String start = blocks.get(2);
-        String startEtcd = start.substring(0, start.indexOf("maelstrom/counterd"));
-        writeLauncher("counterd", Counterd.class);
-        writeLauncher("maelstrom", Main.class);
+        pages = new PageCommands(CLUSTER_PAGE, OPERATING_PAGE);
 
-        assertThat(Await.exit(shell(0, blocks.get(1)))).as(this::output).isZero();
-        for (int machine = 0; machine < MACHINES; machine++) {
-            shell(machine, start + "wait");
-        }
-        List<Process> machines = List.copyOf(shells.subList(1, shells.size()));
-        awaitAdds();
-        Process check = shell(0, blocks.get(3));
-        for (int machine = 0; machine < MACHINES; machine++) {
-            killEtcd(machines.get(machine));
-            awaitAdds();
-            shell(machine, startEtcd + "wait");
-            await(machine, "https://$HERE:2379/health");
-        }
-        assertThat(Await.exit(check, CHECK_TIME)).as(this::output).isZero();
+        setUp();
+        checkWhileEachMemberIsKilled();
+        freeAFullQuota();
+        restoreUnderRunningDaemons();
+        replaceAMember();
+        restoreAfterARestart();
 
-        String backup = BLOCK.matcher(Files.readString(BACKUP_PAGE)).results().findFirst().orElseThrow().group(1);
-        assertThat(Await.exit(shell(0, backup))).as(this::output).isZero();
-        assertThat(directory.resolve("counter.db")).isNotEmptyFile();
+        assertThat(pages.untaken()).as("commands that no test runs").isEmpty();
     }
 
-    private void writeLauncher(String name, Class<?> main) throws IOException {
-        Path launcher = Files.createDirectories(directory.resolve("maelstrom")).resolve(name);
-        Files.writeString(launcher, "#!/bin/sh\nexec \"$JAVA\" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m "
-                + main.getName() + " \"$@\"\n");
-        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+    private void setUp() throws IOException {
+        for (int number = 0; number < MACHINES; number++) {
+            machines.add(logIn(number));
+        }
+        onEach("export ETCD_QUOTA_BACKEND_BYTES=" + QUOTA_BYTES);
+        onOne(pages.take(SET_UP, "openssl"));
+        onEach(pages.take(SET_UP, "start_etcd"));
+        onOne(pages.take(SET_UP, "auth enable"));
+
+        assertCountsExactly();
+        String asClient = "etcdctl --endpoints https://$HERE:2379 --cacert ca.pem --cert client.pem --key client.key";
+        assertThat(onOne("! " + asClient + " put gcounter/a b")).contains("permission denied");
     }
 
-    private Process shell(int machine, String commands) throws IOException {
+    private void checkWhileEachMemberIsKilled() throws IOException {
+        OperatorShell client = logIn(0);
+        onEach(pages.take(CHECK, "start_daemon"));
+        client.begin(pages.take(CHECK, "maelstrom load"));
+        onOne(repeated("ctl get --prefix check/keys/ --limit 1 | grep -q ."));
+        machines.forEach(this::killAndRestartEtcd);
+        client.finish();
+        onEach(pages.take(CHECK, "stop"));
+        onOne(pages.take(CHECK, "ctl del"));
+
+        assertCountsExactly();
+        assertThat(onOne("ctl get --prefix check/")).isEmpty();
+    }
+
+    private void freeAFullQuota() {
+        onOne("while openssl rand -hex 100000 | ctl put filler; do :; done");
+        onOne(repeated("ctl alarm list | grep NOSPACE"));
+        assertThat(onOne("! " + ADD + " -H Idempotency-Key:full -d '{\"delta\":0}'")).contains("504");
+
+        onOne(pages.take("Compaction", "defrag"));
+
+        assertCountsExactly();
+        assertThat(onOne("ctl alarm list")).isEmpty();
+    }
+
+    private void restoreUnderRunningDaemons() {
+        onOne(pages.take(RESTORE, "snapshot save"));
+        machines.forEach(machine -> addWithoutKey(machine, 100));
+        assertCountsExactly();
+
+        restore("first");
+        onEach(pages.take(RESTORE, "read=fresh"));
+        restartDaemons(); // so that the value comes from etcd alone
+        deleteOldData();
+
+        assertCountsExactly();
+        killAndRestartEtcd(machines.get(2)); // as a reboot does
+    }
+
+    private void replaceAMember() {
+        OperatorShell broken = machines.get(2);
+        broken.run(pages.take(REPLACE, "rm -rf"));
+        assertCountsExactly();
+
+        onOne(pages.take(REPLACE, "member remove"));
+        broken.run(pages.take(REPLACE, "start_etcd"));
+
+        killAndRestartEtcd(machines.get(0)); // the majority then needs the new member
+    }
+
+    private void restoreAfterARestart() {
+        OperatorShell restarted = machines.get(0);
+        onOne(pages.take(RESTORE, "snapshot save"));
+        restarted.run(pages.take(RESTORE, "stop \"$COUNTER\"") + pages.take(RESTORE, "start_counter"));
+        for (OperatorShell machine : machines) {
+            addWithoutKey(machine, 100);
+            addWithKey(machine, 7000);
+        }
+
+        restore("second");
+        String awaitRead = pages.take(RESTORE, "read=fresh");
+        machines.forEach(machine -> machine.begin(machine.equals(restarted) ? "! {\n" + awaitRead + "}" : awaitRead));
+        machines.forEach(OperatorShell::finish);
+        restartDaemons();
+        assertThat(restarted.run(pages.take(RESTORE, "grep"))).endsWith("without_keys=100 with_keys=7000 sum=7100");
+        restarted.run(pages.take(RESTORE, "SUM=7100"));
+        deleteOldData();
+
+        assertCountsExactly();
+    }
+
+    private void restore(String token) {
+        String printClusterId = "ctl endpoint status --write-out fields | grep ClusterID";
+        String oldId = onOne(printClusterId);
+        onEach(pages.take(RESTORE, "stop \"$ETCD\""));
+        onEach(pages.take(RESTORE, "snapshot restore").replace("restore-1", token));
+        assertThat(onOne(repeated(printClusterId))).doesNotContain(oldId);
+    }
+
+    private void restartDaemons() {
+        onEach(pages.take(RESTORE, "stop \"$COUNTER\""));
+        onEach(pages.take(RESTORE, "start_counter"));
+    }
+
+    private void deleteOldData() {
+        onEach(pages.take(RESTORE, "rm -rf"));
+        assertThat(onOne("echo etcd-*/")).isEqualTo("etcd-n0/ etcd-n1/ etcd-n2/");
+    }
+
+    private void killAndRestartEtcd(OperatorShell machine) {
+        machine.run("kill -9 $ETCD; ! wait $ETCD");
+        assertCountsExactly();
+        machine.run("start_etcd; " + repeated("ctl endpoint health"));
+    }
+
+    /** Adds at each node, and then reads at each. */
+    private void assertCountsExactly() {
+        machines.forEach(machine -> addWithKey(machine, 1));
+        for (OperatorShell machine : machines) {
+            String read = machine.run(repeated("ask \"https://$HERE:8080/v1/counter?read=fresh\""));
+            assertThat(read).endsWith("{\"value\":" + acknowledged + "}");
+        }
+    }
+
+    private void addWithKey(OperatorShell machine, long delta) {
+        machine.run(repeated(ADD + " -H Idempotency-Key:after-" + acknowledged + " -d '{\"delta\":" + delta + "}'"));
+        acknowledged += delta;
+    }
+
+    private void addWithoutKey(OperatorShell machine, long delta) {
+        machine.run(ADD + " -d '{\"delta\":" + delta + "}'");
+        acknowledged += delta;
+    }
+
+    private static String repeated(String command) {
+        return "until " + command + "; do sleep 0.5; done";
+    }
+
+    private String onOne(String commands) {
+        return machines.get(0).run(commands);
+    }
+
+    private void onEach(String commands) {
+        machines.forEach(machine -> machine.begin(commands));
+        machines.forEach(OperatorShell::finish);
+    }
+
+    private OperatorShell logIn(int machine) throws IOException {
         String firstLine = "ME=n" + machine + " HERE=" + network + (machine + 1);
-        String own = addresses.replaceFirst(".*", firstLine);
-        ProcessBuilder builder = new ProcessBuilder("sh", "-ec", "sudo() { :; }\n" + own + commands)
-                .directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("output").toFile()));
-        builder.environment().put("JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy"));
-        Process shell = builder.start();
-        shells.add(shell);
+        OperatorShell shell = openShell();
+        shell.run(pages.take("Three machines", "ME=").replace("10.0.0.", network).replaceFirst(".*", firstLine));
         return shell;
     }
 
-    private static void killEtcd(Process machine) {
-        ProcessHandle etcd = machine.children().filter(child -> child.info().command().orElse("").endsWith("etcd"))
-                .findFirst().orElseThrow();
-        etcd.destroyForcibly();
-        assertThat(etcd.onExit()).succeedsWithin(Await.DEADLINE);
-    }
-
-    /** Waits until each node has committed an add. It adds 0, so that the check's sum stays exact. */
-    private void awaitAdds() throws IOException, InterruptedException {
-        for (int machine = 0; machine < MACHINES; machine++) {
-            await(machine, "https://$HERE:8080/v1/counter/add -H Content-Type:application/json -d '{\"delta\":0}'"
-                    + " -H Idempotency-Key:k" + shells.size());
-        }
-    }
-
-    private void await(int machine, String request) throws IOException, InterruptedException {
-        Process curl = shell(machine, "until curl -sf --cacert ca.pem --cert client.pem --key client.key " + request
-                + "; do sleep 0.5; done");
-        Await.until("n" + machine + " to answer " + request, () -> !curl.isAlive(), this::output);
-    }
-
-    private String output() {
-        try {
-            return Files.readString(directory.resolve("output"));
-        } catch (IOException e) {
-            return e.toString();
-        }
+    private OperatorShell openShell() throws IOException {
+        OperatorShell shell = new OperatorShell(directory);
+        shells.add(shell);
+        return shell;
     }
 }
