@@ -89,12 +89,10 @@ public final class Gossip implements Timer {
     /** Merges a peer's totals. It ignores values that are not totals, and this node's own entry. */
     public void onPeerTotals(String source, JsonNode totals, long now) {
         boolean changed = false;
-        boolean isUnsent = false; // a fresh read may have found a total in the store before its gossip came
         for (Map.Entry<String, JsonNode> entry : totals.properties()) {
             JsonNode total = entry.getValue();
             if (!entry.getKey().equals(self) && total.isIntegralNumber() && total.canConvertToLong()) {
                 changed |= counter.merge(entry.getKey(), total.longValue());
-                isUnsent |= !unconfirmed.isConfirmed(entry.getKey(), counter.total(entry.getKey()));
             }
         }
         int index = counter.nodes().indexOf(source);
@@ -104,9 +102,7 @@ public final class Gossip implements Timer {
         if (index >= 0 && index < rank) {
             unconfirmed.confirm(totals);
         }
-        int relay = relay(now);
-        boolean hasNews = changed || (isUnsent && relay == rank);
-        if (hasNews && index != relay) { // the relay sends its totals to everyone itself
+        if (changed && index != relay(now)) { // the relay sends its totals to everyone itself
             forward(now);
         } else if (!news && peers.contains(source) && lacksSome(totals)) {
             lacking.add(source);

@@ -54,13 +54,9 @@ final class UnconfirmedNews {
         }
     }
 
-    boolean isConfirmed(String entry, long total) {
-        return total <= confirmed.getOrDefault(entry, 0L);
-    }
-
     private boolean isConfirmed(Message message) {
         for (Map.Entry<String, Long> entry : message.totals.entrySet()) {
-            if (!isConfirmed(entry.getKey(), entry.getValue())) {
+            if (entry.getValue() > confirmed.getOrDefault(entry.getKey(), 0L)) {
                 return false;
             }
         }

@@ -50,7 +50,8 @@ public final class Replica {
         gossip = new Gossip(counter, owner.node(), parts.outbox, parts.random, settings.gossipNanos(),
                 clock.getAsLong());
         groupCommit = new GroupCommit(owner, counter, gossip, parts.intake, replies, clock, settings, commitNanos);
-        reader = settings.listsSlots() ? new SlotListing(owner, counter, groupCommit.further)
+        reader = settings.listsSlots()
+                ? new SlotListing(owner, counter, groupCommit.further, () -> gossip.onNews(clock.getAsLong()))
                 : new Survey(owner, counter, groupCommit.main, parts.random);
         admission = new Admission(groupCommit, parts.intake, replies);
         reads = new Reads(groupCommit, reader, replies, settings);

@@ -17,14 +17,24 @@ public final class SlotListing implements SlotReader {
     private final Owner owner;
     private final GCounter counter;
     private final FurtherSlots further;
+    private final Runnable onNews;
 
     /** A slot with the total that it held before a listing was requested. */
     private record Expected(ClaimedSlot slot, long total) {}
 
     public SlotListing(Owner owner, GCounter counter, FurtherSlots further) {
+        this(owner, counter, further, () -> { });
+    }
+
+    /**
+     * @param onNews runs when {@link #readAll} has raised a total. The node has to gossip that total, because it will
+     *               not take it for news when a peer sends it, and the peer relies on this node to pass it on
+     */
+    public SlotListing(Owner owner, GCounter counter, FurtherSlots further, Runnable onNews) {
         this.owner = owner;
         this.counter = counter;
         this.further = further;
+        this.onNews = onNews;
         owner.watch(further.main());
     }
 
@@ -35,7 +45,9 @@ public final class SlotListing implements SlotReader {
         owner.kv().call(READ_ALL, answer -> {
             JsonNode value = answer.value().get(main.name());
             if (value == null || owner.stillOwns(main.name(), committed, value)) {
-                merge(answer.value());
+                if (merge(answer.value())) {
+                    onNews.run();
+                }
                 done.run();
             }
         });

@@ -58,14 +58,6 @@ class GossipTest {
     }
 
     @Test
-    void relaysATotalThatAFreshReadHasFoundFirst() throws IOException {
-        Gossip relay = gossipOf("n0");
-        counter.merge("n1", 5);
-        relay.onPeerTotals("n1", totals("{\"n1\":5}"), clock.getAsLong());
-        assertThat(receivers(run(relay, 200))).containsExactly("n1", "n2", "n3");
-    }
-
-    @Test
     void forwardsNoNewsFromTheRelay() throws IOException {
         gossip.onPeerTotals("n0", totals("{\"n2\":7}"), clock.getAsLong());
         assertThat(run(gossip, 900)).isEmpty();
@@ -112,8 +104,6 @@ class GossipTest {
     void theFirstNodeAnswersAllReportsThatLackSomething() throws IOException {
         counter.merge("n1", 5);
         Gossip first = gossipOf("n0");
-        first.onNews(clock.getAsLong());
-        run(first, 200);
         first.onPeerTotals("n1", totals("{\"n1\":5}"), clock.getAsLong());
         first.onPeerTotals("n2", totals("{}"), clock.getAsLong());
         first.onPeerTotals("n3", totals("{\"n1\":4}"), clock.getAsLong());

@@ -63,6 +63,16 @@ class SlotListingTest extends ProtocolTest {
     }
 
     @Test
+    void gossipsATotalThatAFreshReadHasFoundFirst() {
+        open("");
+        clock.advanceMillis(400);
+        assertThat(allTo("n1", reply(call(freshRead(1)), all(OLDER)))).hasSize(1);
+
+        clock.advanceMillis(400);
+        assertThat(allTo("n1", reply(call(freshRead(2)), all(OLDER)))).as("without news").isEmpty();
+    }
+
+    @Test
     void stopsWhenAFreshReadFindsAnotherOwner() {
         open("");
         assertThat(reply(call(freshRead(1)), all("\"g-counter/n0\":{\"owner\":\"next\",\"total\":0}"))).isEmpty();
