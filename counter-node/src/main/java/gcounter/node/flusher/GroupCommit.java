@@ -59,6 +59,7 @@ final class GroupCommit implements Slot.Listener, Timer {
     /** Continues from the total in the slots, which are all claimed now. */
     void begin() {
         base = further.claimedTotal();
+        further.claimLeftOver();
         committed = base;
         counter.merge(owner.node(), base);
         if (counter.value() > 0) {

@@ -1,5 +1,6 @@
 package gcounter.node.store;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.timer.Timer;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ public final class FurtherSlots implements Timer {
     private final List<Slot> slots = new ArrayList<>();
     /** What the next commit of the main slot announces. */
     private int announcement;
+    /** How many slots it takes to cover all that the store has listed for this node. */
+    private int listed;
     private boolean readByAll;
     private boolean inUse;
 
@@ -66,6 +69,23 @@ public final class FurtherSlots implements Timer {
     @Safeguard("all announced slots are claimed")
     private void claimInherited(Runnable done) {
         claimUpTo(announcement, done);
+    }
+
+    /** Takes a listing of the store. */
+    void onListed(JsonNode values) {
+        for (int number = slots.size(); number < most; number++) {
+            if (values.has(SlotKeys.name(owner.node(), number))) {
+                listed = number + 1;
+            }
+        }
+    }
+
+    /**
+     * Starts to claim the listed slots that earlier processes have left without announcing them. Otherwise a snapshot
+     * would keep their old owner, and its restore would fence this process. Call this after {@link #claimedTotal}.
+     */
+    public void claimLeftOver() {
+        claimUpTo(listed, () -> { });
     }
 
     private void claimUpTo(int count, Runnable done) {

@@ -76,6 +76,7 @@ public final class SlotListing implements SlotReader {
 
     private boolean merge(JsonNode values) {
         further.readByAll(counter.nodes().stream().allMatch(node -> readsAll(values, node)));
+        further.onListed(values);
         boolean news = false;
         for (Map.Entry<String, JsonNode> entry : values.properties()) {
             String node = SlotKeys.node(entry.getKey());

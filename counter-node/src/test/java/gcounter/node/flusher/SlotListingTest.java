@@ -31,6 +31,17 @@ class SlotListingTest extends ProtocolTest {
     }
 
     @Test
+    void claimsTheExtraSlotsThatAnEarlierProcessHasLeft() {
+        JsonNode listing = call(reply(call(init()), ok()));
+
+        List<JsonNode> output = reply(listing, all("\"g-counter/n0/2\":{\"owner\":\"earlier\",\"total\":0}"));
+
+        assertThat(allTo("seq-kv", output)).extracting(call -> type(call) + " " + call.get("key").textValue())
+                .containsExactly("cas g-counter/n0/1", "cas g-counter/n0/2");
+        assertThat(node.flusher().isReady()).isTrue();
+    }
+
+    @Test
     void ignoresKeysThatAreNotSlots() {
         open(OLDER + ",\"g-counter/n1\":{\"owner\":\"b\",\"total\":2},\"g-counter/n1/barrier\":\"b/1\""
                 + ",\"g-counter/x\":5,\"other\":{\"owner\":\"c\",\"total\":9}");
