@@ -39,6 +39,8 @@ class ClusterPageIT {
     private static final String RESTORE = "Backup and restore";
     private static final Pattern CURL_EXAMPLE = Pattern.compile("\\$ (curl .*)\n(.*)");
     private static final String ADD = "ask https://$HERE:8080/v1/counter/add -H Content-Type:application/json";
+    private static final String LIST_DATA = "echo etcd-*/";
+    private static final String LIVE_DATA = "etcd-n0/ etcd-n1/ etcd-n2/";
     private static final int MACHINES = 3;
     private static final int QUOTA_BYTES = 16 << 20;
 
@@ -103,12 +105,13 @@ class ClusterPageIT {
 
         assertCountsExactly();
         String asClient = "etcdctl --endpoints https://$HERE:2379 --cacert ca.pem --cert client.pem --key client.key";
-        assertThat(onOne("! " + asClient + " put gcounter/a b")).contains("permission denied");
+        assertThat(onOne(failing(asClient + " put gcounter/a b"))).contains("permission denied");
     }
 
     private void checkWhileEachMemberIsKilled() throws IOException {
         OperatorShell client = logIn(0);
         onEach(pages.take(CHECK, "start_daemon"));
+        onEach(repeated("ask https://$HERE:8081/readyz"));
         client.begin(pages.take(CHECK, "maelstrom load"));
         onOne(repeated("ctl get --prefix check/keys/ --limit 1 | grep -q ."));
         machines.forEach(this::killAndRestartEtcd);
@@ -123,7 +126,7 @@ class ClusterPageIT {
     private void freeAFullQuota() {
         onOne("while openssl rand -hex 100000 | ctl put filler; do :; done");
         onOne(repeated("ctl alarm list | grep NOSPACE"));
-        assertThat(onOne("! " + ADD + " -H Idempotency-Key:full -d '{\"delta\":0}'")).contains("504");
+        assertThat(onOne(failing(ADD + " -H Idempotency-Key:full -d '{\"delta\":0}'"))).contains("504");
 
         onOne(pages.take("Compaction", "defrag"));
 
@@ -167,11 +170,12 @@ class ClusterPageIT {
 
         restore("second");
         String awaitRead = pages.take(RESTORE, "read=fresh");
-        machines.forEach(machine -> machine.begin(machine.equals(restarted) ? "! {\n" + awaitRead + "}" : awaitRead));
+        machines.forEach(machine -> machine.begin(machine.equals(restarted) ? failing(awaitRead) : awaitRead));
         machines.forEach(OperatorShell::finish);
-        restartDaemons();
+        assertThat(restarted.run("wait $COUNTER || echo status $?")).isEqualTo("status 1");
         assertThat(restarted.run(pages.take(RESTORE, "grep"))).endsWith("without_keys=100 with_keys=7000 sum=7100");
-        restarted.run(pages.take(RESTORE, "SUM=7100"));
+        restartDaemons();
+        restarted.run("SUM=7100\n" + pages.take(RESTORE, "SUM"));
         deleteOldData();
 
         assertCountsExactly();
@@ -180,8 +184,12 @@ class ClusterPageIT {
     private void restore(String token) {
         String printClusterId = "ctl endpoint status --write-out fields | grep ClusterID";
         String oldId = onOne(printClusterId);
+        String restore = "TOKEN=" + token + '\n' + pages.take(RESTORE, "snapshot restore");
+        assertThat(onOne(failing(restore))).as("a restore under a running member").contains("Stop it first");
+        assertThat(onOne(LIST_DATA)).isEqualTo(LIVE_DATA);
+
         onEach(pages.take(RESTORE, "stop \"$ETCD\""));
-        onEach(pages.take(RESTORE, "snapshot restore").replace("restore-1", token));
+        onEach(restore);
         assertThat(onOne(repeated(printClusterId))).doesNotContain(oldId);
     }
 
@@ -192,7 +200,7 @@ class ClusterPageIT {
 
     private void deleteOldData() {
         onEach(pages.take(RESTORE, "rm -rf"));
-        assertThat(onOne("echo etcd-*/")).isEqualTo("etcd-n0/ etcd-n1/ etcd-n2/");
+        assertThat(onOne(LIST_DATA)).isEqualTo(LIVE_DATA);
     }
 
     private void killAndRestartEtcd(OperatorShell machine) {
@@ -215,9 +223,14 @@ class ClusterPageIT {
         acknowledged += delta;
     }
 
+    /** An add that times out still counts, and the add of 0 waits for that. */
     private void addWithoutKey(OperatorShell machine, long delta) {
-        machine.run(ADD + " -d '{\"delta\":" + delta + "}'");
+        machine.run(ADD + " -d '{\"delta\":" + delta + "}' || " + repeated(ADD + " -d '{\"delta\":0}'"));
         acknowledged += delta;
+    }
+
+    private static String failing(String commands) {
+        return "! {\n" + commands + "\n}";
     }
 
     private static String repeated(String command) {
