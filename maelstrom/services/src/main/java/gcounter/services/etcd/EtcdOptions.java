@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * @param prefix      the prefix of all keys
  * @param timeout     how long a member may take for an answer, unless etcd has been slow just before
  * @param erase       whether closing the store deletes its keys
- * @param retention   how long the keys of adds are remembered at least, from the first attempt; whole seconds, from 1 on
+ * @param retention   how long keys are remembered at least, from the first attempt; whole seconds, from 1 on
  * @param credentials the client's certificate, and the authorities of etcd's certificates
  * @param user        null for no login
  * @param password    is read at each login
