@@ -18,6 +18,7 @@ import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.NodeJvm;
 import gcounter.lab.program.Revision;
+import gcounter.lab.report.RatioLabel;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.Ratio;
@@ -218,8 +219,8 @@ final class CalibrateCommand implements Callable<Integer> {
     }
 
     private static String describe(Ratio ratio) {
-        return String.format(Locale.ROOT, "%s, %.3f times (%.3f to %.3f) after %d rounds",
-                Calibration.word(ratio.direction()), ratio.value(), ratio.low(), ratio.high(), ratio.rounds());
+        String verdict = Calibration.word(ratio.direction());
+        return "CPU time " + RatioLabel.times(ratio) + ", " + verdict + " after " + ratio.rounds() + " rounds";
     }
 
     private static Experiment handicapped(Calibration calibration, StoppingRule rule)

@@ -80,9 +80,9 @@ class OneComparisonTest {
         JmhJson[] entries = {impl("old", 1, 10), impl("new", 1, 10), impl("new", 2, 20), impl("old", 2, 10)};
 
         assertThat(report("--by impl --threshold 5%", entries)).isOne();
-        assertThat(output()).contains("new has 2.00 times", "1 slower, 0 faster");
+        assertThat(output()).contains("new against old: time per operation 2.00×", "1 slower, 0 faster");
         assertThat(report("--by impl=new --threshold 5", entries)).isZero();
-        assertThat(output()).contains("old has 0.50 times", "0 slower, 1 faster");
+        assertThat(output()).contains("old against new: time per operation 0.50×", "0 slower, 1 faster");
         assertThat(report("--by impl=typo", entries)).isEqualTo(254);
         assertThat(output()).contains("no value 'typo'; choose from old, new");
     }
@@ -104,14 +104,14 @@ class OneComparisonTest {
     void unrelatedBenchmarksLeaveNoGaps() throws IOException {
         assertThat(report("--by impl --threshold 5", impl("a", 1, 10), impl("b", 1, 10), time("a.Plain.c", 1),
                 time("a.Other.c", 9).param("impl", "x"), time("a.Other.c", 3).param("impl", "y"))).isZero();
-        assertThat(output()).contains("y has 0.33 times the time per operation of x").doesNotContain("Missing");
+        assertThat(output()).contains("y against x: time per operation 0.33×").doesNotContain("Missing");
     }
 
     @Test
     void aBenchmarkWithOtherValuesHasItsOwnFirstAsTheReference() throws IOException {
         assertThat(report("--by impl --threshold 5", impl("list", 1, 10), impl("new", 1, 10),
                 time("a.Other.c", 10).param("impl", "old"), time("a.Other.c", 20).param("impl", "new"))).isOne();
-        assertThat(output()).contains("new has 2.00 times the time per operation of old").doesNotContain("Missing");
+        assertThat(output()).contains("new against old: time per operation 2.00×").doesNotContain("Missing");
     }
 
     @Test
@@ -123,7 +123,7 @@ class OneComparisonTest {
         assertThat(output()).contains("name it with --by impl=new or --by impl=old");
         assertThat(report("--by impl=old --threshold 5", entries)).isOne();
         assertThat(report("--by impl", entries)).isZero();
-        assertThat(output()).contains("Other.c: new has 2.00 times the time per operation of old");
+        assertThat(output()).contains("Other.c, new against old: time per operation 2.00×");
     }
 
     /** With Holm's correction over both directions, the win would lend its share of the level to the loss. */
@@ -263,8 +263,8 @@ class OneComparisonTest {
         assertThat(compare("--fail-on it", time("a.B.c", 1).secondary("it", "#", forks(1)),
                 time("a.B.c", 1).secondary("it", "#", forks(4)))).isOne();
 
-        assertThat(output()).contains("B.c it 4.00× slower").doesNotContain("No difference");
-        assertThat(directory.resolve("comparison.md")).content().doesNotContain("No difference");
+        assertThat(output()).contains("B.c it 4.00× (3.91 to 4.09), worse").doesNotContain("old: time per operation");
+        assertThat(directory.resolve("comparison.md")).content().doesNotContain("old: time per operation");
     }
 
     @Test
@@ -275,31 +275,32 @@ class OneComparisonTest {
         assertThat(report("", entries)).isZero();
         assertThat(output()).contains("Counters.locked 30 ns/op", "To compare them, add --by method");
         assertThat(report("--by method", entries)).isZero();
-        assertThat(output()).contains("Counters: locked has 3.00 times", "Queues: plain has 0.25 times")
-                .doesNotContain("Missing");
+        assertThat(output()).contains("Counters, locked against plain: time per operation 3.00×",
+                "Queues, plain against linked: time per operation 0.25×").doesNotContain("Missing");
         assertThat(json("verdicts.json").at("/comparisons/0/benchmark").asText()).isEqualTo("a.Queues.plain");
     }
 
     @Test
     void threadsAreACoordinateUnlessAParameterHasTheirName() throws IOException {
         assertThat(report("--by threads", time("a.B.c", 1), time("a.B.c", 3).field("threads", 4))).isZero();
-        assertThat(output()).contains("threads=4 has 3.00 times the time per operation of threads=1");
+        assertThat(output()).contains("threads=4 against threads=1: time per operation 3.00×");
         assertThat(report("--by threads", time("a.B.c", 1).param("threads", "8"),
                 time("a.B.c", 3).param("threads", "9"))).isZero();
-        assertThat(output()).contains("threads=9 has 3.00 times the time per operation of threads=8");
+        assertThat(output()).contains("threads=9 against threads=8: time per operation 3.00×");
     }
 
     @Test
-    void aNumericCoordinateGetsOnePlotAndOneSentence() throws IOException {
+    void aNumericCoordinateGetsOnePlotAndItsLinesInOrder() throws IOException {
         JmhJson[] entries = IntStream.of(1000, 10, 100, 10_000).boxed().flatMap(size -> Stream.of(
                 impl("quick", size, size), impl("merge", size, size * (size < 1000 ? 1.3 : 1.4)),
                 impl("heap", size, size == 10 ? size : 3 * size))).toArray(JmhJson[]::new);
 
         assertThat(report("--by impl", entries)).isZero();
 
-        assertThat(output().lines()).last().isEqualTo("B.c size=10 to 10000: merge takes 30 to 40 % more time per"
-                + " operation than quick; heap has the same time per operation as quick at size=10; heap has 3.00"
-                + " times the time per operation of quick at size=100 to 10000.");
+        assertThat(output()).containsSubsequence("B.c size=10, merge against quick: time per operation 1.30×",
+                "size=10, heap against quick: time per operation 1.00×",
+                "size=100, heap against quick: time per operation 3.00×",
+                "size=1000, merge against quick: time per operation 1.40×");
         assertThat(directory.resolve("report.html")).content().containsOnlyOnce("Each pale point is a fork")
                 .contains("by size");
     }
@@ -307,13 +308,14 @@ class OneComparisonTest {
     @ParameterizedTest
     @CsvSource({"1.8 1.9 1.10 1.11, 4", "1.10 1.11 1.8 1.9, 4", "1.1 1.10 1.100, 3", "0.8 0.9 0.10, 3",
         "0.25 0.5 0.75 0.9, 1", "0.5 1.5 2, 1"})
-    void versionsAreNames(String values, int sentences) throws IOException {
+    void versionsAreNames(String values, int sections) throws IOException {
         JmhJson[] entries = Stream.of(values.split(" "))
                 .flatMap(value -> Stream.of(impl("old", 1, 1).param("v", value), impl("new", 1, 3).param("v", value)))
                 .toArray(JmhJson[]::new);
 
         assertThat(report("--by impl", entries)).isZero();
-        assertThat(output().lines().filter(line -> line.contains("3.00 times"))).hasSize(sentences);
+        assertThat(Files.readAllLines(directory.resolve("report.txt"))).filteredOn(line -> line.startsWith("## B.c"))
+                .hasSize(sections);
     }
 
     static LongStream seeds() {

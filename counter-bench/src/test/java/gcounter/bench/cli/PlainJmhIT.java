@@ -88,10 +88,9 @@ class PlainJmhIT {
 
         assertThat(cases("ours")).hasSize(4).filteredOn(one -> one.contains("bench.variant=x")).hasSize(2)
                 .allMatch(one -> one.contains("--add-modules java.sql --add-modules java.xml"));
-        // A sentence swaps its sides if the variant is ten times slower, which one short fork can be by chance.
         assertThat(directory.resolve("ours/report.txt")).content().contains("x: ", "JVM options --add-modules java.xml")
-                .containsPattern("variant=a: (x has .* of now|now has .* of x) \\(no interval\\)")
-                .containsPattern("variant=b: (x has .* of now|now has .* of x) \\(no interval\\)");
+                .containsPattern("variant=a, x against now: .*× \\(no interval\\)")
+                .containsPattern("variant=b, x against now: .*× \\(no interval\\)");
     }
 
     @Test

@@ -111,12 +111,16 @@ class ReadmeCommandTest {
                 .endsWith("\n<!-- end -->\n\nAfter\n").doesNotContain("STALE");
         assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
-                .containsSubsequence("No read before the CAS", "4.00× better", "Group commit", "5.00× better",
-                        "Extra slots", "3.00× better", "Flat combining", "6.00× better",
-                        "A buffer for each handler", "3.50× better",
-                        "against a lock for each handler", "7.00× worse", "p99 delay", "7.00× better",
-                        "itself with a lock", "8.00× worse", "All together", "2.00× worse",
-                        "CPU time in a flood", "2.00× better")
+                .containsSubsequence("No read before the CAS", "4.00× (4.00 to 4.00), better",
+                        "Group commit", "5.00× (5.00 to 5.00), better",
+                        "Extra slots", "0.33× (0.33 to 0.33), better",
+                        "Flat combining", "0.17× (0.17 to 0.17), better",
+                        "A buffer for each handler", "3.50× (3.50 to 3.50), better",
+                        "against a lock for each handler", "0.14× (0.14 to 0.14), worse",
+                        "Beside busy handlers", "0.14× (0.14 to 0.14), better",
+                        "itself with a lock", "0.13× (0.13 to 0.13), worse",
+                        "All together", "0.50× (0.50 to 0.50), worse",
+                        "CPU time", "0.50× (0.50 to 0.50), better")
                 .doesNotContain("floor-node");
         assertThat(other).content().isEqualTo("No figures.\n");
     }
@@ -128,7 +132,7 @@ class ReadmeCommandTest {
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content().contains("plots/ideas.svg", "plots/ideas-narrow.svg");
         assertThat(home.resolve("counter-bench/results/plots/ideas.svg")).content()
-                .containsSubsequence("one CAS for all", "5.00× better", "No lock", "8.00× worse");
+                .containsSubsequence("one CAS for all", "5.00×", "better", "No lock", "0.13×", "worse");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).doesNotExist();
     }
 
@@ -142,7 +146,7 @@ class ReadmeCommandTest {
         }
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content()
-                .contains("| The contended add path: 4 handlers | can't tell (3.00× better, no interval)"
+                .contains("| The contended add path: 4 handlers | speed 3.00× (no interval), can't tell"
                         + " | `lock` | 60 | 20 | ops/µs | 1 |")
                 .contains("""
                         | adds/µs | 4 handlers | rounds |
@@ -178,8 +182,9 @@ class ReadmeCommandTest {
         Map.of("park", 1.0, "spin", 5000.0).forEach((idle, cpu) ->
                 add("IdleBenchmark.nap", 1, Map.of("idle", idle), Map.of("cpu", cpu)));
         assertThat(readme("--from", results())).as(err::toString).isZero();
-        assertThat(baselines).content().containsPattern("15× better.*`databind`").doesNotContain("scanner", "spin");
-        assertThat(options).content().containsPattern("3.00× better.*`scanner`").contains("`spin`")
+        assertThat(baselines).content().containsPattern("0.0667×.*better.*`databind`")
+                .doesNotContain("scanner", "spin");
+        assertThat(options).content().containsPattern("0.33×.*better.*`scanner`").contains("`spin`")
                 .doesNotContain("databind");
     }
 
@@ -225,8 +230,8 @@ class ReadmeCommandTest {
         scores.add(new Calibration(Calibration.Kind.STEADY, 0).score(1, new Ratio(1.01, 0.99, 1.03, 9), 0));
         scores.add(new Calibration(Calibration.Kind.STEADY, 5).score(1, new Ratio(1.05, 1.03, 1.07, 8), 0));
         assertThat(readme("--from", results())).as(err::toString).isZero();
-        assertThat(file).content().contains("| itself | 1 of 1 | 1 of 1 | 1 | 0 | 0 | 0 | 1.010 | 9 |\n")
-                .contains("| one that takes 5 % more CPU time | 1 of 1 | 1 of 1 | 0 | 1 | 0 | 0 | 1.050 | 8 |\n");
+        assertThat(file).content().contains("| itself | 1 of 1 | 1 of 1 | 1 | 0 | 0 | 0 | 1.01× | 9 |\n")
+                .contains("| one that takes 5 % more CPU time | 1 of 1 | 1 of 1 | 0 | 1 | 0 | 0 | 1.05× | 8 |\n");
     }
 
     @Test
@@ -235,7 +240,7 @@ class ReadmeCommandTest {
         speed("floor", "counter", "mutex");
         assertThat(readme("--from", results())).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("bench: the table speed lacks a figure:"
-                + " Adds per second, store 1 ms away, no_groups against cas_per_add;"
+                + " Store 1 ms away, no_groups against cas_per_add;"
                 + " measure it with 'bench readme --table speed'\n");
         assertThat(file).content().isEqualTo(place("speed"));
     }

@@ -66,7 +66,7 @@ class ReleasedTest {
     void comparesResults(String release, int slower) {
         assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
                 directory.toString())).isEqualTo(1);
-        assertThat(directory.resolve("comparison.html")).content().contains("× slower");
+        assertThat(directory.resolve("comparison.html")).content().contains("), worse");
         assertThat(text.toString(StandardCharsets.UTF_8)).contains(slower + " slower, 0 faster");
     }
 
@@ -80,11 +80,11 @@ class ReleasedTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "20e1b48  | Once warm, c1 takes 57 % more",
-        "e353ec9  | Once warm, c1 takes 69 % more",
-        "e64fc9b  | Once warm, c1 takes 65 % more",
-        "fd948d07 | Once warm, c1 takes 57 % more",
-        "ace35cf0 | once warm: the CPU time per request of c1 is between 0.97 and 1.05 times"})
+        "20e1b48  | c1 against now: CPU time per request once warm 1.57×",
+        "e353ec9  | c1 against now: CPU time per request once warm 1.69×",
+        "e64fc9b  | c1 against now: CPU time per request once warm 1.65×",
+        "fd948d07 | c1 against now: CPU time per request once warm 1.57×",
+        "ace35cf0 | c1 against now: CPU time per request once warm 1.01× (0.97 to 1.05)"})
     void reportsOnAnExperiment(String release, String verdict) {
         int status = bench("report", "--out", directory.toString(), results(release, "experiment"));
 

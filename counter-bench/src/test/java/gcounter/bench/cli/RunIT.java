@@ -66,9 +66,8 @@ class RunIT {
     @Test
     void resumeAddsRoundsWithAFurtherBudget() throws Exception {
         assertThat(run("--by", "path=node")).as(err::toString).isZero();
-        // A sentence swaps its sides if the variant is ten times slower, which one short fork can be by chance.
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .containsPattern("(lock has .* of node|node has .* of lock) \\(no interval\\)");
+                .containsPattern("lock against node: .*× \\(no interval\\)");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("bench resume " + directory + " --budget");
 
         assertThat(bench("resume", directory.toString(), "--budget", "1s")).as(err::toString).isZero();
@@ -124,7 +123,7 @@ class RunIT {
     @Thorough
     void comparesCollectorsAndPrintsTheAnswerWithItsReason() throws Exception {
         assertThat(variant("g1=-XX:+UseG1GC", "--bisect", "--profile", "cpu")).as(err::toString).isEqualTo(125);
-        assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("Report: ", "times the speed of ",
+        assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("Report: ", "g1 against now: ",
                 "(no interval)", "g1 against now", "everything else", "Differential flame graph: ");
         assertThat(directory.resolve("report.html")).content().contains("differential flame graph");
         String report = Files.readString(directory.resolve("report.txt"));

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,10 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that invite a wrong answer, from the command line to the verdict. */
 class VerdictsTest {
     private static final String ALLOC = "gc.alloc.rate.norm";
+    private static final Pattern RESULT = Pattern.compile("[\\d.]+× \\(.*?\\), \\w+");
 
     @TempDir
     private Path directory;
@@ -64,7 +68,7 @@ class VerdictsTest {
     @Test
     void pausesInAFewIterationsCount() throws IOException {
         assertThat(compare(List.of(time("a.B.c", 1)), List.of(time("a.B.c", 1, 1, 5, 1, 1, 5, 1, 1, 5, 1)))).isOne();
-        assertThat(output()).contains("2.20× slower");
+        assertThat(output()).contains("2.20× (2.20 to 2.20), worse");
     }
 
     @Test
@@ -72,9 +76,9 @@ class VerdictsTest {
         JmhJson steady = JmhJson.node(forks(1, 1, 1, 1)).param("variant", "now");
         JmhJson pausing = JmhJson.node(forks(1, 1, 1, 5)).param("variant", "gc");
 
-        assertThat(report(steady, pausing)).contains("gc takes 25 % more CPU time");
+        assertThat(report(steady, pausing)).contains("gc against now: CPU time per request once warm 1.25×");
         assertThat(report(steady, pausing.secondary("answered", "#", forks(30, 30, 30, 10))))
-                .contains("gc takes 40 % more CPU time");
+                .contains("gc against now: CPU time per request once warm 1.40×");
     }
 
     @Test
@@ -82,7 +86,7 @@ class VerdictsTest {
         JmhJson atTheSameRate = JmhJson.node(forks(1)).secondary("nodeCpu", "#", forks(2));
 
         assertThat(compare(List.of(JmhJson.node(forks(1))), List.of(atTheSameRate))).isOne();
-        assertThat(output()).contains("nodeCpu 2.00× slower");
+        assertThat(output()).contains("CPU time per request once warm 2.00×");
     }
 
     @Test
@@ -138,13 +142,13 @@ class VerdictsTest {
     void variantsOfOneBenchmarkDoNotHideTheBaselinesOfAnother() throws IOException {
         assertThat(report(time("a.B.c", 1).param("variant", "old"), time("a.B.c", 3).param("variant", "new"),
                 JmhJson.node(forks(1)), JmhJson.node(forks(2)).param("node", "mutex")))
-                .contains("new has 3.00 times", "the whole node is 2.00× better");
+                .contains("new against old: time per operation 3.00×", "counter against mutex: speed 2.00×");
     }
 
     @Test
     void aVariantWithoutAnyCostWins() throws IOException {
         assertThat(report(time("a.B.c", 1).param("variant", "old"), time("a.B.c", 0).param("variant", "new")))
-                .contains("of new is 0, and that of old is", "better (no ratio)");
+                .contains("new against old: time per operation 0 ns/op against 1, better");
     }
 
     private static JmhJson variant(String name, double... forks) {
@@ -156,7 +160,7 @@ class VerdictsTest {
     void roundsThatAreFarOffInOneDirectionAreCountedAndNamed() throws IOException {
         assertThat(report(variant("old", 50, 50, 50, 50, 50, 50, 50, 50, 50, 50),
                 variant("new", 50, 50, 150, 50, 50, 50, 150, 50, 50, 50)))
-                .contains("Can't tell", "In rounds 3 and 7, the ratio of new to old is 3.00 times its median.");
+                .contains("), can't tell", "In rounds 3 and 7, the ratio of new to old is far above its median.");
     }
 
     @ParameterizedTest
@@ -170,14 +174,53 @@ class VerdictsTest {
                 "--threshold", "10.5")).isEqualTo(2);
     }
 
+    private int gate(JmhJson old, JmhJson now) throws IOException {
+        return bench("report", file("results.json", List.of(old, now)), "--threshold", "5");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 100, 0", "100, 145, 2", "100, 40, 0", "101, 250, 2", "110, 110, 1", "110, 250, 1", "110, 9e9, 1"})
+    void oneSlowForkInTenNeitherPassesNorHidesALoss(double usual, double last, int status) throws IOException {
+        double[] old = {100, 100.2, 99.8, 100, 100.1, 99.9, 100, 100.3, 99.7, 100};
+        double[] now = {usual, usual, usual, usual, usual, usual, usual, usual, usual, last};
+
+        assertThat(gate(variant("old", old), variant("new", now))).as(this::output).isEqualTo(status);
+        assertThat(gate(variant("old", old), variant("new", now).field("rounds", null))).as(this::output)
+                .isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 5, 1, 2", "5, 3, 1, 2", "3, 5, 0.5, 2", "3, 5, 2, 1"})
+    void theSurvivorsOfACrashPassNoGate(int oldForks, int newForks, double nanos, int status) throws IOException {
+        assertThat(compare(List.of(time("a.B.c", 1).field("forks", oldForks)),
+                List.of(time("a.B.c", nanos).field("forks", newForks)))).isEqualTo(status);
+        assertThat(output()).contains("2 of 5 forks are missing").doesNotContain("passes", "Where there is no verdict");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--all", "--threshold=5"})
+    void aResultReadsTheSameEverywhere(String flag) throws IOException {
+        List<JmhJson> rates = Stream.of(variant("old", 100, 100, 100), variant("new", 82, 83, 84))
+                .map(entry -> entry.field("mode", "thrpt").unit("ops/s")).toList();
+        bench("report", file("results.json", rates), flag);
+        List<String> texts = new ArrayList<>(List.of(output()));
+        for (String name : List.of("report.txt", "report.md", "report.html", "plots/experiment.svg")) {
+            texts.add(Files.readString(directory.resolve(name)));
+        }
+
+        assertThat(texts).allSatisfy(text -> assertThat(text).contains("new against old", "speed"));
+        assertThat(texts).allSatisfy(text -> assertThat(RESULT.matcher(text).results().map(MatchResult::group))
+                .containsOnly("0.83× (0.79 to 0.87), worse"));
+    }
+
     @Test
     void onlyForksThatSharedARoundArePaired() throws IOException {
         JmhJson old = variant("old", 10, 20, 30, 40);
         JmhJson now = variant("new", 11, 22, 33, 44);
 
-        assertThat(report(old, now)).contains("% more time");
-        assertThat(report(old, now.field("rounds", "others"))).contains("Can't tell", "not run in the same rounds");
-        assertThat(report(old.field("rounds", null), now.field("rounds", null))).contains("Can't tell");
+        assertThat(report(old, now)).contains("), worse");
+        assertThat(report(old, now.field("rounds", "others"))).contains("), can't tell", "not run in the same rounds");
+        assertThat(report(old.field("rounds", null), now.field("rounds", null))).contains("), can't tell");
     }
 
     /** Three equal forks with these times and counts. */
@@ -196,7 +239,7 @@ class VerdictsTest {
     void oneTickOfTheTimerIsNoDifference(String unit, double fast, double slow) throws IOException {
         assertThat(compare(sampled(unit, bucket(fast, 510), bucket(slow, 490)),
                 sampled(unit, bucket(fast, 490), bucket(slow, 510)))).isZero();
-        assertThat(output()).contains("one tick of the timer at most: B.c p50").doesNotContain("× slower");
+        assertThat(output()).contains("one tick of the timer at most: B.c p50").doesNotContain("worse");
     }
 
     @ParameterizedTest
@@ -204,7 +247,7 @@ class VerdictsTest {
     void aGapBetweenSamplesIsNoTick(String unit, double usual, double tail, double longerTail) throws IOException {
         assertThat(compare(sampled(unit, bucket(usual, 980), bucket(tail, 20)),
                 sampled(unit, bucket(usual, 980), bucket(longerTail, 20)))).isOne();
-        assertThat(output()).containsPattern("B.c p99 [\\d.]+× slower").doesNotContain("tick");
+        assertThat(output()).containsPattern("B.c p99 latency .*, worse").doesNotContain("tick");
     }
 
     @Test
@@ -226,7 +269,9 @@ class VerdictsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0 0 0, 24 24 56, 1", "24 24 56, 0 0 0, 0", "0.004 0.05, 0.004 0.05, 0"})
+    @CsvSource({"0 0 0, 24 24 56, 1", "24 24 56, 0 0 0, 0", "0.004 0.05, 0.004 0.05, 0",
+        "24 24 48, 24 24 48, 0", "24 24 48, 24 24 24, 0", "0 24, 24 0, 0", "24 24 48, 24 48 48, 2",
+        "24 24 24, 0 0 48, 2", "0.0001 0.0001 24 0.0001 24, 96 96 96 96 96, 1", "0.3 24, 96 96, 1"})
     void anAllocationThatScattersIsJudged(String old, String now, int status) throws IOException {
         assertThat(bench("compare", file("old.json", allocating(old)), file("new.json", allocating(now)), "--fail-on",
                 "alloc", "--out", directory.toString())).as(this::output).isEqualTo(status);
@@ -252,8 +297,8 @@ class VerdictsTest {
 
         assertThat(bench("report", file("results.json", entries), "--by", "method")).isZero();
         assertThat(output()).containsOnlyOnce("more forks").doesNotContain("Welch").contains(
-                "Set: tree has 3.00 times the time per operation of hash (no interval).",
-                "List size=10 to 1000: linked has 40 times the time per operation of array (no interval).");
+                "Set, tree against hash: time per operation 3.00× (no interval)",
+                "List size=1000, linked against array: time per operation 40× (no interval)");
     }
 
     @ParameterizedTest
@@ -284,7 +329,8 @@ class VerdictsTest {
         JmhJson noisier = new JmhJson("a.B.noisy", new double[][] {{90}, {150}, {280}}).field("rounds", null);
 
         assertThat(compare(List.of(noisy, time("a.B.c", 100)), List.of(noisier, time("a.B.c", 120)))).isOne();
-        assertThat(firstParagraph()).startsWith("The largest slowdown is in B.c: 1.20× slower");
+        assertThat(firstParagraph())
+                .startsWith("The largest loss is in B.c, new against old: time per operation 1.20×");
         assertThat(compare(List.of(time("a.B.c", 100), noisy), List.of(time("a.B.c", 10), noisier))).isEqualTo(2);
         assertThat(firstParagraph()).startsWith("There is no verdict on B.noisy");
     }
@@ -325,8 +371,9 @@ class VerdictsTest {
         String out = directory.toString();
 
         assertThat(bench("compare", old, now, "--out", out)).isZero();
-        assertThat(output()).contains("64 B/op more", "offer 5.00× slower", "--fail-on alloc,offer");
-        assertThat(directory.resolve("comparison.html")).content().contains("largest change is in B.c allocation");
+        assertThat(output()).contains("64 B/op against 0, worse", "offer 5.00×", "--fail-on alloc,offer");
+        assertThat(directory.resolve("comparison.html")).content()
+                .contains("largest change is in B.c, new against old: allocation");
         assertThat(bench("compare", old, now, "--out", out, "--fail-on", "alloc")).isOne();
         assertThat(bench("compare", old, now, "--out", out, "--fail-on", "parts")).isOne();
         assertThat(bench("compare", old, now, "--out", out, "--fail-on", "typo")).isEqualTo(2);
@@ -340,8 +387,8 @@ class VerdictsTest {
             entries.add(variant("v" + i % 2, random.doubles(6, 80, 120).toArray()).param("pair", "p" + i / 2));
         }
 
-        assertThat(report(entries.toArray(JmhJson[]::new))).as("seed 1").contains("Among so many comparisons")
-                .doesNotContain("% more", "% less");
+        assertThat(report(entries.toArray(JmhJson[]::new))).as("seed 1").contains("among many comparisons")
+                .doesNotContain(", worse", ", better");
     }
 
     @Test
@@ -354,7 +401,7 @@ class VerdictsTest {
         assertThat(bench("report", file, "--by", "impl", "--threshold", "900")).isZero();
         assertThat(bench("report", file, "--by", "impl", "--threshold", "50")).isOne();
         assertThat(directory.resolve("report.md")).content().startsWith("### Slower")
-                .contains("`x|<b>@y` has 9.00 times", "| `x\\|<b>@y` is | cheap | `x\\|<b>@y` |",
+                .contains("`x|<b>@y` against cheap: ", "| `x\\|<b>@y` against cheap | cheap | `x\\|<b>@y` |",
                         "| 0.99 to 1.01 | 8.91 to 9.09 |");
         JsonNode verdicts = new ObjectMapper().readTree(directory.resolve("verdicts.json").toFile());
         assertThat(verdicts.at("/comparisons/0/verdict").asText()).isEqualTo("slower");
@@ -390,7 +437,7 @@ class VerdictsTest {
     void aReportPrintsItsAnswer() throws IOException {
         report(time("a.B.c", 1).param("variant", "old"), time("a.B.c", 3).param("variant", "new"));
 
-        assertThat(output()).startsWith("Report: ").contains("new has 3.00 times the time per operation of old");
+        assertThat(output()).startsWith("Report: ").contains("new against old: time per operation 3.00×");
     }
 
     @Test

@@ -34,7 +34,7 @@ class RecalculationTest {
     private static final String FIGURES = "counter-bench/doc/figures.md";
     private static final Pattern NUMBER = Pattern.compile("(\\d[\\d,]*(?:\\.\\d+)?)(M?)");
     private static final Pattern WORD = Pattern.compile("better|worse|equal|can't tell");
-    private static final String LABEL = "(?:[\\d.,]+× )?(?:" + WORD + ") \\([^)]*\\)";
+    private static final String LABEL = "[\\d.,]+× \\([^)]*\\), (?:" + WORD + ")";
 
     /** A pattern for each question of the tables, and then its benchmark, figure, our variant, and parameters. */
     private static final List<List<String>> QUESTIONS = rows("""
@@ -114,9 +114,8 @@ class RecalculationTest {
         "README.md, ideas, ideas.svg, true", "README.md, ideas, ideas-narrow.svg, false"})
     void aPictureShowsWhatItsTextSays(String page, String name, String file, boolean hasIntervals) throws IOException {
         List<String> labels = matches(LABEL, between(page, name));
-        List<String> parts = labels.stream().flatMap(label -> Splitter.onPattern(" \\(|\\)").splitToStream(label))
-                .map(part -> part.replace("can't ", "")).filter(part -> !part.isEmpty())
-                .filter(part -> hasIntervals || !part.contains(" to ")).toList();
+        List<String> parts = labels.stream().map(label -> hasIntervals ? label : label.replaceFirst(" \\(.*\\)", ""))
+                .toList();
 
         assertThat(RESULTS.resolve("plots").resolve(file)).content().containsSubsequence(parts);
     }
@@ -128,7 +127,7 @@ class RecalculationTest {
             List<String> question = QUESTIONS.stream().filter(one -> row.get(0).matches(one.get(0))).findFirst()
                     .orElseThrow(() -> new AssertionError("QUESTIONS lacks " + row.get(0)));
             Sides sides = sides(row.get(0).replaceFirst(question.get(0), question.get(1)), row.get(2).replace("`", ""));
-            assertLabel(row.get(1), sides);
+            assertLabel(matches(LABEL, row.get(1)).get(0), sides);
             assertRange(row.get(3), sides.ours);
             assertRange(row.get(4), sides.theirs);
             assertThat(row.get(6)).isEqualTo("" + Math.min(sides.ours.length, sides.theirs.length));
@@ -201,8 +200,9 @@ class RecalculationTest {
     private static void assertLabel(String label, Sides sides) {
         Matcher word = WORD.matcher(label);
         assertThat(word.find()).as(label).isTrue();
-        assertThat(ExpectedRatio.candidates(sides.ours, sides.theirs)).as(label).anyMatch(ratio ->
-                ratio.allows(word.group(), sides.moreIsBetter) && shows(label, ratio.numbers(label.contains("×"))));
+        ExpectedRatio ratio = ExpectedRatio.of(sides.ours, sides.theirs);
+        assertThat(ratio.allows(word.group(), sides.moreIsBetter)).as("%s for %s", label, ratio).isTrue();
+        assertThat(shows(label, ratio.value(), ratio.low(), ratio.high())).as("%s for %s", label, ratio).isTrue();
     }
 
     private static void assertRange(String cell, double[] forks) {

@@ -10,7 +10,7 @@ public final class Catalog {
     private static final AuxCounter NODE_CPU = AuxCounter.microsPerRequest(AuxCounter.NODE_CPU, "CPU time per request");
     private static final AuxCounter P50 = AuxCounter.percentile(Description.P50);
 
-    static final Description ADD_PATH = part("addpath", "AddPathBenchmark", Baselines.PATHS);
+    public static final Description ADD_PATH = part("addpath", "AddPathBenchmark", Baselines.PATHS);
     static final Description DELAY = part("addpath", "DelayBenchmark", Baselines.PATHS);
     static final Description PARSER = part("parser", "ParserBenchmark", Baselines.PARSERS);
     static final Description FLOOD = node("FloodBenchmark", Kind.DRIVEN_NODE, Baselines.NODES,
@@ -63,12 +63,6 @@ public final class Catalog {
     /** Returns whether a benchmark is in one of this module's packages, with or without a description. */
     public static boolean isInThisModule(String benchmark) {
         return benchmark.startsWith(ROOT);
-    }
-
-    /** Returns today's key for that of an older release, which spelled out the default capacity of an add path. */
-    public static ResultKey currentKey(ResultKey older) {
-        boolean hasDefaultCapacity = older.description().equals(ADD_PATH) && older.param("capacity").equals("16384");
-        return hasDefaultCapacity ? older.without("capacity") : older;
     }
 
     private static Optional<Description> find(String benchmark) {

@@ -13,7 +13,7 @@ import java.util.Map;
  * @param params the case of the question
  */
 public record PictureRow(Step step, String label, Question question, String figure, Map<String, String> params) {
-    /** Each row gets at least this many rounds. From seven on, a disturbed round is trimmed. */
+    /** Each row gets at least this many rounds. */
     public static final int ROUNDS = 7;
 
     private static final Step NO_READ =
@@ -42,24 +42,24 @@ public record PictureRow(Step step, String label, Question question, String figu
 
     /** The rows of the large picture, in {@code figures.md}. */
     public static final List<PictureRow> ALL = List.of(
-            NO_READ.row("Adds per second, store 1 ms away", Questions.STORE, STORE_AT_1_MS),
-            GROUP_COMMIT.row("Adds per second, 128 in flight", Questions.STORE, STORE_AT_1_MS),
-            FURTHER_SLOTS.row("Latency, store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
-            FLAT_COMBINING.row("CPU time of the first requests", Questions.COLD, Map.of()),
+            NO_READ.row("Store 1 ms away", Questions.STORE, STORE_AT_1_MS),
+            GROUP_COMMIT.row("128 adds in flight", Questions.STORE, STORE_AT_1_MS),
+            FURTHER_SLOTS.row("Store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
+            FLAT_COMBINING.row("First requests", Questions.COLD, Map.of()),
             STRIPING.row("4 handlers, one add at a time", Questions.ADD_PATH, FOUR_HANDLERS),
             STRIPING.row("4 handlers, bursts of 64", Questions.BURSTS, FOUR_HANDLERS),
             NO_LOCK_ALONE.row("1 handler, one add at a time", Questions.ADD_PATH, ONE_HANDLER),
             NO_LOCK_ALONE.row("1 handler, bursts of 64", Questions.BURSTS, ONE_HANDLER),
             NO_LOCK_ALONE.row("4 handlers, one add at a time", Questions.ADD_PATH, FOUR_HANDLERS),
             NO_LOCK_ALONE.row("4 handlers, bursts of 64", Questions.BURSTS, FOUR_HANDLERS),
-            new PictureRow(NO_LOCK_ALONE, "p99 delay beside busy handlers", Questions.DELAY, Description.P99, Map.of()),
+            new PictureRow(NO_LOCK_ALONE, "Beside busy handlers", Questions.DELAY, Description.P99, Map.of()),
             NO_LOCK.row("Flood", Questions.FLOOD, ALL_CORES),
             NO_LOCK.row("Flood, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
             ALL_TOGETHER.row("Flood", Questions.FLOOD, ALL_CORES),
             ALL_TOGETHER.row("Flood, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
             ALL_TOGETHER.row("Flood, one core", Questions.FLOOD, ONE_CORE),
-            ALL_TOGETHER.row("CPU time in a flood", Questions.FLOOD_CPU, ALL_CORES),
-            ALL_TOGETHER.row("CPU time of the first requests", Questions.COLD, Map.of()));
+            ALL_TOGETHER.row("Flood", Questions.FLOOD_CPU, ALL_CORES),
+            ALL_TOGETHER.row("First requests", Questions.COLD, Map.of()));
 
     /**
      * The rows of the README's picture: one for each idea, and two where an idea both wins and loses. They have the
@@ -67,17 +67,17 @@ public record PictureRow(Step step, String label, Question question, String figu
      */
     public static final List<PictureRow> HEADLINES = List.of(
             NO_READ.titled("A key for each node, so no read before the CAS")
-                    .row("Adds per second", Questions.STORE, STORE_AT_1_MS),
+                    .row("Adds", Questions.STORE, STORE_AT_1_MS),
             GROUP_COMMIT.titled("Group commit: one CAS for all waiting adds")
-                    .row("Adds per second, 128 in flight", Questions.STORE, STORE_AT_1_MS),
+                    .row("128 adds in flight", Questions.STORE, STORE_AT_1_MS),
             FURTHER_SLOTS.titled("Pipelining: several CAS in flight")
-                    .row("Latency with a slow store", Questions.ARRIVAL, STORE_AT_20_MS),
-            FLAT_COMBINING.titled("Flat combining").row("CPU time at a low rate", Questions.COLD, Map.of()),
+                    .row("Slow store", Questions.ARRIVAL, STORE_AT_20_MS),
+            FLAT_COMBINING.titled("Flat combining").row("Low rate", Questions.COLD, Map.of()),
             STRIPING.titled(RING_BUFFERS).row("4 handlers, single adds", Questions.ADD_PATH, FOUR_HANDLERS),
             STRIPING.titled(RING_BUFFERS).row("4 handlers, 64 adds at a time", Questions.BURSTS, FOUR_HANDLERS),
-            NO_LOCK.titled("No lock between handler and flusher").row("Highest rate", Questions.FLOOD, ALL_CORES),
-            ALL_TOGETHER.row("Highest rate", Questions.FLOOD, ALL_CORES),
-            ALL_TOGETHER.row("CPU time at that rate", Questions.FLOOD_CPU, ALL_CORES));
+            NO_LOCK.titled("No lock between handler and flusher").row("Flood", Questions.FLOOD, ALL_CORES),
+            ALL_TOGETHER.row("Flood", Questions.FLOOD, ALL_CORES),
+            ALL_TOGETHER.row("Flood", Questions.FLOOD_CPU, ALL_CORES));
 
     /**
      * A comparison of two programs, which has one row or more.

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * the predefined questions. Immutable.
  *
  * @param id      the file name of the section's plot
- * @param label   the question's name in the overview; {@code %s} stands for the name of a case
+ * @param label   the question's name in the overview, without the quantity; {@code %s} stands for a case
  * @param figures the figures to compare; if there are several, such as p50 and p99, each figure is one case
  * @param unit    the JMH unit to which the figures are converted; empty to keep the measured unit
  */
@@ -51,7 +51,7 @@ public record Question(String id, String heading, String label, Description benc
         String detail = key.description().counter(figure).map(AuxCounter::meaning).orElse(key.mode());
         String heading = name + " (" + detail + ")";
         String id = key.fileName() + "-" + key.threads() + "-" + figure;
-        return new Question(id, heading, heading + " %s", key.description(), figures, "",
+        return new Question(id, heading, name, key.description(), figures, "",
                 Cases.named("").where("mode", key.mode()));
     }
 

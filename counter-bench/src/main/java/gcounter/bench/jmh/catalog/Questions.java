@@ -28,25 +28,25 @@ public final class Questions {
                     .headline(Map.of("threads", "2"))
                     .headline(Map.of("threads", "16")));
     static final Question DELAY = new Question("add-path-delay", "An add's way to the flusher, beside busy handlers",
-            "Delay beside busy handlers, %s", Catalog.DELAY, TAIL, "us/op", Cases.ONE);
+            "Beside busy handlers", Catalog.DELAY, TAIL, "us/op", Cases.ONE);
     /** The rate of a whole node in a flood. */
-    public static final Question FLOOD = new Question("flood", "A flood through a whole node", "Rate in a flood: %s",
+    public static final Question FLOOD = new Question("flood", "A flood through a whole node", "Flood (%s)",
             Catalog.FLOOD, SCORE, "ops/s", FLOODS.where("compiler", ""));
-    static final Question FLOOD_CPU = new Question("flood-cpu", "The node's CPU time in a flood", "CPU in a flood: %s",
+    static final Question FLOOD_CPU = new Question("flood-cpu", "The node's CPU time in a flood", "Flood (%s)",
             Catalog.FLOOD, NODE_CPU, "", FLOODS.where("compiler", ""));
     static final Question C2_FLOOD = new Question("flood-c2", "A flood with the optimising compiler on all sides",
-            "Rate in a flood with C2: %s", Catalog.FLOOD, SCORE, "ops/s", FLOODS.where("compiler", "c2"));
+            "Flood with C2 (%s)", Catalog.FLOOD, SCORE, "ops/s", FLOODS.where("compiler", "c2"));
     static final Question C2_FLOOD_CPU = new Question("flood-c2-cpu",
-            "The node's CPU time in a flood, with the optimising compiler on all sides", "CPU in a flood with C2: %s",
+            "The node's CPU time in a flood, with the optimising compiler on all sides", "Flood with C2 (%s)",
             Catalog.FLOOD, NODE_CPU, "", FLOODS.where("compiler", "c2"));
-    static final Question NODE = new Question("node", "Requests through a whole node", "Rate: %s",
+    static final Question NODE = new Question("node", "Requests through a whole node", "Requests (%s)",
             Catalog.NODE, SCORE, "ops/s", WINDOWS);
     static final Question STORE = new Question("group-commit", "128 adds in flight, by the store's round trip",
-            "Rate: store at %s", Catalog.STORE, SCORE, "ops/s",
+            "Store at %s", Catalog.STORE, SCORE, "ops/s",
             Cases.named("{storeMicros} µs").headline(Map.of("storeMicros", "1000")));
     static final Question ARRIVAL = new Question("slow-store", "Independent clients and a slow store",
-            "Latency with a slow store, %s", Catalog.ARRIVAL, List.of(Description.P50, Description.P99), "", Cases.ONE);
-    static final Question COLD = cold("cold", "A cold node at 900 requests/s", "CPU while cold", AuxCounter.CPU);
+            "Slow store", Catalog.ARRIVAL, List.of(Description.P50, Description.P99), "", Cases.ONE);
+    static final Question COLD = cold("cold", "A cold node at 900 requests/s", AuxCounter.CPU);
 
     /** The questions for which the overview shows every baseline. */
     public static final List<Question> KEY = List.of(ADD_PATH, FLOOD, NODE, COLD);
@@ -61,27 +61,26 @@ public final class Questions {
             C2_FLOOD,
             C2_FLOOD_CPU,
             NODE,
-            new Question("node-cpu", "The node's CPU time for a request", "CPU: %s",
+            new Question("node-cpu", "The node's CPU time for a request", "Requests (%s)",
                     Catalog.NODE, NODE_CPU, "", WINDOWS),
             STORE,
             ARRIVAL,
-            new Question("one-add", "One add at a time", "Latency of one add, %s",
+            new Question("one-add", "One add at a time", "One add",
                     Catalog.ONE_ADD, TAIL, "us/op", Cases.ONE),
             COLD,
-            cold("cold-started", "A cold node, including its start", "CPU while cold, with the start",
-                    AuxCounter.STARTED),
-            cold("cold-start", "From the start to init_ok", "CPU until init_ok", AuxCounter.START),
-            cold("cold-latency", "Latency of a cold node", "Latency while cold, p50", Description.P50),
-            new Question("parser", "Parsing a request", "Time for a line",
+            cold("cold-started", "A cold node, including its start", AuxCounter.STARTED),
+            cold("cold-start", "From the start to init_ok", AuxCounter.START),
+            cold("cold-latency", "Latency of a cold node", Description.P50),
+            new Question("parser", "Parsing a request", "One line",
                     Catalog.PARSER, SCORE, "ns/op", Cases.ONE),
-            new Question("wake-up", "An add that finds the node idle", "Latency after a pause, %s",
+            new Question("wake-up", "An add that finds the node idle", "After a pause",
                     Catalog.WAKE_UP, TAIL, "us/op", Cases.ONE),
-            new Question("idle-cpu", "The cost of an idle node", "CPU while idle",
+            new Question("idle-cpu", "The cost of an idle node", "Idle",
                     Catalog.NAP, List.of(AuxCounter.CPU), "", Cases.ONE));
 
     private Questions() {}
 
-    private static Question cold(String id, String heading, String label, String figure) {
-        return new Question(id, heading, label, Catalog.COLD, List.of(figure), "", Cases.ONE);
+    private static Question cold(String id, String heading, String figure) {
+        return new Question(id, heading, "Cold", Catalog.COLD, List.of(figure), "", Cases.ONE);
     }
 }

@@ -5,22 +5,18 @@ import gcounter.bench.wholenode.NodeSettings;
 import gcounter.lab.measurement.Coordinate;
 import gcounter.lab.measurement.Coordinates;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
- * Identifies what was measured. These are all fields of a JMH result that do so. Immutable.
- *
- * @param benchmark package, class and method
- * @param mode      JMH's short name for it, such as {@code thrpt}
- * @param params    an empty value counts as no parameter, because older runs lack it
+ * Reads {@link Coordinates} in JMH's terms: benchmark, mode, threads and parameters. Together they identify what was
+ * measured. The key of a case lacks the coordinate that is compared. Immutable.
  */
-public record ResultKey(String benchmark, String mode, int threads, Map<String, String> params) {
+public record ResultKey(Coordinates coordinates) {
     public static final String THROUGHPUT = "thrpt";
     /** The parameter that selects a whole node. */
     public static final String NODE = NodeSettings.NODE;
@@ -37,31 +33,16 @@ public record ResultKey(String benchmark, String mode, int threads, Map<String, 
     public static final Coordinate MODE = new Coordinate("mode", Coordinate.Kind.SETTING);
     public static final Coordinate THREADS = new Coordinate("threads", Coordinate.Kind.SETTING);
     /** The coordinates that make up {@link #benchmark}. */
-    public static final List<Coordinate> NAME = List.of(BENCHMARK, METHOD);
+    public static final List<Coordinate> CLASS_AND_METHOD = List.of(BENCHMARK, METHOD);
     /** Sets two files apart. */
     public static final Coordinate RUN = new Coordinate("run", Coordinate.Kind.NAME);
 
     private static final Set<String> PARAMS_WITH_NAMES = Set.of(VARIANT, BENCH_VARIANT, OPTIONS);
     private static final String SAMPLED = "sample";
 
-    public ResultKey {
-        Map<String, String> given = new LinkedHashMap<>(params);
-        given.values().removeIf(value -> value == null || value.isEmpty());
-        params = Collections.unmodifiableMap(given);
-    }
-
-    /** Returns the key of a measurement, or as much of it as a case has. Without threads, it has 0. */
-    public static ResultKey of(Coordinates coordinates) {
-        Map<String, String> params = new LinkedHashMap<>();
-        coordinates.values().forEach((coordinate, value) -> {
-            if (coordinate.equals(parameter(coordinate.name()))) {
-                params.put(coordinate.name(), value);
-            }
-        });
-        String benchmark = NAME.stream().map(coordinates::get).filter(part -> !part.isEmpty())
-                .collect(Collectors.joining("."));
-        int threads = coordinates.get(THREADS).isEmpty() ? 0 : Integer.parseInt(coordinates.get(THREADS));
-        return new ResultKey(benchmark, coordinates.get(MODE), threads, params);
+    /** @param params an empty value counts as no parameter */
+    public ResultKey(String benchmark, String mode, int threads, Map<String, String> params) {
+        this(coordinatesOf(benchmark, mode, threads, params));
     }
 
     /** Returns the coordinate of a parameter. */
@@ -70,24 +51,51 @@ public record ResultKey(String benchmark, String mode, int threads, Map<String, 
         return new Coordinate(name, hasNames ? Coordinate.Kind.NAME : Coordinate.Kind.PARAMETER);
     }
 
-    public Coordinates coordinates() {
+    private static Coordinates coordinatesOf(String benchmark, String mode, int threads, Map<String, String> params) {
         int dot = benchmark.lastIndexOf('.');
         Map<Coordinate, String> all = new LinkedHashMap<>();
         all.put(BENCHMARK, benchmark.substring(0, Math.max(0, dot)));
         all.put(METHOD, benchmark.substring(dot + 1));
-        params.forEach((name, value) -> all.put(parameter(name), value));
+        params.forEach((name, value) -> all.put(parameter(name), Objects.requireNonNullElse(value, "")));
         all.put(MODE, mode);
         all.put(THREADS, Integer.toString(threads));
         return new Coordinates(all);
     }
 
+    /** Returns package, class and method. */
+    public String benchmark() {
+        String type = coordinates.get(BENCHMARK);
+        String method = coordinates.get(METHOD);
+        return type.isEmpty() || method.isEmpty() ? type + method : type + "." + method;
+    }
+
+    /** Returns JMH's short name for the mode, such as {@code thrpt}. */
+    public String mode() {
+        return coordinates.get(MODE);
+    }
+
+    public int threads() {
+        String threads = coordinates.get(THREADS);
+        return threads.isEmpty() ? 0 : Integer.parseInt(threads);
+    }
+
+    public Map<String, String> params() {
+        Map<String, String> params = new LinkedHashMap<>();
+        coordinates.values().forEach((coordinate, value) -> {
+            if (coordinate.equals(parameter(coordinate.name()))) {
+                params.put(coordinate.name(), value);
+            }
+        });
+        return params;
+    }
+
     public Description description() {
-        return Catalog.describe(benchmark);
+        return Catalog.describe(benchmark());
     }
 
     /** Returns class and method, without the package. */
     public String name() {
-        return withoutPackage(benchmark);
+        return withoutPackage(benchmark());
     }
 
     static String withoutPackage(String benchmark) {
@@ -97,9 +105,9 @@ public record ResultKey(String benchmark, String mode, int threads, Map<String, 
 
     /** Returns the value of a parameter, or of {@code threads} or {@code mode}; empty if there is none. */
     public String param(String param) {
-        return params.getOrDefault(param, switch (param) {
-            case "threads" -> String.valueOf(threads);
-            case "mode" -> mode;
+        return params().getOrDefault(param, switch (param) {
+            case "threads" -> String.valueOf(threads());
+            case "mode" -> mode();
             default -> "";
         });
     }
@@ -110,9 +118,7 @@ public record ResultKey(String benchmark, String mode, int threads, Map<String, 
     }
 
     public ResultKey without(String param) {
-        Map<String, String> others = new LinkedHashMap<>(params);
-        others.remove(param);
-        return new ResultKey(benchmark, mode, threads, others);
+        return new ResultKey(coordinates.without(List.of(parameter(param))));
     }
 
     /** Returns whether it measures a whole node other than {@code counter}, which gets no options. */
@@ -122,7 +128,7 @@ public record ResultKey(String benchmark, String mode, int threads, Map<String, 
 
     /** Returns whether the times of single operations were sampled, so that there are percentiles. */
     public boolean isSampled() {
-        return mode.equals(SAMPLED);
+        return mode().equals(SAMPLED);
     }
 
     /** Returns whether it measures the product, and not one of its baselines. */
@@ -133,20 +139,20 @@ public record ResultKey(String benchmark, String mode, int threads, Map<String, 
 
     /** Returns the start of the names of its profiles. The hash keeps {@code HEAD^} and {@code HEAD^^} apart. */
     public String fileName() {
-        String exact = benchmark + mode + new TreeMap<>(params);
+        String exact = benchmark() + mode() + new TreeMap<>(params());
         return fileNameWithoutHash() + "-" + Hashing.crc32().hashString(exact, StandardCharsets.UTF_8);
     }
 
     /** Returns the name under which older releases stored its profiles. */
     public String fileNameWithoutHash() {
-        return (name() + new TreeMap<>(params)).replaceAll("[^A-Za-z0-9.+]+", "-").replaceFirst("-$", "");
+        return (name() + new TreeMap<>(params())).replaceAll("[^A-Za-z0-9.+]+", "-").replaceFirst("-$", "");
     }
 
     /** Returns the name and the parameters, for people. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(name());
-        params.forEach((param, value) -> text.append(' ').append(param).append('=').append(value));
+        params().forEach((param, value) -> text.append(' ').append(param).append('=').append(value));
         return text.toString();
     }
 }

@@ -163,7 +163,7 @@ public enum FigureTable {
     private static List<List<String>> comparisons(List<Score> scores,
             BiFunction<ChartData, String, Stream<Comparison>> select) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("question", "ours is", "against", "ours", "theirs", "unit", "rounds"));
+        rows.add(List.of("question", "ours divided by theirs", "against", "ours", "theirs", "unit", "rounds"));
         for (ChartData chart : ChartData.of(scores)) {
             String ours = chart.question().baselines().ours();
             for (String caseName : chart.mainCases()) {
@@ -188,7 +188,8 @@ public enum FigureTable {
             question += ": " + caseName;
         }
         int rounds = Math.min(comparison.variant().values().forks(), comparison.reference().values().forks());
-        return row(question, Stream.of(RatioLabel.of(comparison), "`" + comparison.reference().name() + "`",
+        String ratio = new RatioLabel(comparison).after("");
+        return row(question, Stream.of(ratio, "`" + comparison.reference().name() + "`",
                 comparison.variant().values(), comparison.reference().values(), chart.unit(), rounds));
     }
 

@@ -8,6 +8,7 @@ import gcounter.bench.jmh.results.Score;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.text.Html;
+import gcounter.lab.measurement.Phase;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
 import java.io.IOException;
@@ -43,7 +44,7 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
                 </picture>
 
                 %3$s Each row has %4$s rounds.
-                """, plots.resolve(id), alternativeText(scores), Overview.CAPTION, rounds(scores).range()).text();
+                """, plots.resolve(id), alternativeText(scores), RatioLabel.CAPTION, rounds(scores).range()).text();
     }
 
     /** Returns the same figures in words, for readers who can't see the picture. */
@@ -54,7 +55,7 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
             if (!sentences.contains(heading)) {
                 sentences.add(heading);
             }
-            sentences.add(row.label() + ": " + ratio(row, scores) + ".");
+            sentences.add(ratio(row, scores).after(row.label()) + ".");
         }
         return String.join(" ", sentences);
     }
@@ -63,7 +64,7 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
     private ForkValues rounds(List<Score> scores) throws IOException {
         double[] rounds = new double[rows.size()];
         for (int i = 0; i < rounds.length; i++) {
-            rounds[i] = ratio(rows.get(i), scores).gain().rounds();
+            rounds[i] = ratio(rows.get(i), scores).comparison().ratio().rounds();
         }
         return new ForkValues(rounds);
     }
@@ -73,8 +74,8 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
         String variant = row.step().variant();
         String reference = row.step().reference();
         return Axes.cases(sides, Criteria.USUAL).stream()
-                .map(one -> one.pair(variant, reference).compare(row.figure()))
-                .filter(Comparison::hasBothSides).findFirst().map(RatioLabel::of)
+                .map(one -> one.pair(variant, reference).compare(row.figure()).in(Phase.UNNAMED))
+                .filter(Comparison::hasBothSides).findFirst().map(RatioLabel::new)
                 .orElseThrow(() -> table.missing(row.label() + ", " + variant + " against " + reference));
     }
 }

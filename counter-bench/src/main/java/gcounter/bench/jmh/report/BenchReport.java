@@ -14,6 +14,7 @@ import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.ForkPlots;
 import gcounter.lab.report.HtmlRenderer;
 import gcounter.lab.report.MarkdownRenderer;
+import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.Sentences;
 import gcounter.lab.report.TextRenderer;
 import gcounter.lab.run.RunDirectory;
@@ -158,7 +159,7 @@ public final class BenchReport {
             plots.put("experiment", ratios.drawing());
         });
         if (!overview.isEmpty()) {
-            pictures.add(new Block.Plot(overview.plot(), Overview.CAPTION));
+            pictures.add(new Block.Plot(overview.plot(), RatioLabel.CAPTION));
         }
         blocks.addAll(variants.opening(pictures, method.variants()));
         method.busyMachine().ifPresent(blocks::add);
@@ -171,7 +172,7 @@ public final class BenchReport {
     private void question(ChartData chart) {
         QuestionSection section = new QuestionSection(chart);
         add(new Block.Heading(chart.question().heading()));
-        add(new Block.Paragraph(section.sentence()));
+        section.sentences().forEach(sentence -> add(new Block.Paragraph(sentence)));
         plot(chart.question().id(), section.plot(), plots.isEmpty() ? ForkPlots.CAPTION : "");
         ForkPlots.withFootnote(section.table()).forEach(this::add);
         method.command(section.arguments()).ifPresent(this::add);

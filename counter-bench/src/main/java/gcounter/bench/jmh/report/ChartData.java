@@ -73,7 +73,7 @@ public final class ChartData {
     }
 
     private static ResultKey key(Case<Score> one) {
-        return ResultKey.of(one.coordinates());
+        return new ResultKey(one.coordinates());
     }
 
     /** Adds a case, unless an earlier one has the same name in this question. */

@@ -48,8 +48,8 @@ final class JsonRenderer {
     private static Row row(Finding finding) {
         Pair pair = finding.pair();
         Measurement own = pair.variant().isMissing() ? pair.anySide() : pair.variant().measurement();
-        ResultKey key = ResultKey.of(own.coordinates());
-        Map<String, String> params = ResultKey.of(pair.inCase().coordinates()).params();
+        ResultKey key = new ResultKey(own.coordinates());
+        Map<String, String> params = new ResultKey(pair.inCase().coordinates()).params();
         Comparison comparison = finding.comparison();
         Samples samples = comparison.samples();
         Ratio ratio = comparison.ratio();

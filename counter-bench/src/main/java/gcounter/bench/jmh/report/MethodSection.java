@@ -15,22 +15,22 @@ import java.util.stream.Stream;
 
 /** Says how results came about: the statistics, the machine, the variants and the command. Immutable. */
 record MethodSection(ComparedResults compared) {
-    static final String INTERVALS = "In parentheses is the 95 % confidence interval.";
+    static final String INTERVALS =
+            "The ratio of a against b is a's figure divided by b's. In parentheses is the 95 % confidence interval.";
 
     private static final String UNKNOWN = "Nothing is known of the machine: no record of it lies beside the results.";
     private static final String PAIRED =
-            "A ratio is a trimmed geometric mean over the rounds, in each of which both sides had a fork.";
-    private static final String UNPAIRED = "A ratio comes from Welch's test on the logarithms of the forks.";
-    private static final String VERDICTS = INTERVALS + " Unless a factor stands before it, it is that of one side"
-            + " divided by the side that it is compared with. Verdicts on variants have Holm's correction for their"
-            + " number, so an interval can miss 1 and still not decide.";
+            "It comes from the winsorized ratios of the rounds, in each of which both sides had a fork.";
+    private static final String UNPAIRED = "It comes from Welch's test on the winsorized logarithms of the forks.";
+    private static final String VERDICTS = "Equal means within 5 %. Verdicts on variants have Holm's correction for"
+            + " their number, so an interval can miss 1 and still not decide.";
 
     List<Block> blocks() {
         List<String> lines = new ArrayList<>();
         List<Finding> findings = compared.findings().all();
         if (!findings.isEmpty()) {
             boolean hasRounds = findings.stream().anyMatch(finding -> finding.comparison().samples().isPaired());
-            lines.add((hasRounds ? PAIRED : UNPAIRED) + " " + VERDICTS);
+            lines.add(INTERVALS + " " + (hasRounds ? PAIRED : UNPAIRED) + " " + VERDICTS);
         }
         compared.runs().forEach((name, run) -> {
             if (compared.hasTwoRuns()) {

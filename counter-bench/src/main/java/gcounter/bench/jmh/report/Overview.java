@@ -7,12 +7,10 @@ import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.report.RatioLabel;
-import gcounter.lab.stats.RatioVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +23,9 @@ public final class Overview {
     /** The file name of the plot. */
     public static final String ID = "overview";
     public static final String TITLE = "How fast the counter is";
-    public static final String CAPTION = RatioLabel.CAPTION + " An arrow is a ratio beyond the scale.";
 
     /** A larger factor would squeeze the close comparisons together. */
     private static final double LIMIT = 6;
-    private static final int SENTENCES = 2;
 
     private final Map<Heading, List<Line>> groups = new LinkedHashMap<>();
 
@@ -40,11 +36,7 @@ public final class Overview {
         }
     }
 
-    private record Line(String label, RatioLabel ratio, boolean isKey) {
-        String words() {
-            return ratio.words() + " (" + label + ")";
-        }
-    }
+    private record Line(String label, RatioLabel ratio, boolean isKey) {}
 
     public Overview(List<ChartData> charts) {
         for (ChartData chart : charts) {
@@ -75,7 +67,7 @@ public final class Overview {
         String subject = isOurs ? baselines.subject() : pair.variant().name();
         Heading heading = new Heading(subject, isMerged ? baselines.best() : label(baselines, baseline));
         groups.computeIfAbsent(heading, unseen -> new ArrayList<>())
-                .add(new Line(question.label(caseName), RatioLabel.of(pair), isKey));
+                .add(new Line(question.label(caseName), new RatioLabel(pair), isKey));
     }
 
     /** Returns the label of a baseline. When our node runs with options, its name and the options are the label. */
@@ -94,31 +86,10 @@ public final class Overview {
         return groups.isEmpty();
     }
 
-    /** Names the best and the worst case against the closest baselines. */
+    /** Returns a line for each case against the closest baselines. */
     public List<String> sentences() {
-        return closest().stream().limit(SENTENCES).map(heading -> "Compared with " + heading.baseline + ", "
-                + heading.subject + " is " + span(groups.get(heading)) + ".").toList();
-    }
-
-    private static String span(List<Line> lines) {
-        if (lines.size() == 1) {
-            return lines.get(0).ratio.toString().replace("can't tell", "undecided");
-        }
-        List<Line> decided = lines.stream().filter(line -> line.ratio.verdict() != RatioVerdict.UNDECIDED)
-                .sorted(Comparator.comparingDouble(line -> line.ratio.gain().value())).toList();
-        if (decided.isEmpty()) {
-            return "undecided in every case";
-        }
-        Line worst = decided.get(0);
-        Line best = decided.get(decided.size() - 1);
-        String doubt = decided.size() < lines.size() ? ". Other cases are undecided" : "";
-        if (decided.size() == 1) {
-            return best.words() + doubt;
-        }
-        if (worst.ratio.words().equals(best.ratio.words())) {
-            return best.ratio.words() + doubt;
-        }
-        return "between " + worst.words() + " and " + best.words() + doubt;
+        return closest().stream().flatMap(heading -> groups.get(heading).stream())
+                .map(line -> line.ratio.line(line.label)).toList();
     }
 
     public static DotPlot emptyPlot() {

@@ -49,8 +49,8 @@ final class Profiles {
 
     private static Optional<Explanation> explain(String title, Pair pair, Profile profile, Path directory)
             throws IOException {
-        ResultKey reference = ResultKey.of(pair.reference().measurement().coordinates());
-        ResultKey variant = ResultKey.of(pair.variant().measurement().coordinates());
+        ResultKey reference = new ResultKey(pair.reference().measurement().coordinates());
+        ResultKey variant = new ResultKey(pair.variant().measurement().coordinates());
         Comparison cpu = cpuTime(pair, variant.description());
         Optional<Explanation> found =
                 Explanation.find(title, cpu, profile, directory, reference.fileName(), variant.fileName());

@@ -8,7 +8,6 @@ import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.document.plot.LinePlot;
 import gcounter.lab.document.text.Numbers;
-import gcounter.lab.measurement.Quantity;
 import gcounter.lab.report.ForkPlots;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
@@ -21,23 +20,23 @@ import java.util.stream.Stream;
 
 /** Presents the answer to one question as a sentence, a plot, a table and the command that measures it again. */
 record QuestionSection(ChartData data) {
-    String sentence() {
-        String headline = data.headline();
-        boolean needsCase = !headline.isEmpty() && data.question().figures().size() == 1;
-        return data.againstBest(headline).map(QuestionSection::withOutliers)
-                .map(sentence -> needsCase ? headline + " – " + sentence : sentence)
-                .orElse("There is nothing to compare " + data.subject() + " with in these results.");
+    List<String> sentences() {
+        String caseName = data.question().figures().size() == 1 ? data.headline() : "";
+        return data.againstBest(data.headline()).map(best -> withOutliers(best, caseName))
+                .orElse(List.of("There is nothing to compare " + data.subject() + " with in these results."));
     }
 
-    private static String withOutliers(Comparison comparison) {
-        return Stream.concat(Stream.of(comparison.sentence()), comparison.outliers().stream())
-                .collect(Collectors.joining(" "));
+    private static List<String> withOutliers(Comparison comparison, String caseName) {
+        String line = new RatioLabel(comparison).line(caseName);
+        return Stream.concat(Stream.of(line), comparison.outliers().stream()).toList();
+    }
+
+    private String noun() {
+        return data.question().figures().size() > 1 ? "latency" : data.quantity(data.headline()).name();
     }
 
     Drawing plot() {
-        Quantity quantity = data.quantity(data.headline());
-        String noun = data.question().figures().size() > 1 ? "latency" : quantity.name();
-        String title = ForkPlots.title(noun, data.unit(), quantity);
+        String title = ForkPlots.title(noun(), data.unit(), data.quantity(data.headline()));
         return data.hasSteps() ? lines(title) : dots(title);
     }
 
@@ -69,12 +68,12 @@ record QuestionSection(ChartData data) {
         forEachCell((variant, caseName) -> {
             ForkValues forks = data.forks(variant, caseName);
             Optional<Comparison> comparison = data.comparison(variant, caseName);
-            Object verdict = comparison.<Object>map(pair -> RatioLabel.of(pair).cell()).orElse("");
+            Object verdict = comparison.<Object>map(pair -> new RatioLabel(pair).cell()).orElse("");
             rows.add(List.of(caseName, variant, verdict, Numbers.format(forks.mean()), forks, forks.forks(),
                     data.score(variant, caseName).allocation(),
                     comparison.map(ForkPlots::sharedMeans).orElse("")));
         });
-        return new DataTable(List.of("case", "variant", "against it, " + data.subject() + " is",
+        return new DataTable(List.of("case", "variant", data.subject() + " against it: " + noun(),
                 "#mean " + data.unit(), "#range", "#forks", "#bytes/op", ForkPlots.SHARED_MEANS), rows)
                 .withoutEmptyColumns();
     }

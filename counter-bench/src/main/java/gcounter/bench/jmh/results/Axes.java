@@ -6,7 +6,6 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
-import com.google.common.collect.Streams;
 import gcounter.bench.jmh.catalog.Baselines;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.comparison.Axis;
@@ -17,9 +16,9 @@ import gcounter.lab.measurement.Coordinate;
 import gcounter.lab.measurement.Coordinates;
 import gcounter.services.flags.OptionRules;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,39 +91,54 @@ public final class Axes {
         return baselines.param().equals(name) ? baselines.axis() : parameter(name);
     }
 
-    /** Makes cases of the open scores that vary along an axis. A case in which no score has a value stays open. */
+    /** Makes cases of the open scores of each benchmark that has several variants along an axis. */
     private void take(Axis axis, Optional<String> reference, Predicate<Score> isEligible) {
-        Set<Coordinates> onTheAxis = open.stream().filter(score -> !axis.valueOf(score).isEmpty())
-                .map(score -> score.coordinates().without(axis.coordinates())).collect(Collectors.toSet());
-        List<Score> candidates = open.stream().filter(isEligible)
-                .filter(score -> onTheAxis.contains(score.coordinates().without(axis.coordinates()))).toList();
-        Collection<List<Score>> benchmarks = Multimaps.asMap(Multimaps.index(candidates,
-                score -> score.coordinates().only(ResultKey.NAME).without(axis.coordinates()))).values();
-        List<Set<String>> valuesOfEach = benchmarks.stream().map(one -> values(axis, one)).distinct().toList();
+        List<Score> candidates = openScoresOn(axis).filter(isEligible).toList();
+        Map<Coordinates, List<Score>> byBenchmark = Multimaps.asMap(Multimaps.index(candidates,
+                score -> axis.caseOf(score).only(ResultKey.CLASS_AND_METHOD)));
+        List<Set<String>> valuesOfEach =
+                byBenchmark.values().stream().map(scores -> values(axis, scores)).distinct().toList();
         Set<Score> taken = new HashSet<>();
-        for (List<Score> benchmark : benchmarks) {
-            Coordinates name = benchmark.get(0).coordinates().only(ResultKey.NAME);
-            Stream<String> expected = expected(values(axis, benchmark), valuesOfEach)
-                    .filter(value -> !criteria.excludes(ResultKey.of(name.with(axis.coordinates().get(0), value))));
-            List<String> variants = Stream.concat(reference.stream(), expected).distinct().toList();
+        byBenchmark.forEach((benchmark, scores) -> {
+            List<String> expected = withMissing(values(axis, scores), valuesOfEach);
+            expected.removeIf(value -> isExcluded(benchmark.with(axis.coordinates().get(0), value)));
+            List<String> variants = Stream.concat(reference.stream(), expected.stream()).distinct().toList();
             if (variants.size() > 1) {
-                cases.addAll(axis.comparing(variants, one -> reference.orElse(usualReference(axis, one, variants)))
-                        .cases(benchmark));
-                taken.addAll(benchmark);
+                Axis compared = axis.comparing(variants, one -> reference.orElse(usualReference(axis, one, variants)));
+                cases.addAll(compared.cases(scores));
+                taken.addAll(scores);
             }
-        }
+        });
         open = open.stream().filter(score -> !taken.contains(score)).toList();
     }
 
+    /** Returns the open scores that have a value on an axis, and the others of their cases. */
+    private Stream<Score> openScoresOn(Axis axis) {
+        Set<Coordinates> casesWithValues = open.stream().filter(score -> !axis.valueOf(score).isEmpty())
+                .map(axis::caseOf).collect(Collectors.toSet());
+        return open.stream().filter(score -> casesWithValues.contains(axis.caseOf(score)));
+    }
+
+    private boolean isExcluded(Coordinates coordinates) {
+        return criteria.excludes(new ResultKey(coordinates));
+    }
+
     /**
-     * Returns a benchmark's values, and those of any other that has them all. The rest of those may have crashed, and
-     * if that other's first value is among them, it comes first here too.
+     * Adds the values that a benchmark lacks. For example, {@code c, b} becomes {@code a, c, b, d} if another benchmark
+     * has {@code a, b, c, d}. The missing {@code a} goes first, because it is the reference.
      */
-    private static Stream<String> expected(Set<String> own, List<Set<String>> valuesOfEach) {
-        List<Set<String>> fuller = valuesOfEach.stream().filter(theirs -> theirs.containsAll(own)).toList();
-        Stream<String> lostFirsts = fuller.stream().map(theirs -> theirs.iterator().next())
-                .filter(first -> !own.contains(first));
-        return Streams.concat(lostFirsts, own.stream(), fuller.stream().flatMap(Set::stream));
+    private static List<String> withMissing(Set<String> own, List<Set<String>> valuesOfEach) {
+        List<Set<String>> supersets = valuesOfEach.stream().filter(theirs -> theirs.containsAll(own)).toList();
+        Set<String> expected = new LinkedHashSet<>();
+        for (Set<String> superset : supersets) {
+            String theirReference = superset.iterator().next();
+            if (!own.contains(theirReference)) {
+                expected.add(theirReference);
+            }
+        }
+        expected.addAll(own);
+        supersets.forEach(expected::addAll);
+        return new ArrayList<>(expected);
     }
 
     /** The reference is the first variant. Among variants of the node, it may also be {@code now}. */
@@ -136,7 +150,7 @@ public final class Axes {
 
     /**
      * Returns whether baseline nodes ran in the same case as a score. Then the nodes are the axis, and not our node's
-     * options. That does not hold for older releases, which ran the baselines once for each of the options.
+     * options. That does not hold if the baselines ran once for each of the options, as they do under plain JMH.
      */
     private Predicate<Score> isBesideBaselineNodes() {
         List<Score> baselines = open.stream().filter(score -> score.key().isBaselineNode()).toList();

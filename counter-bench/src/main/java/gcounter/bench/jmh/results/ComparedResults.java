@@ -34,7 +34,8 @@ public final class ComparedResults {
         List<Pair> pairs = cases.stream().flatMap(one -> pairs(one).stream()).toList();
         Findings judged = criteria.gate().judge(pairs, labels::of);
         this.findings = judged.withRemarks(exclusions(criteria, judged)).withRemarks(contradictions())
-                .withRemarks(warmUps()).withRemarks(unjudged(judged)).withRemarks(environments());
+                .withRemarks(failedForks()).withRemarks(warmUps()).withRemarks(unjudged(judged))
+                .withRemarks(environments());
     }
 
     /** Compares the variants of a run with their references, and the product with its baselines. */
@@ -73,6 +74,16 @@ public final class ComparedResults {
             remarks.add("If a result is missing on purpose, leave it out with --exclude.");
         }
         return remarks;
+    }
+
+    private List<String> failedForks() {
+        return scores.stream().filter(score -> score.failedForks() > 0).map(this::failedForks).toList();
+    }
+
+    private String failedForks(Score score) {
+        int failed = score.failedForks();
+        return labels.of(score.coordinates()) + ": " + failed + " of " + (failed + score.rounds()) + " forks "
+                + (failed == 1 ? "is" : "are") + " missing. Look for an exception in JMH's output.";
     }
 
     private List<String> warmUps() {

@@ -92,7 +92,7 @@ public final class JmhCorrections {
     }
 
     private static void convert(ObjectNode metric, AuxCounter counter) {
-        DoubleUnaryOperator conversion = JmhEntry.conversion(counter, metric.path("scoreUnit").asText());
+        DoubleUnaryOperator conversion = JmhFigures.conversion(counter, metric.path("scoreUnit").asText());
         for (JsonNode fork : metric.path("rawData")) {
             for (int i = 0; i < fork.size(); i++) {
                 ((ArrayNode) fork).set(i, conversion.applyAsDouble(fork.get(i).asDouble()));

@@ -3,6 +3,7 @@ package gcounter.bench.jmh.results;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -61,7 +62,9 @@ final class JmhFile {
                 String run = assumeRounds ? file.toRealPath() + " from entry " + entry : "";
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
                     entry++;
-                    Score score = JmhEntry.read(JSON.readTree(parser), run);
+                    JsonNode json = JSON.readTree(parser);
+                    OlderEntries.convert(json, run);
+                    Score score = JmhEntry.read(json);
                     scores.merge(new Pool(score.key(), score.conditions()), score, Score::pooledWith);
                 }
             }

@@ -77,6 +77,12 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
                 rawDataHistogram.stream().mapToInt(fork -> fork.iterations.size())).max().orElse(0);
     }
 
+    /** Returns how many of the planned forks have left no data. Without any raw data, that is unknown: 0. */
+    int failedForks(int planned) {
+        int written = Math.max(rawData.size(), rawDataHistogram.size());
+        return written == 0 ? 0 : Math.max(0, planned - written);
+    }
+
     ForkValues means() {
         ForkValues means = ofSampledForks(fork -> fork.merged().getMean());
         if (means.forks() == 0) {

@@ -32,7 +32,7 @@ public final class Labels {
     public Labels(List<Score> scores) {
         for (Score score : scores) {
             ResultKey key = score.key();
-            Coordinates name = score.coordinates().only(ResultKey.NAME);
+            Coordinates name = score.coordinates().only(ResultKey.CLASS_AND_METHOD);
             classesBySimpleName.put(simpleName(name.get(ResultKey.BENCHMARK)), name.get(ResultKey.BENCHMARK));
             for (Coordinates part : List.of(name, name.only(List.of(ResultKey.BENCHMARK)),
                     name.only(List.of(ResultKey.METHOD)))) {
@@ -58,9 +58,9 @@ public final class Labels {
 
     /** Returns the label for the coordinates of a score or a case: the benchmark, then {@code name=value} pairs. */
     public String of(Coordinates coordinates) {
-        Coordinates name = coordinates.only(ResultKey.NAME);
+        Coordinates name = coordinates.only(ResultKey.CLASS_AND_METHOD);
         List<String> words = new ArrayList<>(List.of(shortName(name)));
-        coordinates.without(ResultKey.NAME).values().forEach((coordinate, value) -> {
+        coordinates.without(ResultKey.CLASS_AND_METHOD).values().forEach((coordinate, value) -> {
             if (isNeeded(coordinate, name)) {
                 words.add(coordinate.name() + "=" + value);
             }
@@ -71,7 +71,7 @@ public final class Labels {
     private String shortName(Coordinates name) {
         String simple = simpleName(name.get(ResultKey.BENCHMARK));
         boolean needsPackage = classesBySimpleName.get(simple).size() > 1;
-        return ResultKey.of(needsPackage ? name : name.with(ResultKey.BENCHMARK, simple)).benchmark();
+        return new ResultKey(needsPackage ? name : name.with(ResultKey.BENCHMARK, simple)).benchmark();
     }
 
     /**
@@ -81,7 +81,7 @@ public final class Labels {
      */
     private boolean isNeeded(Coordinate coordinate, Coordinates name) {
         if (coordinate.equals(ResultKey.MODE)) {
-            boolean isForeign = ResultKey.of(name).description().isForeign();
+            boolean isForeign = new ResultKey(name).description().isForeign();
             return modes.get(name).size() > 1 || (isForeign && foreignModes.size() > 1);
         }
         return !coordinate.equals(ResultKey.THREADS) || threads.get(name).size() > 1;

@@ -29,14 +29,14 @@ import java.util.regex.Pattern;
  * @param isWarmingUp whether it still got faster during each fork
  */
 public record Score(ResultKey key, Conditions conditions, Map<String, Figure> figures, String run,
-        boolean isWarmingUp) implements Measurement {
+        boolean isWarmingUp, int failedForks) implements Measurement {
     /** Bytes that an operation allocates. */
     public static final String ALLOCATION = "gc.alloc.rate.norm";
     /** The names under which JMH repeats percentiles among the secondary figures, such as {@code get:p0.99}. */
     private static final Pattern PERCENTILE = Pattern.compile("(.*\\W)?p\\d+(\\.\\d+)?");
 
     public Score(ResultKey key, Conditions conditions, Map<String, Figure> figures) {
-        this(key, conditions, figures, "", false);
+        this(key, conditions, figures, "", false, 0);
     }
 
     /**
@@ -72,11 +72,12 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
             }
             return new Figure(first.unit(), values(name).followedBy(later.valuesIn(name, first.unit())));
         });
-        return new Score(key, conditions, pooled, run, isWarmingUp && later.isWarmingUp);
+        return new Score(key, conditions, pooled, run, isWarmingUp && later.isWarmingUp,
+                failedForks + later.failedForks);
     }
 
     Score inRun(String name) {
-        return new Score(key, conditions, figures, name, isWarmingUp);
+        return new Score(key, conditions, figures, name, isWarmingUp, failedForks);
     }
 
     @Override
@@ -115,7 +116,7 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
     public Score in(String figure, String unit) {
         Map<String, Figure> converted = new TreeMap<>(figures);
         converted.put(figure, figure(figure).in(unit).orElse(Figure.NONE));
-        return new Score(key, conditions, converted, run, isWarmingUp);
+        return new Score(key, conditions, converted, run, isWarmingUp, failedForks);
     }
 
     @Override
@@ -209,20 +210,16 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
         }
         Optional<AuxCounter> counter = key.description().counter(figure);
         if (counter.isPresent()) {
-            return cost(counter.get().meaning());
+            return Quantity.cost(counter.get().meaning());
         }
         if (PERCENTILE.matcher(figure).matches()) {
-            return cost(figure + " latency");
+            return Quantity.cost(figure + " latency");
         }
         boolean isPart = parts().contains(figure);
         if (isPart ? isRate() : Unit.parse(figure(figure).unit()).filter(Unit::isRate).isPresent()) {
-            return new Quantity(figure + " rate", "is", "faster in " + figure, "slower in " + figure, true);
+            return new Quantity(figure + " rate", true);
         }
-        return isPart ? cost("time per " + figure) : Quantity.of(figure, "has", false);
-    }
-
-    private static Quantity cost(String name) {
-        return Quantity.of(name, name.endsWith("latency") ? "has" : "takes", false);
+        return Quantity.cost(isPart ? "time per " + figure : figure);
     }
 
     /** For a whole node, JMH sees only the driver's allocation. */

@@ -2,14 +2,16 @@ package gcounter.bench.jmh.runner;
 
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.results.Score;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.Ratio.Direction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
@@ -91,9 +93,9 @@ public record Calibration(Kind kind, int percent, String control) {
 
     public static String word(Direction direction) {
         return switch (direction) {
-            case EQUAL -> "no difference";
-            case MORE -> "takes more";
-            case LESS -> "takes less";
+            case EQUAL -> "equal";
+            case MORE -> "worse";
+            case LESS -> "better";
             case UNDECIDED -> "can't tell";
         };
     }
@@ -119,7 +121,7 @@ public record Calibration(Kind kind, int percent, String control) {
     }
 
     /**
-     * A control is wrong if its whole interval lies beyond the margin. To demand "no difference" would fail by chance,
+     * A control is wrong if its whole interval lies beyond the margin. To demand "equal" would fail by chance,
      * because there are 16 such figures, and an experiment adds no rounds for the cold ones.
      */
     private static boolean showsNoBias(Ratio ratio) {
@@ -150,8 +152,8 @@ public record Calibration(Kind kind, int percent, String control) {
         for (Direction direction : List.of(Direction.EQUAL, Direction.MORE, Direction.LESS, Direction.UNDECIDED)) {
             row.add(Long.toString(ratios.stream().filter(ratio -> ratio.direction() == direction).count()));
         }
-        row.add(range("%.3f", ratios.stream().mapToDouble(Ratio::value)));
-        row.add(range("%.0f", ratios.stream().mapToDouble(Ratio::rounds)));
+        row.add(range(RatioLabel::times, ratios.stream().mapToDouble(Ratio::value)));
+        row.add(range(Numbers::format, ratios.stream().mapToDouble(Ratio::rounds)));
         return row;
     }
 
@@ -165,10 +167,10 @@ public record Calibration(Kind kind, int percent, String control) {
         };
     }
 
-    private static String range(String format, DoubleStream values) {
+    private static String range(DoubleFunction<String> format, DoubleStream values) {
         double[] sorted = values.sorted().toArray();
-        String least = String.format(Locale.ROOT, format, sorted[0]);
-        String most = String.format(Locale.ROOT, format, sorted[sorted.length - 1]);
+        String least = format.apply(sorted[0]);
+        String most = format.apply(sorted[sorted.length - 1]);
         return least.equals(most) ? least : least + " to " + most;
     }
 

@@ -32,26 +32,26 @@ class BenchReportTest {
         String text = report(new Sample(1, 0.01).addPath("node", 1, 40).addPath("lock", 1, 20)
                 .addPath("node", 4, 40).addPath("lock", 4, 80)
                 .addPath("node", 16, 30).addPath("lock", 16, 30));
-        assertThat(text).containsPattern("Compared with lock, the node's add path is between (1.9|2.0)\\d× worse"
-                + " \\(4 handlers\\) and (1.9|2.0)\\d× better \\(1 handler\\)\\.");
-        assertThat(text).containsPattern("4 handlers – node has 0\\.(49|50|51) times the speed of lock \\(")
+        assertThat(text).containsPattern("1 handler, node against lock: speed (1.9|2.0)\\d× .*, better")
+                .containsPattern("4 handlers, node against lock: speed 0\\.(49|50|51)× .*, worse")
                 .contains("$ counter-bench/bench run AddPathBenchmark -p path=node,lock -p burst=1\n");
     }
 
     @Test
     void comparesWhateverWasMeasured() throws Exception {
         assertThat(report(new Sample(1, 0).addPath("node", 4, 40).addPath("mine", 4, 4)))
-                .contains("Compared with mine, the node's add path is 10× better").doesNotContain("nothing to");
+                .contains("node against mine: speed 10×").doesNotContain("nothing to");
         assertThat(report(new Sample(1, 0).addPath("lock", 4, 8).addPath("mine", 4, 4)))
-                .contains("Compared with mine, lock is 2.00× better").doesNotContain("nothing to");
+                .contains("lock against mine: speed 2.00×").doesNotContain("nothing to");
         assertThat(report(new Sample(1, 0).addPath("node", 4, 40))).contains("nothing to compare node with");
     }
 
     @Test
     void theOverviewNamesEachBaselineAndShowsLosses() throws Exception {
         report(new Sample(1, 0).cold("counter", 60).cold("mutex", 60).cold("locked", 90).cold("commit", 20));
-        assertThat(directory.resolve("plots/overview.svg")).content().containsSubsequence("mutex-node", ">equal<",
-                "a lock in its add path", "1.50× better", "the least that keeps the promise", "3.00× worse");
+        assertThat(directory.resolve("plots/overview.svg")).content().containsSubsequence("mutex-node", ", equal<",
+                "a lock in its add path", "0.67× (0.67 to 0.67), better",
+                "the least that keeps the promise", "3.00× (3.00 to 3.00), worse");
     }
 
     @Test
@@ -65,23 +65,20 @@ class BenchReportTest {
     @Test
     void ofTimesLessIsBetter() throws Exception {
         String text = report(new Sample(8, 0.01).cold("counter", 55).cold("mutex", 100).cold("cas_per_add", 250));
-        assertThat(text).containsPattern("counter takes 4\\d % less CPU time per request than mutex \\(");
-        assertThat(text).containsPattern("Compared with mutex-node, the whole node is 1.8\\d× better");
+        assertThat(text).containsPattern("counter against mutex: CPU time per request 0.5\\d× .*, better");
     }
 
     @Test
     void saysWhereItCantTell() throws Exception {
         String text = report(new Sample(1, 0.3).addPath("node", 1, 40).addPath("lock", 1, 40)
                 .addPath("node", 4, 40).addPath("lock", 4, 40));
-        assertThat(text).contains("4 handlers – Can't tell")
-                .contains("the node's add path is undecided in every case.");
+        assertThat(text).containsPattern("4 handlers, node against lock: .*, can't tell");
     }
 
     @Test
     void nothingIsAheadOfSomething() throws Exception {
         String text = report(new Sample(7, 0.01).idle("park", 0).idle("spin", 1));
-        assertThat(text).containsPattern("The idle CPU time of park is 0, and that of spin is [0-9.]+ to")
-                .contains("the parked node is better");
+        assertThat(text).containsPattern("park against spin: idle CPU time 0 cores against [0-9.]+, better");
     }
 
     @Test
@@ -96,9 +93,9 @@ class BenchReportTest {
     void comparesVariantsWithTheFirst() throws Exception {
         String text = report(new Sample(2, 0.01).variant("before", 100_000).variant("now", 120_000));
         assertThat(text).contains("The experiment")
-                .containsPattern("\nnow is (19|20|21) % faster than before \\(")
+                .containsPattern("\nnow against before: speed 1.(19|20|21)× \\(")
                 .doesNotContain("Requests through a whole node");
-        assertThat(directory.resolve("plots/experiment.svg")).content().contains("now against before", "× better");
+        assertThat(directory.resolve("plots/experiment.svg")).content().contains("now against before", ", better");
     }
 
     @Test

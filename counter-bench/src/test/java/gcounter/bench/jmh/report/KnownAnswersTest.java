@@ -73,13 +73,13 @@ class KnownAnswersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            avgt  | 5    | us/op   | 5000 | ns/op  | not slower (1.00 to 1.00) 5 5 µs/op
-            avgt  | 5000 | ns/op   | 10   | us/op  | 2.00× slower (2.00 to 2.00) 5,000 10,000 ns/op
-            thrpt | 60   | ops/min | 2    | ops/s  | 2.00× faster (2.00 to 2.00) 60 120 ops/min
-            thrpt | 4000 | ops/s   | 1    | ops/ms | 4.00× slower
-            avgt  | 100  | ops/s   | 200  | ops/s  | 2.00× faster
+            avgt  | 5    | us/op   | 5000 | ns/op  | 1.00× (1.00 to 1.00), passes 5 5 µs/op
+            avgt  | 5000 | ns/op   | 10   | us/op  | 2.00× (2.00 to 2.00), worse 5,000 10,000 ns/op
+            thrpt | 60   | ops/min | 2    | ops/s  | 2.00× (2.00 to 2.00), better 60 120 ops/min
+            thrpt | 4000 | ops/s   | 1    | ops/ms | 0.25× (0.25 to 0.25), worse
+            avgt  | 100  | ops/s   | 200  | ops/s  | 2.00× (2.00 to 2.00), better
             avgt  | 100  | ops/s   | 200  | ops/s  | mode avgt, but the unit ops/s. The unit decides: more is better.
-            thrpt | 100  | ms/op   | 200  | ms/op  | 2.00× slower
+            thrpt | 100  | ms/op   | 200  | ms/op  | 2.00× (2.00 to 2.00), worse
             avgt  | 1    | ops/s   | 9    | s/op   | be compared: old is in ops/s, and new is in s/op.
             thrpt | 9    | MB/s    | 1    | GB/s   | 0 slower, 0 faster, 0 not slower
             """)
@@ -101,10 +101,10 @@ class KnownAnswersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            thrpt  | ops/us | 40       | 20       | mean ops/µs | lock 2.00× better (2.00 to 2.00) 20 20 3
-            thrpt  | ops/s  | 4e7      | 2e7      | mean ops/µs | lock 2.00× better (2.00 to 2.00) 20 20 3
-            avgt   | ns/op  | 40       | 20       | mean ns/op  | lock 2.00× worse (2.00 to 2.00) 20 20 3
-            sample | us/op  | [[40,1]] | [[20,1]] | -bm sample  | p99 lock 2.00× worse (2.00 to 2.00) 20 20 3
+            thrpt  | ops/us | 40       | 20       | mean ops/µs | lock 2.00× (2.00 to 2.00), better 20 20 3
+            thrpt  | ops/s  | 4e7      | 2e7      | mean ops/µs | lock 2.00× (2.00 to 2.00), better 20 20 3
+            avgt   | ns/op  | 40       | 20       | mean ns/op  | lock 2.00× (2.00 to 2.00), worse 20 20 3
+            sample | us/op  | [[40,1]] | [[20,1]] | -bm sample  | p99 lock 2.00× (2.00 to 2.00), worse 20 20 3
             """)
     void aQuestionFollowsModeAndUnit(String mode, String unit, String node, String lock, String label, String row)
             throws Exception {
@@ -117,7 +117,7 @@ class KnownAnswersTest {
     void aColdNodeCountsWithTheMeanOfItsLife(String counter, String unit) throws Exception {
         assertThat(report(cold("node=counter", counter, thrice("910,10,10,10,10,10,10,10,10,10")),
                 cold("node=mutex", counter, thrice(80))))
-                .contains("mean " + unit + " ", "counter 100 100 3", "mutex 1.25× worse");
+                .contains("mean " + unit + " ", "counter 100 100 3", "mutex 1.25× (1.25 to 1.25), worse");
     }
 
     @ParameterizedTest
@@ -137,7 +137,7 @@ class KnownAnswersTest {
         String stalled = thrice("[[50,1000]],[[50,1000]],[[2000,3]]");
         assertThat(report(entry("wholenode.IdleBenchmark.add", "idle=park", "sample", "us/op", thrice("[[90,1000]]")),
                 entry("wholenode.IdleBenchmark.add", "idle=yield", "sample", "us/op", stalled)))
-                .contains("p50 yield 1.80× worse (1.80 to 1.80) 50 50 3");
+                .contains("p50 yield 1.80× (1.80 to 1.80), worse 50 50 3");
     }
 
     @Test
@@ -152,20 +152,19 @@ class KnownAnswersTest {
     void baselinesInOtherUnitsAreConverted() throws Exception {
         ObjectNode lock = entry(ADD_PATH, "burst=1 path=lock", "thrpt", "ops/s", "[[2e7],[2e7]]");
         assertThat(report(path("node", thrice(40)), lock))
-                .contains("lock 2.00× better (2.00 to 2.00) 20 20 2 40 against 20");
+                .contains("lock 2.00× (2.00 to 2.00), better 20 20 2 40 against 20");
     }
 
     @ParameterizedTest
     @CsvSource({"cpu, true", "start, false", "started, false"})
     void anOptionGetsNoCreditForTheStart(String counter, boolean isCompared) throws Exception {
         String text = report(cold("node=counter", counter, thrice(1)), cold("node=own_thread", counter, thrice(2)));
-        assertThat(text.contains("own_thread 2.00× better")).as(text).isEqualTo(isCompared);
+        assertThat(text.contains("own_thread 0.50×")).as(text).isEqualTo(isCompared);
     }
 
     @Test
     void aTinyRatioKeepsItsDigits() throws Exception {
-        assertThat(report(path("node", thrice(1)), path("lock", thrice(4000)))).contains("4,000× worse")
-                .doesNotContain("0.00");
+        assertThat(report(path("node", thrice(1)), path("lock", thrice(4000)))).contains("speed 0.00025× (");
     }
 
     @Test
@@ -173,13 +172,13 @@ class KnownAnswersTest {
         assertThat(report(cold("node=counter requests=9", "cpu", thrice(300)),
                 cold("node=counter requests=90", "cpu", thrice(50)), cold("node=mutex requests=9", "cpu", thrice(100)),
                 cold("node=mutex requests=90", "cpu", thrice(100))))
-                .containsSubsequence("mutex 3.00× worse", "requests=9\n", "mutex 2.00× better", "requests=90 ");
+                .containsSubsequence("mutex 3.00×", "requests=9\n", "mutex 0.50×", "requests=90 ");
     }
 
     @Test
     void aForkWithoutAFigureKeepsItsRound() throws Exception {
         assertThat(report(path("node", "[[2],[],[200],[2000]]"), path("lock", "[[1],[10],[100],[1000]]")))
-                .contains("node 734 2 to 2,000 † 3", "lock 2.00× better (2.00 to 2.00)");
+                .contains("node 734 2 to 2,000 † 3", "lock 2.00× (2.00 to 2.00), better");
         assertThat(read(path("node", "[[1]]"), with(path("node", "[[1]]"), "x", "#", "[[5]]")).scores().get(0)
                 .values("x").byRound()).containsExactly(Double.NaN, 5.0);
     }
@@ -189,15 +188,15 @@ class KnownAnswersTest {
         // The machine became ten times as fast after synchronized had dropped out.
         assertThat(report(path("node", "[[4],[4],[4],[40]]"), path("lock", "[[1],[1],[1],[10]]"),
                 path("synchronized", thrice(2)), path("striped", thrice(1))))
-                .contains("the best mutex, the node's add path is 2.00× better");
+                .contains("node against synchronized: speed 2.00×");
     }
 
     @Test
     void aWinHasToHoldAgainstACloseRunnerUp() throws Exception {
         assertThat(report(path("node", thrice(40)), path("lock", thrice(20)), path("synchronized", "[[5],[19],[70]]"),
-                path("striped", thrice(1)))).contains("add path is undecided");
+                path("striped", thrice(1)))).containsPattern("node against synchronized: .*, can't tell");
         assertThat(report(path("node", thrice(40)), path("lock", thrice(20)), path("synchronized", "[[1],[5],[25]]"),
-                path("striped", thrice(1)))).contains("add path is 2.00× better");
+                path("striped", thrice(1)))).contains("node against lock: speed 2.00× (2.00 to 2.00), better");
     }
 
     @Test
@@ -213,8 +212,8 @@ class KnownAnswersTest {
         String node = "wholenode.NodeBenchmark.request";
         assertThat(report(with(entry(node, "variant=before", "thrpt", "ops/s", thrice(10)), "nodeCpu", "#", thrice(1)),
                 with(entry(node, "variant=now", "thrpt", "ops/s", thrice(20)), "nodeCpu", "#", thrice(3))))
-                .contains("CPU time per request once warm now before 3.00× worse (3.00 to 3.00) 3 µs/op",
-                        "speed now before 2.00× better (2.00 to 2.00) 20 ops/s");
+                .contains("CPU time per request once warm now before 3.00× (3.00 to 3.00), worse 3 µs/op",
+                        "speed now before 2.00× (2.00 to 2.00), better 20 ops/s");
     }
 
     /** The machine halves its speed for the last four turns of both nodes. */
@@ -224,12 +223,12 @@ class KnownAnswersTest {
         String now = "11, 11, 11, 11, 11, 11, 22, 22, 22, 22";
         String node = "wholenode.NodeBenchmark.request";
         assertThat(report(entry(node, "variant=before", "avgt", "us/op", thrice(before)),
-                entry(node, "variant=now", "avgt", "us/op", thrice(now)))).contains("1.10× worse (1.10 to 1.10) 15.4")
-                .containsPattern("now takes 10(.0)? % more");
+                entry(node, "variant=now", "avgt", "us/op", thrice(now))))
+                .contains("1.10× (1.10 to 1.10), worse 15.4", "now against before: time per operation 1.10×");
         String sample = "[[$0, 1]]";
         assertThat(report(entry(node, "variant=before", "sample", "us/op", thrice(before.replaceAll("\\d+", sample))),
                 entry(node, "variant=now", "sample", "us/op", thrice(now.replaceAll("\\d+", sample)))))
-                .contains("p50 latency now before 1.10× worse");
+                .contains("p50 latency now before 1.10× (1.10 to 1.10), worse");
     }
 
     @Test

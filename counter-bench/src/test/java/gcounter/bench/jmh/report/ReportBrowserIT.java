@@ -76,13 +76,13 @@ class ReportBrowserIT {
         browser.one(By.xpath("//th/button[.='mean']")).click();
         assertThat(browser.one(By.cssSelector("tbody")).getText())
                 .containsSubsequence("speed --read", "speed before", "speed now");
-        browser.one(By.xpath("//th/button[.='it is']")).click();
-        browser.one(By.xpath("//th/button[.='it is']")).click();
+        browser.one(By.xpath("//th/button[.='ratio']")).click();
+        browser.one(By.xpath("//th/button[.='ratio']")).click();
         browser.one(By.cssSelector(".copy")).click();
         browser.script("document.body.append(document.createElement('textarea'))");
         WebElement sheet = browser.one(By.tagName("textarea"));
         sheet.sendKeys(Keys.chord(Keys.SHIFT, Keys.INSERT));
-        assertThat(sheet.getDomProperty("value")).startsWith("figure\toptions\t").containsPattern("\t6\\d{5}\tops/s")
-                .containsSubsequence("× better", "× worse", "speed\tbefore");
+        assertThat(sheet.getDomProperty("value")).startsWith("quantity\toptions\t").containsPattern("\t6\\d{5}\tops/s")
+                .containsSubsequence("), better", "), worse", "speed\tbefore");
     }
 }

@@ -49,11 +49,11 @@ class TwoRunsTest {
         BenchReport report = new BenchReport(
                 ComparedResults.of(new Results(before, null), new Results(now, null), THRESHOLD), List.of());
         report.writeComparison(directory);
-        assertThat(report.answer(false)).containsSubsequence("2.00× faster", "Noisy0", "Can't tell for 7 more")
+        assertThat(report.answer(false)).containsSubsequence("2.00× (", "Noisy0", "Can't tell for 7 more")
                 .doesNotContain("Noisy9");
         assertThat(report.answer(true)).contains("Noisy9");
         assertThat(directory.resolve("comparison.html")).content()
-                .containsSubsequence("<svg", "2.00× faster", "<summary>Not slower, or can't tell: 7 more", "Noisy9");
+                .containsSubsequence("<svg", "2.00× (", "<summary>Not slower, or can't tell: 7 more", "Noisy9");
     }
 
     @Test

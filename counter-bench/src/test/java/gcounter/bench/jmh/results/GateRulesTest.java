@@ -191,7 +191,7 @@ class GateRulesTest {
             String answer = new BenchReport(compare(entries, gate), List.of()).answer(false);
             for (int number = 0; number < suite.size(); number++) {
                 String label = suite.size() == 1 ? "" : "B" + number + ".run";
-                assertThat(answer).as("%s", changed).containsPattern(label + ".*\\d(×| times| to [\\d.,]+\\))");
+                assertThat(answer).as("%s", changed).containsPattern(label + ".*\\d(× \\(| ns/op against)");
             }
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Findings;
+import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.testkit.TestSize;
@@ -195,13 +196,13 @@ class PropertiesTest {
                     twoSpeeds("new", any(List.of(96.0, 100.0, 104.0)), any(List.of("one", "another")))));
             Comparison comparison = ComparedResults.of(results, Criteria.USUAL).findings().all().get(0).comparison();
             double means = comparison.samples().variant().mean() / comparison.samples().reference().mean();
-            String sentence = comparison.sentence();
+            String sentence = new RatioLabel(comparison).toString();
 
             assertThat(means).as("%s, seed %d", sentence, seed)
                     .isBetween(comparison.ratio().low() - 1e-9, comparison.ratio().high() + 1e-9)
-                    .matches(ratio -> !sentence.startsWith("No difference") || Math.abs(ratio - 1) <= Ratio.MARGIN)
-                    .matches(ratio -> !sentence.contains("% more") || ratio > 1)
-                    .matches(ratio -> !sentence.contains("% less") || ratio < 1);
+                    .matches(ratio -> !sentence.endsWith("equal") || Math.abs(ratio - 1) <= Ratio.MARGIN)
+                    .matches(ratio -> !sentence.endsWith("worse") || ratio > 1)
+                    .matches(ratio -> !sentence.endsWith("better") || ratio < 1);
         }
     }
 

@@ -32,9 +32,9 @@ class CalibrationTest {
         add(5, 1, UNDECIDED);
         assertThat(Calibration.isPassed(scores)).isTrue();
         assertThat(Calibration.rows(scores).subList(1, 3)).containsExactly(
-                List.of("itself", "19 of 20", "19 of 20", "19", "1", "0", "0", "1.010 to 1.060", "8 to 9"),
+                List.of("itself", "19 of 20", "19 of 20", "19", "1", "0", "0", "1.01× to 1.06×", "8 to 9"),
                 List.of("one that takes 5 % more CPU time", "9 of 10", "9 of 10", "0", "9", "0", "1",
-                        "1.000 to 1.060", "8 to 10"));
+                        "1.00× to 1.06×", "8 to 10"));
     }
 
     @Test
@@ -63,7 +63,7 @@ class CalibrationTest {
     void toleratesAnExperimentWithoutAnInterval() {
         add(0, 1, new Ratio(1, Double.NaN, Double.NaN, 1));
         assertThat(Calibration.rows(scores).get(1))
-                .containsExactly("itself", "0 of 1", "1 of 1", "0", "0", "0", "1", "1.000", "1");
+                .containsExactly("itself", "0 of 1", "1 of 1", "0", "0", "0", "1", "1.00×", "1");
     }
 
     @Test

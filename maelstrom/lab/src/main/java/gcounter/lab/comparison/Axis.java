@@ -49,6 +49,11 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
                 .collect(Collectors.joining(" "));
     }
 
+    /** Returns the coordinates that a measurement shares with the others of its case. */
+    public Coordinates caseOf(Measurement measurement) {
+        return measurement.coordinates().without(coordinates);
+    }
+
     /** Returns the words for a variant in a sentence. */
     public String describe(String variant) {
         return coordinates.get(0).describe(variant);
@@ -58,7 +63,7 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
     public <M extends Measurement> List<Case<M>> cases(List<M> measurements) {
         Comparator<M> order = referencesFirst();
         List<Case<M>> cases = new ArrayList<>();
-        Multimaps.asMap(Multimaps.index(measurements, one -> one.coordinates().without(coordinates))).forEach(
+        Multimaps.asMap(Multimaps.index(measurements, this::caseOf)).forEach(
                 (shared, members) -> cases.addAll(separateRuns(shared, members.stream().sorted(order).toList())));
         return cases;
     }

@@ -14,32 +14,32 @@ import java.util.stream.Stream;
 
 /** One figure of a variant and of its reference: round by round, or as two runs if they share no round. Immutable. */
 public final class Comparison {
-    /** Below this ratio, a sentence swaps the sides: "3,700 times" is easier to read than "0.00027 times". */
-    private static final double TINY = 0.1;
-
     private final Quantity quantity;
+    private final String unit;
     private final Phase phase;
     private final Side variant;
     private final Side reference;
     private final Standard standard;
     private final Estimate estimate;
 
-    /** A variant's name, and its figure in each round. */
-    public record Side(String name, ForkValues values) {}
+    /** A variant's name, its figure in each round, and whether forks of it have failed. */
+    public record Side(String name, ForkValues values, boolean lacksForks) {}
 
-    public Comparison(Quantity quantity, Phase phase, Side variant, Side reference) {
-        Estimate ofForks = Samples.of(variant.values, reference.values).estimate();
+    public Comparison(Quantity quantity, String unit, Phase phase, Side variant, Side reference) {
+        Samples samples = Samples.of(variant.values, reference.values);
         this.quantity = quantity;
         this.phase = phase;
+        this.unit = unit;
         this.variant = variant;
         this.reference = reference;
         this.standard = Standard.USUAL;
-        this.estimate = quantity.isExact() ? ofForks.orExact() : ofForks;
+        this.estimate = quantity.isExact() ? samples.estimateWithoutNoise() : samples.estimate();
     }
 
     private Comparison(Comparison other, Quantity quantity, Phase phase, Standard standard) {
         this.quantity = quantity;
         this.phase = phase;
+        this.unit = other.unit;
         this.variant = other.variant;
         this.reference = other.reference;
         this.standard = standard;
@@ -56,13 +56,26 @@ public final class Comparison {
 
     /** Returns the same comparison with the direction that the user has chosen. */
     Comparison inDirection(boolean moreIsBetter) {
-        boolean isTheSame = moreIsBetter == quantity.moreIsBetter();
-        Quantity directed = isTheSame ? quantity : Quantity.of(quantity.name(), "has", moreIsBetter);
-        return new Comparison(this, directed, phase, standard);
+        return new Comparison(this, new Quantity(quantity.name(), moreIsBetter), phase, standard);
     }
 
     public Quantity quantity() {
         return quantity;
+    }
+
+    /** Returns the quantity's name, with the part of a node's life that it covers. */
+    public String noun() {
+        return quantity.name() + phase.suffix();
+    }
+
+    /** Returns the unit of both sides, as JMH spells it. */
+    public String unit() {
+        return unit;
+    }
+
+    /** Names both sides, the variant first. */
+    public String sides() {
+        return variant.name + " against " + reference.name;
     }
 
     public Phase phase() {
@@ -101,16 +114,6 @@ public final class Comparison {
         return quantity.moreIsBetter() ? ratio().inverse() : ratio();
     }
 
-    /** Returns what sentences and intervals speak of. With a threshold that is the cost, which the gate judges. */
-    public Quantity statedQuantity() {
-        return standard.threshold().isPresent() ? quantity.asCost() : quantity;
-    }
-
-    /** Returns the ratio of the {@link #statedQuantity()}. */
-    public Ratio statedRatio() {
-        return standard.threshold().isPresent() ? cost() : ratio();
-    }
-
     /** Returns the probability of so large a difference between equal sides; NaN without an interval. */
     public double p() {
         return isBelowResolution() ? 1 : estimate.p();
@@ -118,7 +121,26 @@ public final class Comparison {
 
     /** Returns whether the variant is better, equal or worse. */
     public RatioVerdict verdict() {
-        return isBelowResolution() ? RatioVerdict.EQUAL : RatioVerdict.of(direction(gain()));
+        return unlessForksFailed(isBelowResolution() ? RatioVerdict.EQUAL : RatioVerdict.of(direction(gain())));
+    }
+
+    /** Returns the verdict that reports show: that against the threshold, if there is one. */
+    public RatioVerdict shownVerdict() {
+        return standard.threshold().isPresent() ? againstThreshold() : verdict();
+    }
+
+    /** Returns whether more forks can bring a verdict. They can't make up for a missing side or a failed fork. */
+    boolean gainsFromForks() {
+        return ratio().rounds() > 0 && !lacksForks();
+    }
+
+    private boolean lacksForks() {
+        return variant.lacksForks || reference.lacksForks;
+    }
+
+    /** The remaining forks can show a loss, but they can't rule one out. */
+    private RatioVerdict unlessForksFailed(RatioVerdict verdict) {
+        return lacksForks() && !verdict.isLoss() ? RatioVerdict.UNDECIDED : verdict;
     }
 
     /** Among many comparisons, an interval can miss 1 and still not show a difference. */
@@ -135,10 +157,10 @@ public final class Comparison {
      */
     public RatioVerdict againstThreshold() {
         if (differs()) {
-            return cost().value() > 1 ? RatioVerdict.SLOWER : RatioVerdict.FASTER;
+            return unlessForksFailed(cost().value() > 1 ? RatioVerdict.SLOWER : RatioVerdict.FASTER);
         }
-        boolean rulesOutALoss = cost().high() <= standard.limit() || isAnyLossBelowResolution();
-        return rulesOutALoss ? RatioVerdict.NOT_SLOWER : RatioVerdict.UNDECIDED;
+        boolean rulesOutALoss = cost().high() <= standard.limit() || isAnyLossBelowResolution() || allocatesNoMore();
+        return unlessForksFailed(rulesOutALoss ? RatioVerdict.NOT_SLOWER : RatioVerdict.UNDECIDED);
     }
 
     private boolean differs() {
@@ -146,6 +168,18 @@ public final class Comparison {
             return verdict().isWin() || verdict().isLoss();
         }
         return p() <= standard.level() && cost().factor() > standard.limit();
+    }
+
+    /** Allocation jumps between a few levels with the compiler's choices, so its interval may never get narrow. */
+    private boolean allocatesNoMore() {
+        ForkValues own = variant.values;
+        ForkValues theirs = reference.values;
+        return quantity.isExact() && isTolerated(own.min(), theirs.min()) && isTolerated(own.mean(), theirs.mean())
+                && isTolerated(own.max(), theirs.max());
+    }
+
+    private boolean isTolerated(double own, double theirs) {
+        return own <= Math.max(theirs * standard.limit(), theirs + resolution());
     }
 
     private boolean isAnyLossBelowResolution() {
@@ -168,26 +202,9 @@ public final class Comparison {
     }
 
     /** Returns the variant's mean less that of its reference. */
-    public double growth() {
+    private double growth() {
         Samples samples = samples();
         return samples.variant().mean() - samples.reference().mean();
-    }
-
-    /** Returns the verdict in words, with the ratio and its interval. */
-    public String sentence() {
-        boolean isRatioMisleading = isBelowResolution() && !ratio().isWithin(standard.margin());
-        if (!isMeasured() || isRatioMisleading) {
-            return "The " + quantity.name() + " of " + variant.name + " is " + variant.values + ", and that of "
-                    + reference.name + " is " + reference.values + ".";
-        }
-        Ratio ratio = statedRatio();
-        return ratio.value() < TINY ? sentence(ratio.inverse(), reference, variant)
-                : sentence(ratio, variant, reference);
-    }
-
-    private String sentence(Ratio ratio, Side subject, Side object) {
-        return new Sentence(ratio, direction(ratio), standard.margin())
-                .about(subject.name, object.name, statedQuantity(), phase);
     }
 
     /** Returns a sentence for rounds or forks that are far off, all in the same direction. */
@@ -195,10 +212,10 @@ public final class Comparison {
         Samples samples = samples();
         if (samples.isPaired()) {
             String subject = "the ratio of " + variant.name + " to " + reference.name;
-            return Sentence.about(Outliers.of(samples.ratios()), "round", subject).stream().toList();
+            return Outliers.of(samples.ratios()).sentence("round", subject).stream().toList();
         }
-        return Stream.of(reference, variant).flatMap(side -> Sentence.about(Outliers.of(side.values.byRound()), "fork",
-                "the " + quantity.name() + " of " + side.name).stream()).toList();
+        return Stream.of(reference, variant).flatMap(side -> Outliers.of(side.values.byRound())
+                .sentence("fork", "the " + quantity.name() + " of " + side.name).stream()).toList();
     }
 
     /** Returns whether both sides have values, though they may be 0. */

@@ -50,7 +50,7 @@ public final class Finding {
     }
 
     public String unit() {
-        return pair.unit(figure);
+        return comparison.unit();
     }
 
     public Comparison comparison() {
@@ -87,7 +87,7 @@ public final class Finding {
 
     /** Returns whether the gate can't tell, but could with more forks. */
     public boolean needsForks() {
-        return verdict == RatioVerdict.UNDECIDED && gain.rounds() > 0;
+        return verdict == RatioVerdict.UNDECIDED && comparison.gainsFromForks();
     }
 
     /** Returns the factor between the sides, from 1 on; 0 if they have no ratio. */
@@ -106,10 +106,5 @@ public final class Finding {
     /** Returns whether one side has twice the figure of the other. A reader should see that, even without a verdict. */
     public boolean isStriking() {
         return size() >= STRIKING;
-    }
-
-    /** Returns the quantity's name, with the part of a node's life that it covers. */
-    public String noun() {
-        return comparison.quantity().name() + (comparison.phase().isPart() ? comparison.phase().suffix() : "");
     }
 }

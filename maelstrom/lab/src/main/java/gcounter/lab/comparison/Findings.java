@@ -2,6 +2,7 @@ package gcounter.lab.comparison;
 
 import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.stats.RatioVerdict;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -23,6 +24,13 @@ public record Findings(QualityGate gate, List<Finding> all, Function<Coordinates
         return new Findings(gate, all, labels, together, areFlagsUsed);
     }
 
+    /** Drops the remark on how to get the open verdicts, for a report that gives its own advice. */
+    public Findings withoutAdvice() {
+        List<String> others = new ArrayList<>(remarks);
+        Advice.on(all).ifPresent(others::remove);
+        return new Findings(gate, all, labels, List.copyOf(others), areFlagsUsed);
+    }
+
     /** Returns some of the findings, with all remarks. */
     public Findings only(Predicate<Finding> wanted) {
         return new Findings(gate, all.stream().filter(wanted).toList(), labels, remarks, areFlagsUsed);
@@ -39,11 +47,6 @@ public record Findings(QualityGate gate, List<Finding> all, Function<Coordinates
 
     public String label(Pair pair) {
         return labels.apply(pair.inCase().coordinates());
-    }
-
-    /** Names the case and the figure. */
-    public String label(Finding finding) {
-        return finding.label(labels);
     }
 
     /** One slowdown decides. Otherwise each finding has to rule one out, and there has to be at least one. */

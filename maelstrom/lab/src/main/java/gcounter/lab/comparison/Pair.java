@@ -27,6 +27,10 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
             return measurement == null;
         }
 
+        int failedForks() {
+            return isMissing() ? 0 : measurement.failedForks();
+        }
+
         public Figure figure(String figure) {
             return isMissing() ? Figure.NONE : measurement.figure(figure);
         }
@@ -86,7 +90,7 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
     }
 
     /** Returns the unit in which a figure is compared. */
-    public String unit(String figure) {
+    private String unit(String figure) {
         return anySide().figure(figure).unit();
     }
 
@@ -94,8 +98,8 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
     public Comparison compare(String figure) {
         Figure own = essentialDifference().isPresent() ? Figure.NONE
                 : variant.figure(figure).in(unit(figure)).orElse(Figure.NONE);
-        return new Comparison(anySide().quantity(figure), anySide().phase(figure),
-                new Comparison.Side(variant.name, own.forks()),
-                new Comparison.Side(reference.name, reference.figure(figure).forks()));
+        return new Comparison(anySide().quantity(figure), unit(figure), anySide().phase(figure),
+                new Comparison.Side(variant.name, own.forks(), variant.failedForks() > 0),
+                new Comparison.Side(reference.name, reference.figure(figure).forks(), reference.failedForks() > 0));
     }
 }

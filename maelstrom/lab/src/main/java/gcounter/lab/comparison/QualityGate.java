@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * <p>A figure is slower if its cost has grown by more than the threshold, and that is significant at 5 %, with Holm's
  * correction for the number of figures that count. It is not slower if its interval rules out such a loss. Otherwise
- * the gate can't tell, and neither can it if a side is missing.
+ * the gate can't tell, and neither can it if a side or one of its forks is missing.
  *
  * <p>So a larger threshold never makes the exit status worse. Multiplying all times of a variant by a factor above 1
  * never makes the status better. Immutable.

@@ -5,7 +5,6 @@ import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.RatioVerdict;
-import gcounter.lab.stats.StoppingRule;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,7 +36,7 @@ final class Remarks {
         if (findings.stream().anyMatch(Remarks::lacksRounds)) {
             remarks.sentences.add(UNPAIRED);
         }
-        remarks.advise(findings.stream().filter(Remarks::hasTooFewForks).toList());
+        Advice.on(findings).ifPresent(remarks.sentences::add);
         unmatched.forEach(flag -> remarks.sentences.add(flag + " selects no figure of these results: can't tell."));
         return List.copyOf(remarks.sentences);
     }
@@ -47,25 +46,6 @@ final class Remarks {
         Comparison comparison = finding.comparison();
         boolean isOfRuns = finding.pair().inCase().axis().isOfRuns();
         return !isOfRuns && comparison.ratio().hasInterval() && !comparison.samples().isPaired();
-    }
-
-    /** From six rounds on, a sentence has advice of its own. */
-    private static boolean hasTooFewForks(Finding finding) {
-        boolean hasEnoughRounds = finding.gain().rounds() >= StoppingRule.RELIABLE_ROUNDS
-                && finding.comparison().samples().isPaired();
-        boolean isAskedFor = finding.counts() || finding.comparison().phase().isPart();
-        return isAskedFor && finding.needsForks() && !hasEnoughRounds;
-    }
-
-    private void advise(List<Finding> undecided) {
-        if (undecided.isEmpty()) {
-            return;
-        }
-        boolean arePaired = undecided.stream().allMatch(one -> one.comparison().samples().isPaired());
-        String remedy = arePaired ? "run at least " + StoppingRule.RELIABLE_ROUNDS + " rounds."
-                : "measure both sides with more forks (-f).";
-        boolean haveIntervals = undecided.stream().allMatch(one -> one.gain().hasInterval());
-        sentences.add("Where there is no verdict, " + remedy + (haveIntervals ? "" : " One gives no interval."));
     }
 
     private void add(Pair pair) {
@@ -105,7 +85,7 @@ final class Remarks {
         boolean hasTicks = comparison.reference().values().tick() > 0;
         boolean passesByATick = finding.verdict() == RatioVerdict.NOT_SLOWER && comparison.isBelowResolution();
         if (hasTicks && passesByATick && !finding.gain().isWithin(Ratio.MARGIN)) {
-            list("No difference, because it is one tick of the timer at most", label);
+            list("Equal, because the difference is one tick of the timer at most", label);
         }
         if (finding.counts()) {
             comparison.outliers().forEach(sentence -> sentences.add(label + ": " + sentence));

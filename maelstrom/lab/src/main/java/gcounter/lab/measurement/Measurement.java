@@ -39,6 +39,11 @@ public interface Measurement {
         return List.of(figure);
     }
 
+    /** Returns the number of forks that were planned, but left no values. */
+    default int failedForks() {
+        return 0;
+    }
+
     default Conditions conditions() {
         return Conditions.NONE;
     }

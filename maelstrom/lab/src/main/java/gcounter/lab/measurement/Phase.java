@@ -1,14 +1,12 @@
 package gcounter.lab.measurement;
 
-import java.util.Locale;
-
 /** The part of a node's life that a figure covers. */
 public enum Phase {
     /** The experiment has only one figure, so its sentence names no phase. */
     UNNAMED(""),
-    COLD("While cold"),
-    WARM("Once warm"),
-    WHOLE("Over the whole test");
+    COLD("while cold"),
+    WARM("once warm"),
+    WHOLE("over the whole test");
 
     /** A node is cold from its start until it has served this many operations: a whole life under Maelstrom. */
     public static final int COLD_OPERATIONS = 10_000;
@@ -26,11 +24,8 @@ public enum Phase {
         return this == COLD || this == WARM;
     }
 
-    public String prefix() {
-        return words.isEmpty() ? "" : words + ", ";
-    }
-
+    /** Returns the words that follow a quantity's name. */
     public String suffix() {
-        return words.isEmpty() ? "" : " " + words.toLowerCase(Locale.ROOT);
+        return words.isEmpty() ? "" : " " + words;
     }
 }

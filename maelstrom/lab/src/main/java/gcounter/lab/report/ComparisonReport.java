@@ -31,6 +31,8 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
     private static final int MAX_LEADS = 2;
     /** With more sentences, the Markdown has only its table. */
     private static final int MAX_BRIEF_SENTENCES = 4;
+    /** With more sentences, a page folds them. */
+    private static final int MAX_OPEN_SENTENCES = 8;
     /** With more sections, a gate's page folds those in which nothing has changed. */
     private static final int MAX_OPEN_SECTIONS = 4;
     /** A page draws so many ratios, and so many sections. Each drawing is far larger than its rows in a table. */
@@ -112,8 +114,9 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
         }
         blocks.addAll(pictures);
         if (!isBrief) {
-            blocks.addAll(hasThreshold() ? List.of(new Block.Folded("In words", paragraphs(sentences)))
-                    : paragraphs(sentences));
+            List<Block> lines = paragraphs(sentences);
+            boolean folds = hasThreshold() || lines.size() > MAX_OPEN_SENTENCES;
+            blocks.addAll(folds ? List.of(new Block.Folded("In words", lines)) : lines);
         }
         blocks.addAll(paragraphs(variants));
         blocks.addAll(paragraphs(findings.remarks()));
@@ -144,12 +147,13 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
         boolean hasOneFigureEach = shown.stream().map(Finding::pair).distinct().count() == shown.size();
         DotPlot plot = DotPlot.ofRatios("The variants against their references", Double.POSITIVE_INFINITY);
         for (Finding finding : shown) {
-            Pair pair = finding.pair();
-            String sides = pair.variant().name() + " against " + pair.reference().name();
+            RatioLabel ratio = new RatioLabel(finding.comparison());
+            String caseName = findings.label(finding.pair());
+            String sides = finding.comparison().sides();
             if (hasOneFigureEach) {
-                plot.add(sides, new FindingLabel(finding).row(findings.label(finding)));
+                plot.add(sides, ratio.row(caseName));
             } else {
-                plot.add(sides + ": " + findings.label(pair), new FindingLabel(finding).row(finding.noun()));
+                plot.add(caseName + ", " + sides, ratio.row(""));
             }
         }
         return shown.isEmpty() ? Optional.empty() : Optional.of(new Block.Plot(plot, caption));

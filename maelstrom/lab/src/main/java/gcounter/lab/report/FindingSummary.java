@@ -1,10 +1,10 @@
 package gcounter.lab.report;
 
 import com.google.common.collect.Streams;
+import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.OverallVerdict;
-import gcounter.lab.comparison.Pair;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.measurement.Figure;
@@ -42,14 +42,15 @@ public record FindingSummary(Findings findings) {
             return Optional.empty();
         }
         return switch (findings.outcome()) {
-            case SLOWER -> first(findings.counted(RatioVerdict.SLOWER), "The largest slowdown is in ");
+            case SLOWER -> first(findings.counted(RatioVerdict.SLOWER), "The largest loss is in ");
             case UNDECIDED -> first(findings.counted(RatioVerdict.UNDECIDED), "There is no verdict on ");
             case NOT_SLOWER -> first(leading(), "Nothing fails the gate. The largest change is in ");
         };
     }
 
     private Optional<String> first(List<Finding> some, String start) {
-        return some.stream().findFirst().map(one -> start + findings.label(one) + ": " + new FindingLabel(one) + ".");
+        return some.stream().findFirst()
+                .map(one -> start + new RatioLabel(one.comparison()).line(findings.label(one.pair())) + ".");
     }
 
     private int count(RatioVerdict verdict) {
@@ -88,18 +89,20 @@ public record FindingSummary(Findings findings) {
         if (shown.isEmpty()) {
             return List.of();
         }
-        Pair first = shown.get(0).pair();
+        Comparison first = shown.get(0).comparison();
         boolean haveTheSameSides = shown.stream().map(FindingSummary::sides).distinct().count() == 1;
         List<String> head = haveTheSameSides
-                ? List.of("benchmark", "", "", first.variant().name() + " is", "#" + first.reference().name(),
+                ? List.of("benchmark", "", "", "quantity", first.sides(), "#" + first.reference().name(),
                         "#" + first.variant().name(), "unit")
-                : List.of("benchmark", "variant", "against", "it is", "#reference", "#variant", "unit");
+                : List.of("benchmark", "variant", "against", "quantity", "ratio", "#reference", "#variant", "unit");
         List<List<?>> rows = new ArrayList<>();
         for (Finding finding : shown) {
             List<String> sides = haveTheSameSides ? List.of("", "") : sides(finding);
-            Samples samples = finding.comparison().samples();
-            rows.add(List.of(findings.label(finding), sides.get(0), sides.get(1), new FindingLabel(finding).cell(),
-                    samples.reference(), samples.variant(), Figure.unitText(finding.unit())));
+            Comparison comparison = finding.comparison();
+            Samples samples = comparison.samples();
+            rows.add(List.of(findings.label(finding.pair()), sides.get(0), sides.get(1), comparison.noun(),
+                    new RatioLabel(comparison).cell(), samples.reference(), samples.variant(),
+                    Figure.unitText(finding.unit())));
         }
         return ForkPlots.withFootnote(new DataTable(head, rows).withoutEmptyColumns());
     }

@@ -31,7 +31,8 @@ public final class ForkPlots {
     /** Returns the forks as points around their mean. */
     public static DotPlot.Row row(ForkValues forks, String label, String color) {
         double mean = forks.mean();
-        return new DotPlot.Row(label, color, Double.NaN, mean, Double.NaN, forks.points(), Numbers.brief(mean), "");
+        String text = Numbers.brief(mean);
+        return new DotPlot.Row(label, color, Double.NaN, mean, Double.NaN, forks.points(), text, text);
     }
 
     /** Returns the means behind a verdict, if a side has further forks. The machine may have drifted during those. */

@@ -1,85 +1,118 @@
 package gcounter.lab.report;
 
+import com.google.common.collect.Range;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.measurement.Figure;
 import gcounter.lab.stats.Ratio;
-import gcounter.lab.stats.RatioVerdict;
+import gcounter.lab.stats.Samples;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * The words and the colour with which tables and plots show a ratio. Immutable.
- *
- * @param gain         above 1 is better for rates and times alike, so a plot has all wins on one side
- * @param moreIsBetter whether the gain is the ratio of the variant to its reference, and not its inverse
+ * The one form in which a comparison is written: {@code speed 0.83× (0.82 to 0.84), worse}. The number is always the
+ * variant's figure divided by its reference's, whatever the verdict is. Immutable.
  */
-public record RatioLabel(RatioVerdict verdict, Ratio gain, boolean moreIsBetter) {
+public record RatioLabel(Comparison comparison) {
     /** Explains a plot of ratios. */
     public static final String CAPTION = "A dot is a ratio, and its bar is the 95 % confidence interval."
-            + " A dashed bar runs beyond the scale. Equal means within 5 %.";
+            + " Dashes and arrows mark values outside the axis.";
 
-    public static RatioLabel of(Comparison comparison) {
-        return new RatioLabel(comparison.verdict(), comparison.gain(), comparison.statedQuantity().moreIsBetter());
+    /** Ratios in this range get two decimals, and the others three significant digits. */
+    private static final Range<Double> USUAL = Range.closedOpen(0.1, 9.995);
+
+    /** Writes a bare ratio, such as {@code 0.83×}. */
+    public static String times(double ratio) {
+        return Double.isFinite(ratio) ? number(ratio) + "×" : "–";
     }
 
-    /** Such as {@code 1.98× better} or {@code equal}. */
-    public String words() {
-        String factor = Double.isFinite(gain.factor()) ? number(gain.factor()) + "× " : "";
-        return switch (verdict) {
-            case BETTER -> factor + "better";
-            case WORSE -> factor + "worse";
-            case FASTER -> factor + "faster";
-            case SLOWER -> factor + "slower";
-            case EQUAL -> "equal";
-            case NOT_SLOWER -> "not slower";
-            case UNDECIDED -> "can't tell";
-        };
-    }
-
-    public String color() {
-        return switch (verdict) {
-            case BETTER, FASTER -> "green";
-            case WORSE, SLOWER -> "red";
-            case EQUAL, NOT_SLOWER -> "blue";
-            case UNDECIDED -> "slate";
-        };
-    }
-
-    /** The interval of the factor that {@link #words()} names, or else of variant by reference, as in sentences. */
-    private String interval() {
-        if (!Double.isFinite(gain.factor())) {
-            return "no ratio";
-        }
-        if (!gain.hasInterval()) {
-            String factor = number(gain.factor());
-            String change = factor.equals("1.00") ? "the same" : factor + (gain.value() < 1 ? "× worse" : "× better");
-            return change + ", no interval";
-        }
-        boolean isGain = verdict.isWin() || (!verdict.isLoss() && moreIsBetter);
-        Ratio shown = isGain ? gain : gain.inverse();
-        return number(shown.low()) + " to " + number(shown.high());
+    /** Writes a ratio with its interval, such as {@code 0.83× (0.82 to 0.84)}. */
+    public static String times(Ratio ratio) {
+        String interval = ratio.hasInterval() ? number(ratio.low()) + " to " + number(ratio.high()) : "no interval";
+        return times(ratio.value()) + " (" + interval + ")";
     }
 
     private static String number(double ratio) {
         if (Double.isInfinite(ratio)) {
             return "∞";
         }
-        return ratio >= 9.995 || ratio < 0.1 ? Numbers.format(ratio) : String.format(Locale.ROOT, "%.2f", ratio);
+        return USUAL.contains(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : Numbers.format(ratio);
     }
 
-    public DotPlot.Row row(String label) {
-        return new DotPlot.Row(label, color(), gain.low(), gain.value(), gain.high(), List.of(), words(), interval());
+    /**
+     * Returns a line such as {@code size=10, new against old: speed 0.83× (0.82 to 0.84), worse}.
+     *
+     * @param caseName may be empty
+     */
+    public String line(String caseName) {
+        return after(caseName.isEmpty() ? comparison.sides() : caseName + ", " + comparison.sides());
     }
 
+    /** Returns a line without the sides, for a place that has named them. */
+    public String after(String subject) {
+        return withQuantity(subject) + " " + this;
+    }
+
+    private String withQuantity(String subject) {
+        return subject.isEmpty() ? comparison.noun() : subject + ": " + comparison.noun();
+    }
+
+    /** @param caseName may be empty */
+    public DotPlot.Row row(String caseName) {
+        Ratio ratio = isTooSmallToDivide() ? Ratio.withoutInterval(1, 0) : comparison.ratio();
+        return new DotPlot.Row(withQuantity(caseName), color(), ratio.low(), ratio.value(), ratio.high(), List.of(),
+                toString(), text(times(ratio.value())));
+    }
+
+    /** Returns a cell for a table that names the quantity. Its column sorts from the worst result to the best. */
     public DataTable.Mark cell() {
-        return new DataTable.Mark(toString(), color(), gain.value());
+        return new DataTable.Mark(toString(), color(), comparison.gain().value());
     }
 
-    /** Such as {@code 1.13× worse (1.09 to 1.17)}. */
+    /** Returns the form without the quantity. */
     @Override
     public String toString() {
-        return words() + " (" + interval() + ")";
+        return text(times(comparison.ratio()));
+    }
+
+    private String text(String ratio) {
+        if (comparison.ratio().rounds() == 0) {
+            return "no ratio, " + word();
+        }
+        boolean hasRatio = comparison.isMeasured() && !isTooSmallToDivide();
+        return (hasRatio ? ratio : means()) + ", " + word();
+    }
+
+    /** Two ticks of a timer are not twice as long as one. */
+    private boolean isTooSmallToDivide() {
+        return comparison.isBelowResolution() && comparison.ratio().factor() > 1 + Ratio.MARGIN;
+    }
+
+    private String means() {
+        Samples samples = comparison.samples();
+        String unit = Figure.unitText(comparison.unit());
+        String own = (Numbers.format(samples.variant().mean()) + " " + unit).strip();
+        return own + " against " + Numbers.format(samples.reference().mean());
+    }
+
+    private String word() {
+        return switch (comparison.shownVerdict()) {
+            case BETTER, FASTER -> "better";
+            case WORSE, SLOWER -> "worse";
+            case EQUAL -> "equal";
+            case NOT_SLOWER -> "passes";
+            case UNDECIDED -> "can't tell";
+        };
+    }
+
+    private String color() {
+        return switch (comparison.shownVerdict()) {
+            case BETTER, FASTER -> "green";
+            case WORSE, SLOWER -> "red";
+            case EQUAL, NOT_SLOWER -> "blue";
+            case UNDECIDED -> "slate";
+        };
     }
 }

@@ -32,7 +32,8 @@ final class SectionDetails {
         Finding decisive = section.findings().get(0);
         String figure = decisive.figure();
         String unit = decisive.unit();
-        String title = ForkPlots.title(decisive.noun(), Figure.unitText(unit), decisive.comparison().quantity());
+        Comparison comparison = decisive.comparison();
+        String title = ForkPlots.title(comparison.noun(), Figure.unitText(unit), comparison.quantity());
         return new Block.Plot(section.hasScale() ? lines(title, figure, unit) : dots(title, figure, unit),
                 ForkPlots.CAPTION);
     }
@@ -81,8 +82,8 @@ final class SectionDetails {
                         .forEach(measurement -> rows.add(row(one, measurement, example)));
             }
         }
-        List<String> head = List.of("figure", section.hasScale() ? "#" + section.scale().name() : "",
-                first.axis().coordinates().get(0).name(), "against", "it is", "#mean", "unit", "#range", "#forks",
+        List<String> head = List.of("quantity", section.hasScale() ? "#" + section.scale().name() : "",
+                first.axis().coordinates().get(0).name(), "against", "ratio", "#mean", "unit", "#range", "#forks",
                 ForkPlots.SHARED_MEANS);
         return new DataTable(head, rows).withoutEmptyColumns();
     }
@@ -95,9 +96,9 @@ final class SectionDetails {
                 .filter(each -> each.pair().variant().name().equals(name)).findFirst();
         Figure own = measurement.figure(example.figure());
         Figure figure = own.in(example.unit()).orElse(own);
-        return List.of(example.noun(), section.step(one), name,
+        return List.of(example.comparison().noun(), section.step(one), name,
                 finding.map(found -> found.pair().reference().name()).orElse(""),
-                finding.<Object>map(found -> new FindingLabel(found).cell()).orElse(""),
+                finding.<Object>map(found -> new RatioLabel(found.comparison()).cell()).orElse(""),
                 Numbers.format(figure.score()), figure.unitText(), figure.forks(), figure.forks().forks(),
                 finding.map(Finding::comparison).filter(Comparison::hasBothSides).map(ForkPlots::sharedMeans)
                         .orElse(""));

@@ -8,7 +8,6 @@ import java.util.function.IntFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 
 /**
  * The values of one figure, one for each fork. A fork without the figure counts as NaN, so that the n-th value always
@@ -127,11 +126,11 @@ public final class ForkValues {
 
     /** Half of the mean's 95 % confidence interval, by Student's t; NaN with fewer than three forks. */
     public double error() {
-        if (forks() < 3) {
-            return Double.NaN;
-        }
-        double deviation = new DescriptiveStatistics(known().toArray()).getStandardDeviation();
-        return Estimate.studentsT(forks() - 1) * deviation / Math.sqrt(forks());
+        return forks() < 3 ? Double.NaN : plainMean().error();
+    }
+
+    Mean plainMean() {
+        return Mean.of(known().toArray());
     }
 
     /** The number of forks that have a value. */

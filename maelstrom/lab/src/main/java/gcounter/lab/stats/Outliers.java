@@ -4,6 +4,7 @@ import com.google.common.math.Quantiles;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -11,13 +12,13 @@ import java.util.stream.IntStream;
  * a JIT compiler that sometimes produces bad code does not. Immutable.
  *
  * @param positions in the list, from 0; empty if no value is far off, or if some are on each side
- * @param factor    their geometric mean, divided by the median
+ * @param areAbove  whether they lie above the median
  */
-public record Outliers(List<Integer> positions, double factor) {
+public record Outliers(List<Integer> positions, boolean areAbove) {
     private static final double FAR = Math.log(1.5);
     /** With fewer values, the median says too little. */
     private static final int LEAST_VALUES = 5;
-    private static final Outliers NONE = new Outliers(List.of(), Double.NaN);
+    private static final Outliers NONE = new Outliers(List.of(), false);
 
     /** Ignores values that are not finite and positive. */
     public static Outliers of(List<Double> values) {
@@ -31,10 +32,23 @@ public record Outliers(List<Integer> positions, double factor) {
                 .filter(i -> Double.isFinite(logarithms[i]) && Math.abs(logarithms[i] - median) > FAR).boxed().toList();
         DoubleSummaryStatistics distances = far.stream().mapToDouble(i -> logarithms[i] - median).summaryStatistics();
         boolean isOneSided = distances.getMin() > 0 || distances.getMax() < 0;
-        return !far.isEmpty() && isOneSided ? new Outliers(far, Math.exp(distances.getAverage())) : NONE;
+        return !far.isEmpty() && isOneSided ? new Outliers(far, distances.getMin() > 0) : NONE;
     }
 
-    public boolean isEmpty() {
-        return positions.isEmpty();
+    /**
+     * Names the outliers, if there are any.
+     *
+     * @param noun "round" or "fork"
+     */
+    public Optional<String> sentence(String noun, String subject) {
+        if (positions.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> numbers = positions.stream().map(position -> Integer.toString(position + 1)).toList();
+        int last = numbers.size() - 1;
+        String places = last == 0 ? noun + " " + numbers.get(0)
+                : noun + "s " + String.join(", ", numbers.subList(0, last)) + " and " + numbers.get(last);
+        String side = areAbove ? "above" : "below";
+        return Optional.of("In " + places + ", " + subject + " is far " + side + " its median.");
     }
 }

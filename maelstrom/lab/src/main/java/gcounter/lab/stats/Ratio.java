@@ -11,13 +11,13 @@ package gcounter.lab.stats;
 public record Ratio(double value, double low, double high, int rounds) {
     /** Two figures count as equal if the whole interval lies within this distance of 1. */
     public static final double MARGIN = 0.05;
-    static final double CONFIDENCE = 0.95;
 
     /** The position of an interval: above 1, below it, close to it, or too wide for any of these. */
     public enum Direction { MORE, LESS, EQUAL, UNDECIDED }
 
-    static Ratio around(double logarithm, double error, int rounds) {
-        return new Ratio(Math.exp(logarithm), Math.exp(logarithm - error), Math.exp(logarithm + error), rounds);
+    /** Divides two figures. Their ratio is 1 if both are 0. */
+    static double divide(double figure, double other) {
+        return figure == other ? 1 : figure / other;
     }
 
     public static Ratio withoutInterval(double value, int rounds) {
@@ -61,6 +61,11 @@ public record Ratio(double value, double low, double high, int rounds) {
         return low <= other && other <= high;
     }
 
+    /** Returns the same ratio with an interval that holds a further value. */
+    Ratio covering(double other) {
+        return new Ratio(value, Math.min(low, other), Math.max(high, other), rounds);
+    }
+
     /** Returns the ratio with its sides swapped. */
     public Ratio inverse() {
         return new Ratio(1 / value, 1 / high, 1 / low, rounds);
@@ -73,7 +78,9 @@ public record Ratio(double value, double low, double high, int rounds) {
 
     /** Predicts the ratio after more rounds that scatter like the ones so far. */
     public Ratio after(int more) {
-        return around(Math.log(value), error() * Math.sqrt(rounds / (double) (rounds + more)), rounds + more);
+        double shrinkage = Math.sqrt(rounds / (double) (rounds + more));
+        return new Ratio(value, value * Math.pow(low / value, shrinkage), value * Math.pow(high / value, shrinkage),
+                rounds + more);
     }
 
     /** Returns half the width of the interval, as the logarithm of a factor: 0.02 is about 2 %. */

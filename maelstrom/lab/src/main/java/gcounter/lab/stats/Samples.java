@@ -28,6 +28,20 @@ public record Samples(ForkValues variant, ForkValues reference, boolean isPaired
         return Welch.of(variant, reference);
     }
 
+    /**
+     * Returns the same for a figure without noise. If a side has one fork, or if the sides' forks lie clearly apart,
+     * the interval is the range of the ratios between any two forks.
+     */
+    public Estimate estimateWithoutNoise() {
+        Estimate tested = estimate();
+        Ratio usual = tested.ratio();
+        double low = Ratio.divide(variant.min(), reference.max());
+        double high = Ratio.divide(variant.max(), reference.min());
+        boolean areApart = Math.max(low, 1 / high) > 1 + Ratio.MARGIN;
+        boolean hasOneFork = usual.rounds() == 1;
+        return hasOneFork || areApart ? Estimate.certain(new Ratio(usual.value(), low, high, usual.rounds())) : tested;
+    }
+
     /** Returns the ratio within each round. Only for paired samples. */
     public List<Double> ratios() {
         return IntStream.range(0, variant.rounds()).mapToObj(i -> variant.inRound(i) / reference.inRound(i)).toList();

@@ -47,22 +47,18 @@ public record StoppingRule(double widest, Duration budget) {
 
     /** Returns whether more rounds would not change the conclusion. Each list has one value for each round. */
     public boolean isDecided(List<Double> reference, List<Double> variant) {
-        Ratio ratio = PairedRounds.unwidened(reference, variant);
+        Ratio ratio = PairedRounds.ratio(reference, variant);
         if (ratio.rounds() == 0) {
             // A figure that is always zero, such as the CPU time of an idle node, will never have a ratio.
             return Math.min(reference.size(), variant.size()) >= RELIABLE_ROUNDS;
         }
-        return ratio.rounds() >= RELIABLE_ROUNDS && isPrecise(ratio) && hasVerdict(reference, variant);
+        boolean hasVerdict = ratio.direction() != Ratio.Direction.UNDECIDED;
+        return ratio.rounds() >= RELIABLE_ROUNDS && hasVerdict && isPrecise(PairedRounds.unwidened(reference, variant));
     }
 
     private boolean isPrecise(Ratio ratio) {
         double errorOfClearDifference = Math.min(widest, difference(ratio) / CLEAR);
         return ratio.error() <= PRECISION || ratio.error() <= errorOfClearDifference;
-    }
-
-    /** A precise ratio lacks a verdict if the plain means disagree with it. */
-    private static boolean hasVerdict(List<Double> reference, List<Double> variant) {
-        return PairedRounds.ratio(reference, variant).direction() != Ratio.Direction.UNDECIDED;
     }
 
     private static double difference(Ratio ratio) {

@@ -9,6 +9,7 @@ import gcounter.lab.report.Sentences;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,8 +22,8 @@ class QualityGateTest {
     @Test
     void answersForColdAndWarmNodes() {
         assertThat(Sentences.of(judge(TwoSides.CPU, 2.15, 2.15))).containsExactly(
-                "While cold, <b> takes 23 % less CPU time than a (23 to 23 %).",
-                "Once warm, <b> has 2.15 times the CPU time of a (2.15 to 2.15).");
+                "<b> against a: CPU time while cold 0.77× (0.77 to 0.77), better",
+                "<b> against a: CPU time once warm 2.15× (2.15 to 2.15), worse");
     }
 
     @ParameterizedTest
@@ -34,15 +35,15 @@ class QualityGateTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            10  | true  | 0.91  | 9.9 % more time per operation | NOT_SLOWER
-            10  | true  | 0.9   | 11 % more time per operation  | SLOWER
-            10  | false | 1.099 | 9.9 % more CPU time           | NOT_SLOWER
-            10  | false | 1.11  | 11 % more CPU time            | SLOWER
-            99  | true  | 0.55  | 82 % more time per operation  | NOT_SLOWER
-            99  | true  | 0.2   | 5.00 times the time           | SLOWER
-            100 | true  | 0.45  | 2.22 times the time           | SLOWER
+            10  | true  | 0.91  | speed 0.91× (0.91 to 0.91), passes    | NOT_SLOWER
+            10  | true  | 0.9   | speed 0.90× (0.90 to 0.90), worse     | SLOWER
+            10  | false | 1.099 | CPU time 1.10× (1.10 to 1.10), passes | NOT_SLOWER
+            10  | false | 1.11  | CPU time 1.11× (1.11 to 1.11), worse  | SLOWER
+            99  | true  | 0.55  | speed 0.55× (0.55 to 0.55), passes    | NOT_SLOWER
+            99  | true  | 0.2   | speed 0.20× (0.20 to 0.20), worse     | SLOWER
+            100 | true  | 0.45  | speed 0.45× (0.45 to 0.45), worse     | SLOWER
             """)
-    void theThresholdLimitsTheCostThatTheSentenceStates(double threshold, boolean isRate, double ratio, String words,
+    void theThresholdLimitsTheTimeForAnOperation(double threshold, boolean isRate, double ratio, String words,
             OverallVerdict outcome) {
         QualityGate gate = new QualityGate(OptionalDouble.of(threshold), List.of(), Map.of());
         Findings findings = TwoSides.judge(gate, isRate ? Quantity.SPEED : TwoSides.CPU, Phase.UNNAMED, ratio, ratio);
@@ -52,11 +53,32 @@ class QualityGateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true", "false"})
-    void aSentenceAndItsLabelHaveTheSameInterval(boolean isRate) {
-        Comparison comparison = judge(isRate ? Quantity.SPEED : TwoSides.CPU, 0.9, 1.1, 1.2).all().get(0).comparison();
+    @CsvSource(delimiter = '|', textBlock = """
+            0.9 1.1 1.2     | 1.06× (0.73 to 1.53), can't tell
+            1.02 1.02       | 1.02× (1.02 to 1.02), equal
+            1.03 1.03       | 1.03× (1.03 to 1.03), better
+            0.00027 0.00027 | 0.00027× (0.00027 to 0.00027), worse
+            25000 25000     | 25,000× (25,000 to 25,000), better
+            2               | 2.00× (no interval), can't tell
+            0 0             | 0 µs against 0.5, worse
+            """)
+    void aResultHasOneForm(String ratios, String form) {
+        Comparison comparison = judge(Quantity.SPEED, numbers(ratios)).all().get(0).comparison();
 
-        assertThat(comparison.sentence()).contains("between 0.73 and 1.53");
-        assertThat(RatioLabel.of(comparison)).hasToString("can't tell (0.73 to 1.53)");
+        assertThat(new RatioLabel(comparison)).hasToString(form);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0.5 2                         | run at least 6 rounds
+            0.95 1.05 0.95 1.05 0.95 1.05 | run about 5 more rounds
+            0.5 2 0.5 2 0.5 2             | run many more rounds
+            """)
+    void saysHowToGetAVerdict(String ratios, String advice) {
+        assertThat(judge(Quantity.SPEED, numbers(ratios)).remarks()).singleElement().asString().contains(advice);
+    }
+
+    private static double[] numbers(String text) {
+        return Stream.of(text.split(" ")).mapToDouble(Double::parseDouble).toArray();
     }
 }

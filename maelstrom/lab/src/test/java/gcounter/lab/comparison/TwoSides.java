@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** Made-up measurements of a variant {@code <b>} and its reference {@code a}, which has 0.5 in each round. */
 public final class TwoSides {
-    public static final Quantity CPU = Quantity.of("CPU time", "takes", false);
+    public static final Quantity CPU = Quantity.cost("CPU time");
 
     private static final Coordinate SIDE = new Coordinate("side", Coordinate.Kind.NAME);
 

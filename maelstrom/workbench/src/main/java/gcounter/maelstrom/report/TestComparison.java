@@ -7,6 +7,7 @@ import gcounter.lab.document.plot.Chart.Scale;
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.document.text.TextTable;
+import gcounter.lab.report.RatioLabel;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.NotATestException;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ public final class TestComparison {
 
     private static Optional<List<String>> figure(String name, double one, double other) {
         return one == 0 && other == 0 ? Optional.empty() : Optional.of(List.of(name, Numbers.format(one),
-                Numbers.format(other), Numbers.format(other / one)));
+                Numbers.format(other), RatioLabel.times(other / one)));
     }
 
     private static Stream<String> names(Map<String, ?> some, Map<String, ?> others) {
@@ -118,7 +119,7 @@ public final class TestComparison {
         double left = figure.of(a.results());
         double right = figure.of(b.results());
         return Double.isNaN(left) && Double.isNaN(right) ? Optional.empty() : Optional.of(
-                List.of(figure.noun(), Numbers.format(right / left), figure.text(left), figure.text(right)));
+                List.of(figure.noun(), RatioLabel.times(right / left), figure.text(left), figure.text(right)));
     }
 
     private static List<Object> row(String name, StoredTest test, Function<Path, String> link) {

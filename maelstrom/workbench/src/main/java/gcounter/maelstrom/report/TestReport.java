@@ -152,8 +152,8 @@ public final class TestReport {
         DotPlot plot = DotPlot.ofValues("Messages per operation, by type, with the total count in parentheses");
         for (NetResult.TypeCount type : results.net().types()) {
             double each = (double) type.msgCount() / Math.max(1, history.size());
-            plot.add(type.link(), new DotPlot.Row(type.type(), "blue", 0, each, each, List.of(),
-                    perOperation(each) + " (" + Numbers.format(type.msgCount()) + ")", ""));
+            String text = perOperation(each) + " (" + Numbers.format(type.msgCount()) + ")";
+            plot.add(type.link(), new DotPlot.Row(type.type(), "blue", 0, each, each, List.of(), text, text));
         }
         page.drawing(plot, "");
     }

@@ -57,7 +57,8 @@ record SeriesMeasurement(String label, RateStep step) implements Measurement {
         return switch (SweepFigure.valueOf(figure)) {
             case COLD_CPU -> Phase.COLD;
             case WARM_CPU -> Phase.WARM;
-            default -> figure(SweepFigure.COLD_CPU.name()).isMeasured() ? Phase.WHOLE : Phase.UNNAMED;
+            case CPU -> figure(SweepFigure.COLD_CPU.name()).isMeasured() ? Phase.WHOLE : Phase.UNNAMED;
+            default -> Phase.UNNAMED;
         };
     }
 

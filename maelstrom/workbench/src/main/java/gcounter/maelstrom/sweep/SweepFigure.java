@@ -37,7 +37,6 @@ enum SweepFigure {
         // A sentence names the phase separately.
         boolean isCpu = this == CPU || this == COLD_CPU || this == WARM_CPU;
         String noun = isCpu ? "CPU per operation" : figure.noun();
-        return new Quantity(noun, isCpu ? "takes" : "has", "more " + noun, "less " + noun,
-                figure.better() == ResultFigure.Better.MORE);
+        return new Quantity(noun, figure.better() == ResultFigure.Better.MORE);
     }
 }

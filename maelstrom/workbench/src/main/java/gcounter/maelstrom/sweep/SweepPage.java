@@ -34,7 +34,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             + "test was valid. A red cross marks a rate at which a test was not valid or came to no verdict. Latency "
             + "counts from when an operation was due, so it includes the wait for a free client.";
     private static final String RATIOS =
-            "Each figure is a ratio, compared round by round, with its 95 % confidence interval.";
+            "The series are compared round by round. In parentheses is the 95 % confidence interval.";
     private static final String TRADE = "A dot is the median latency of a series' adds, and its line reaches up to "
             + "their 99th percentile. Lower and further left is better. Repeated tests are summarised by medians. "
             + "The other latencies on this page include the reads.";
@@ -80,7 +80,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         page.write(links.directory().resolve("report.html"));
     }
 
-    /** Adds the laboratory's report. Over several rates, tables of ratios take the place of its long plot. */
+    /** Adds the laboratory's report. Over several rates, a table of ratios takes the place of its long plot. */
     private void differences(Page page, List<String> series) {
         if (report.comparisons().isEmpty()) {
             series.forEach(page::paragraph);
@@ -91,8 +91,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         if (grid.hasOneRate()) {
             report.answers().ratios().ifPresent(blocks::add);
         } else {
-            report.ratioTables().forEach((head, rows) -> blocks.add(new Block.Table(new DataTable(head, rows))));
-            blocks.add(new Block.Paragraph(RATIOS));
+            Block table = new Block.Table(report.ratioTable());
+            blocks.add(new Block.Folded("All ratios", List.of(table, new Block.Paragraph(RATIOS))));
         }
         HtmlRenderer.append(page, report.answers().opening(blocks, series));
     }

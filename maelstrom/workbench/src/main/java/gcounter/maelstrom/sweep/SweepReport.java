@@ -1,14 +1,18 @@
 package gcounter.maelstrom.sweep;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.Pair;
 import gcounter.lab.comparison.QualityGate;
+import gcounter.lab.document.DataTable;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.document.text.TextTable;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.report.ComparisonReport;
+import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.Sentences;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
@@ -47,7 +51,7 @@ public final class SweepReport {
         this.comparisons = SeriesComparison.all(grid, tests);
         List<Pair> pairs = comparisons.stream().map(SeriesComparison::pair).toList();
         Findings findings = QualityGate.USUAL.judge(pairs, SeriesComparison::label);
-        this.answers = new ComparisonReport(findings, sentences(findings, comparisons), explanations);
+        this.answers = answers(findings, comparisons, explanations);
         this.columns = Stream.of(SweepFigure.values())
                 .filter(figure -> tests.values().stream().anyMatch(test -> !Double.isNaN(test.get(figure)))).toList();
         this.repetitions = tests.keySet().stream().mapToInt(Point::repetition).max().orElse(1);
@@ -128,15 +132,20 @@ public final class SweepReport {
                 .map(curve -> "\n" + curve.label() + " " + curve.says() + ".").collect(Collectors.joining());
     }
 
-    /** Returns a table of ratios for each reference: its rows, by its head. */
-    Map<List<String>, List<List<String>>> ratioTables() {
-        return comparisons.stream().collect(Collectors.groupingBy(one -> one.head(columns), LinkedHashMap::new,
-                Collectors.mapping(one -> one.row(columns), Collectors.toList())));
+    /** Returns a row for each quantity of each comparison. */
+    DataTable ratioTable() {
+        List<String> head = List.of("rate", "series", "quantity", "ratio", "#rounds");
+        return new DataTable(head, answers.findings().all().stream().map(SweepReport::ratioRow).toList());
+    }
+
+    private static List<Object> ratioRow(Finding finding) {
+        Comparison comparison = finding.comparison();
+        return List.of(SeriesComparison.label(finding.pair().inCase().coordinates()), comparison.sides(),
+                comparison.noun(), new RatioLabel(comparison).cell(), comparison.ratio().rounds());
     }
 
     public String ratios() {
-        return ratioTables().entrySet().stream().map(table -> "\n" + TextTable.of(table.getKey(), table.getValue()))
-                .collect(Collectors.joining());
+        return comparisons.isEmpty() ? "" : "\n" + ratioTable().text();
     }
 
     /** Returns the sentences and explanations, or an empty string if nothing was compared. */
@@ -148,15 +157,17 @@ public final class SweepReport {
     }
 
     /** One round gives no interval, so the comparisons that have only one share a sentence. */
-    private static List<String> sentences(Findings findings, List<SeriesComparison> comparisons) {
+    private static ComparisonReport answers(Findings findings, List<SeriesComparison> comparisons,
+            List<Explanation> explanations) {
         Set<Pair> lackRounds = comparisons.stream().filter(comparison -> comparison.rounds() == 1)
                 .map(SeriesComparison::pair).collect(Collectors.toSet());
         List<String> sentences = new ArrayList<>(Sentences.of(findings.only(one -> !lackRounds.contains(one.pair()))));
-        if (!lackRounds.isEmpty()) {
-            sentences.add("Can't tell from one round whether the series differ: add --repeat "
-                    + StoppingRule.RELIABLE_ROUNDS + ", or --budget 5m.");
+        if (lackRounds.isEmpty()) {
+            return new ComparisonReport(findings, sentences, explanations);
         }
-        return sentences;
+        sentences.add("Can't tell from one round whether the series differ: add --repeat "
+                + StoppingRule.RELIABLE_ROUNDS + ", or --budget 5m.");
+        return new ComparisonReport(findings.withoutAdvice(), sentences, explanations);
     }
 
     /** Returns a warning if the tests were too short to show the cost of warm nodes. */

@@ -42,10 +42,10 @@ class TestComparisonTest {
                 rate    100  200
 
                 figure                A    B  B / A
-                rate asked          100  200      2
-                rate achieved       100  150    1.5
-                node-cpu us-per-op  200  400      2
-                latency add p50     1.5  1.5      1
+                rate asked          100  200  2.00×
+                rate achieved       100  150  1.50×
+                node-cpu us-per-op  200  400  2.00×
+                latency add p50     1.5  1.5  1.00×
                 """);
     }
 

@@ -53,25 +53,28 @@ class SeriesComparisonTest {
         round(3, 0);
         round(2, 0);
         assertThat(answer()).containsExactly(
-                "times before | at /s | rounds | throughput | p50 | p99 | node CPU/op | messages/op",
-                "now | 1,000 | 3 | 1.00 (1.00 – 1.00) | 1.00 (1.00 – 1.00) | 1.00 (1.00 – 1.00) | 1.20 (1.20 – 1.20) | "
-                        + "1.00 (1.00 – 1.00)",
-                "", "now takes 20 % more CPU per operation than before (20 to 20 %).");
+                "rate | series | quantity | ratio | rounds",
+                "At 1,000/s | now against before | CPU per operation | 1.20× (1.20 to 1.20), worse | 3",
+                "At 1,000/s | now against before | throughput | 1.00× (1.00 to 1.00), equal | 3",
+                "At 1,000/s | now against before | median latency | 1.00× (1.00 to 1.00), equal | 3",
+                "At 1,000/s | now against before | 99th percentile latency | 1.00× (1.00 to 1.00), equal | 3",
+                "At 1,000/s | now against before | messages per operation | 1.00× (1.00 to 1.00), equal | 3",
+                "", "now against before: CPU per operation 1.20× (1.20 to 1.20), worse");
     }
 
     @Test
     void comparesTheThroughputWhereOneFallsShort() {
         round(1, 0.3);
         round(1, 0.3);
-        assertThat(answer()).last().asString().startsWith("now has 30 % less throughput than before");
+        assertThat(answer()).last().asString().startsWith("now against before: throughput 0.70×");
     }
 
     @Test
     void answersForColdAndWarmNodes() {
         round(cpu(100, 1), cpu(80, 1.5));
         round(cpu(100, 1), cpu(80, 1.5));
-        assertThat(answer()).endsWith("While cold, now takes 20 % less CPU per operation than before (20 to 20 %).",
-                "Once warm, now takes 50 % more CPU per operation than before (50 to 50 %).");
+        assertThat(answer()).endsWith("now against before: CPU per operation while cold 0.80× (0.80 to 0.80), better",
+                "now against before: CPU per operation once warm 1.50× (1.50 to 1.50), worse");
     }
 
     @Test
@@ -94,7 +97,7 @@ class SeriesComparisonTest {
     @Test
     void oneRoundHasNoInterval() {
         round(1, 0);
-        assertThat(answer()).element(1).asString().contains("1.20 (?)");
+        assertThat(answer()).element(1).asString().contains("1.20× (no interval)");
         assertThat(answer()).last()
                 .isEqualTo("Can't tell from one round whether the series differ: add --repeat 6, or --budget 5m.");
     }
@@ -116,8 +119,6 @@ class SeriesComparisonTest {
         SweepReport report = new SweepReport(grid, tests, List.of());
         assertThat(report.comparisons()).as("each judged alone")
                 .anyMatch(comparison -> comparison.cpu().verdict() != RatioVerdict.UNDECIDED);
-        assertThat(report.answers().sentences())
-                .containsExactly("rate=100 to 10000: can't tell for now, which measured 0.81 to 1.34 times the CPU per"
-                        + " operation of before. More rounds may decide it.");
+        assertThat(report.answers().sentences()).hasSameSizeAs(rates).allMatch(line -> line.endsWith("can't tell"));
     }
 }

@@ -90,7 +90,8 @@ class SweepIT {
         assertThat(sweep("--name", "variants", "--rate", "100", "--java-opts", "small=-Xmx32m", "--profile", "cpu",
                 "--", "correct")).isZero();
         Path sweep = directory.resolve("store/sweep/variants");
-        assertThat(out.toString()).contains("times now", "small against now", "Differential flame graph: ")
+        assertThat(out.toString()).contains("small against now", "Differential flame graph: ")
+                .doesNotContain("Where there is no verdict")
                 .containsOnlyOnce("Can't tell from one round whether the series differ: add --repeat 6");
         assertThat(sweep.resolve("002-small-100-1/results.json")).content().contains("-Xmx32m");
         assertThat(sweep.resolve("002-small-100-1/store/latest/profile")).doesNotExist();

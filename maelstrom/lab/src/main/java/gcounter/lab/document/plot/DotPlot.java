@@ -26,10 +26,14 @@ public final class DotPlot implements Drawing {
      * @param low    the lower end of its interval; NaN, like {@code high}, if it has none
      * @param points single measurements
      * @param text   the value in words
-     * @param detail follows the text on wide screens
+     * @param brief  takes the place of the text on narrow screens
      */
     public record Row(String label, String color, double low, double value, double high, List<Double> points,
-            String text, String detail) {}
+            String text, String brief) {
+        private String text(Screen screen) {
+            return screen == Screen.WIDE ? text : brief;
+        }
+    }
 
     private DotPlot(String title, double limit) {
         this.title = title;
@@ -42,7 +46,7 @@ public final class DotPlot implements Drawing {
     }
 
     /**
-     * A plot of ratios, with a line at 1 and better values to the right of it.
+     * A plot of ratios, with a line at 1.
      *
      * @param limit a larger factor is drawn as an arrow at the edge, so that small differences stay visible
      */
@@ -87,38 +91,35 @@ public final class DotPlot implements Drawing {
         return new Layout(screen).draw();
     }
 
-    /** The columns for one size of screen: labels, dots, texts and details. */
+    /** The columns for one size of screen: labels, dots and texts. */
     private final class Layout {
         private final Canvas canvas = new Canvas();
         private final Ruler ruler = ruler();
         private final Screen screen;
         private final double left;
         private final double right;
-        private final double details;
         private final double[] ticks;
         private int top = Canvas.MARGIN;
 
         Layout(Screen screen) {
             this.screen = screen;
             left = Math.min(screen.width * 0.35, widthOf(Row::label)) + COLUMN_GAP;
-            details = screen.width - (screen == Screen.WIDE ? widthOf(Row::detail) + COLUMN_GAP : 0);
-            right = Math.max(left + TICK_WIDTH, details - widthOf(Row::text) - COLUMN_GAP);
+            right = Math.max(left + TICK_WIDTH, screen.width - widthOf(row -> row.text(screen)) - COLUMN_GAP);
             double gap = TICK_WIDTH / (right - left);
-            ticks = hasRatios() ? ruler.factors(gap * 0.85) : ruler.ticks(gap);
+            ticks = hasRatios() ? ruler.factors(gap) : ruler.ticks(gap);
         }
 
         Html draw() {
             int width = screen.width - 2 * Canvas.MARGIN;
             if (hasRatios()) {
-                canvas.text("quiet end", x(1) - COLUMN_GAP, top + 7, "← worse");
-                canvas.text("quiet", x(1) + COLUMN_GAP, top + 7, "better →");
+                canvas.text("quiet end", x(1) - COLUMN_GAP, top + 7, "← less");
+                canvas.text("quiet", x(1) + COLUMN_GAP, top + 7, "more →");
                 top += Canvas.LINE;
             } else {
                 top += canvas.paragraph("head", top, width, title) + ROW_GAP;
             }
             for (double tick : ticks) {
-                canvas.text("quiet middle", x(tick), top + 7, !hasRatios() ? Ruler.label(tick)
-                        : tick == 1 ? "equal" : Ruler.label(Math.max(tick, 1 / tick)) + "×");
+                canvas.text("quiet middle", x(tick), top + 7, Ruler.label(tick) + (hasRatios() ? "×" : ""));
             }
             top += Canvas.LINE;
             groups.forEach((heading, rows) -> {
@@ -150,10 +151,7 @@ public final class DotPlot implements Drawing {
                 canvas.arrow(row.color, x(row.value), y, row.value > ruler.max());
             }
             canvas.text(hasRatios() && !row.color.equals("slate") ? row.color + " tip" : "", right + COLUMN_GAP, y,
-                    row.text);
-            if (screen == Screen.WIDE) {
-                canvas.text("quiet", details + COLUMN_GAP, y, row.detail);
-            }
+                    row.text(screen));
             top += height;
         }
 

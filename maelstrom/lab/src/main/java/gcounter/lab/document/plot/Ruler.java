@@ -1,6 +1,8 @@
 package gcounter.lab.document.plot;
 
 import gcounter.lab.document.text.Numbers;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.DoubleSummaryStatistics;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -46,7 +48,12 @@ record Ruler(double min, double max, boolean logarithmic) {
         double step = Math.pow(max / min, gap);
         return DoubleStream.iterate(1, factor -> factor <= Math.max(max, 1 / min), factor ->
                         factor * step <= 3 ? 1 + roundUp(factor * step - 1) : roundUp(factor * step))
-                .flatMap(factor -> DoubleStream.of(factor, 1 / factor)).distinct().filter(this::contains).toArray();
+                .flatMap(factor -> DoubleStream.of(factor, twoDigits(1 / factor)))
+                .distinct().filter(this::contains).toArray();
+    }
+
+    private static double twoDigits(double value) {
+        return BigDecimal.valueOf(value).round(new MathContext(2)).doubleValue();
     }
 
     /** The next of 1, 2, 5, 10, 20 and so on. */

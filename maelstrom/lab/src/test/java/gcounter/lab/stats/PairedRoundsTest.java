@@ -1,14 +1,9 @@
-package gcounter.lab.comparison;
+package gcounter.lab.stats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import gcounter.lab.experiment.RoundOrder;
-import gcounter.lab.measurement.Phase;
-import gcounter.lab.measurement.Quantity;
-import gcounter.lab.stats.PairedRounds;
-import gcounter.lab.stats.Ratio;
-import gcounter.lab.stats.StoppingRule;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class SentenceTest {
+class PairedRoundsTest {
     private static final StoppingRule RULE = StoppingRule.within(Duration.ofMinutes(10));
     private static final double NONE = Double.NaN;
 
@@ -42,13 +37,14 @@ class SentenceTest {
     }
 
     @Test
-    void leavesOutTheFifthOfTheRoundsAtEitherEnd() {
-        Ratio ratio = PairedRounds.ratio(Collections.nCopies(7, 1.0),
-                Stream.of(-0.3, -0.1, -0.1, 0.0, 0.1, 0.1, 0.4).map(Math::exp).toList());
+    void winsorizesTheOppositeFifthForEachEnd() {
+        Ratio ratio = PairedRounds.ratio(Collections.nCopies(5, 1.0),
+                Stream.of(-0.2, -0.1, 0.0, 0.1, 0.6).map(Math::exp).toList());
 
-        // The winsorized squares add up to 0.06, five rounds are kept, and t is 2.776 with four degrees of freedom.
-        assertThat(ratio.value()).isCloseTo(1, within(1e-4));
-        assertThat(ratio.error()).isCloseTo(2.776 * Math.sqrt(0.06 / (5 * 4)), within(1e-4));
+        // The lower end counts 0.6 as 0.1, and the upper end -0.2 as -0.1. With three degrees of freedom, t is 3.182.
+        assertThat(ratio.value()).isCloseTo(1, within(1e-9));
+        assertThat(Math.log(ratio.low())).isCloseTo(-0.02 - 3.182 * Math.sqrt(0.068 / 4 / 5), within(1e-4));
+        assertThat(Math.log(ratio.high())).isCloseTo(0.1 + 3.182 * Math.sqrt(0.34 / 4 / 5), within(1e-4));
     }
 
     @Test
@@ -81,35 +77,5 @@ class SentenceTest {
         assertThat(isDecided(many, 2, 0.001, 5)).isFalse();
         assertThat(isDecided(many, 9, 0.3, 6)).as("large, but hardly known").isFalse();
         assertThat(isDecided(RULE, 9, 0.3, 6)).as("the same under the usual rule").isTrue();
-    }
-
-    @Test
-    void advisesNoAbsurdNumberOfRounds() {
-        assertThat(sentence(1, 0.2, 5, 2)).endsWith("between 0.20 and 5.00 times that of old.");
-        assertThat(sentence(1, 0.5, 2, 9)).endsWith("it takes a quieter machine.");
-    }
-
-    @Test
-    void printsTheDigitsOfSmallRatios() {
-        assertThat(sentence(0.00027, 0.00024, 0.0003, 6)).contains("0.00027 times", "(0.00024 to 0.00030)");
-    }
-
-    @Test
-    void statesTheVerdictInASentence() {
-        assertThat(sentence(0.949, 0.937, 0.961, 8)).isEqualTo("new is 5.1 % slower than old (3.9 to 6.3 %).");
-        assertThat(sentence(1.2, 1.1, 1.3, 8)).isEqualTo("new is 20 % faster than old (10 to 30 %).");
-        assertThat(sentence(3.4, 3.2, 3.6, 8)).isEqualTo("new has 3.40 times the speed of old (3.20 to 3.60).");
-        assertThat(sentence(1.03, 1.01, 1.049, 8)).isEqualTo("new is 3.0 % faster than old (1.0 to 4.9 %).");
-        assertThat(sentence(1.02, 1.01, 1.03, 8)).startsWith("No difference: ");
-        assertThat(sentence(1.01, 0.99, 1.03, 8))
-                .isEqualTo("No difference: new and old have the same speed within 3.0 %.");
-        assertThat(sentence(1, 1 / 1.08, 1.08, 6)).isEqualTo("Can't tell: the speed of new is between 0.93 and 1.08 "
-                + "times that of old. A quieter machine or about 9 more rounds would decide it.");
-        assertThat(sentence(2, NONE, NONE, 1)).isEqualTo("new has 2.00 times the speed of old (no interval).");
-    }
-
-    private static String sentence(double value, double low, double high, int rounds) {
-        Ratio ratio = new Ratio(value, low, high, rounds);
-        return new Sentence(ratio, ratio.direction(), Ratio.MARGIN).about("new", "old", Quantity.SPEED, Phase.UNNAMED);
     }
 }

@@ -1,0 +1,56 @@
+package gcounter.lab.stats;
+
+import com.google.common.primitives.Doubles;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import org.apache.commons.math3.stat.StatUtils;
+
+/**
+ * The means from which a ratio and the ends of its interval are worked out. They are means of logarithms, because the
+ * errors of rates and times are proportional to their size.
+ *
+ * <p>A value that is far off may come from another program, or from the variant's own compiled code. So it has to
+ * widen the interval on its own side, but it is no evidence for the other side. Therefore each end ignores how extreme
+ * the values at the opposite end are: the outer fifth of them counts as the next value, which is called winsorizing.
+ * Each winsorized value costs a degree of freedom. Immutable.
+ *
+ * @param lower  for the lower end; the largest fifth is winsorized
+ * @param centre for the ratio; both fifths are winsorized
+ * @param upper  for the upper end; the smallest fifth is winsorized
+ */
+record Winsorized(Mean lower, double centre, Mean upper) {
+    private static final int ONE_IN = 5;
+
+    /** @param values at least two, all positive */
+    static Winsorized of(List<Double> values) {
+        double[] logarithms = values.stream().mapToDouble(Math::log).sorted().toArray();
+        int last = logarithms.length - 1;
+        int fifth = logarithms.length / ONE_IN;
+        int degreesOfFreedom = last - fifth;
+        Mean lower = Mean.of(clamp(logarithms, 0, last - fifth), degreesOfFreedom);
+        Mean upper = Mean.of(clamp(logarithms, fifth, last), degreesOfFreedom);
+        return new Winsorized(lower, StatUtils.mean(clamp(logarithms, fifth, last - fifth)), upper);
+    }
+
+    private static double[] clamp(double[] sorted, int from, int to) {
+        return Arrays.stream(sorted).map(value -> Doubles.constrainToRange(value, sorted[from], sorted[to])).toArray();
+    }
+
+    /** Divides by an independent sample. A quotient is lowest where its divisor is highest. */
+    Winsorized dividedBy(Winsorized other) {
+        return new Winsorized(lower.minus(other.upper), centre - other.centre, upper.minus(other.lower));
+    }
+
+    /** @param error gives the distance of an end from its mean */
+    Ratio ratio(ToDoubleFunction<Mean> error, int rounds) {
+        double low = lower.value() - error.applyAsDouble(lower);
+        double high = upper.value() + error.applyAsDouble(upper);
+        return new Ratio(Math.exp(centre), Math.exp(low), Math.exp(high), rounds);
+    }
+
+    /** @param ratioOfMeans that of the plain means. Tables show these, so the interval is extended to hold it */
+    Estimate estimate(ToDoubleFunction<Mean> error, int rounds, double ratioOfMeans) {
+        return Estimate.of(ratio(error, rounds).covering(ratioOfMeans), centre > 0 ? lower : upper);
+    }
+}
