@@ -41,6 +41,20 @@ class SlotListingTest extends ProtocolTest {
         assertThat(node.flusher().isReady()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void takesALeftOverSlotOnlyWhileTheMainSlotIsItsOwn(boolean isReplaced, int takeovers) {
+        JsonNode mainClaim = call(init());
+        JsonNode listing = call(reply(mainClaim, ok()));
+        JsonNode creation = call(reply(listing, all("\"g-counter/n0/1\":{\"owner\":\"earlier\",\"total\":0}")));
+        JsonNode read = call(reply(creation, error(22)));
+        JsonNode confirmation = call("g-counter/n0", reply(read, found("other", 0)));
+
+        List<JsonNode> output = reply(confirmation, isReplaced ? found("other", 0) : found(mainClaim.get("to")));
+
+        assertThat(allTo("seq-kv", output)).hasSize(takeovers).allMatch(call -> type(call).equals("cas"));
+    }
+
     @Test
     void ignoresKeysThatAreNotSlots() {
         open(OLDER + ",\"g-counter/n1\":{\"owner\":\"b\",\"total\":2},\"g-counter/n1/barrier\":\"b/1\""
