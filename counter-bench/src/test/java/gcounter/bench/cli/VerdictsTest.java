@@ -271,7 +271,8 @@ class VerdictsTest {
     @ParameterizedTest
     @CsvSource({"0 0 0, 24 24 56, 1", "24 24 56, 0 0 0, 0", "0.004 0.05, 0.004 0.05, 0",
         "24 24 48, 24 24 48, 0", "24 24 48, 24 24 24, 0", "0 24, 24 0, 0", "24 24 48, 24 48 48, 2",
-        "24 24 24, 0 0 48, 2", "0.0001 0.0001 24 0.0001 24, 96 96 96 96 96, 1", "0.3 24, 96 96, 1"})
+        "24 24 24, 0 0 48, 2", "0.0001 0.0001 24 0.0001 24, 96 96 96 96 96, 1", "0.3 24, 96 96, 1",
+        "1000 1200, 1500 1270, 2", "24 24 24 24 200, 24 64 64 64 64, 2"})
     void anAllocationThatScattersIsJudged(String old, String now, int status) throws IOException {
         assertThat(bench("compare", file("old.json", allocating(old)), file("new.json", allocating(now)), "--fail-on",
                 "alloc", "--out", directory.toString())).as(this::output).isEqualTo(status);

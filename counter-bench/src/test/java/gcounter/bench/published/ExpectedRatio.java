@@ -15,8 +15,8 @@ record ExpectedRatio(double value, double low, double high) {
         int rounds = Math.min(ours.length, theirs.length);
         double[] logs = IntStream.range(0, rounds).mapToDouble(i -> Math.log(ours[i] / theirs[i])).sorted().toArray();
         double ofMeans = RawResults.mean(Arrays.copyOf(ours, rounds)) / RawResults.mean(Arrays.copyOf(theirs, rounds));
-        double floor = logs[rounds / 5];
-        double ceiling = logs[rounds - 1 - rounds / 5];
+        double floor = logs[winsorized(rounds)];
+        double ceiling = logs[rounds - 1 - winsorized(rounds)];
         double[] capped = DoubleStream.of(logs).map(log -> Math.min(log, ceiling)).toArray();
         double[] raised = DoubleStream.of(logs).map(log -> Math.max(log, floor)).toArray();
         double[] both = DoubleStream.of(capped).map(log -> Math.max(log, floor)).toArray();
@@ -25,11 +25,15 @@ record ExpectedRatio(double value, double low, double high) {
         return new ExpectedRatio(Math.exp(RawResults.mean(both)), Math.min(low, ofMeans), Math.max(high, ofMeans));
     }
 
+    private static int winsorized(int rounds) {
+        return Math.min(rounds / 5, 2);
+    }
+
     private static double error(double[] logs) {
         int rounds = logs.length;
         double mean = RawResults.mean(logs);
         double squares = DoubleStream.of(logs).map(log -> (log - mean) * (log - mean)).sum();
-        double t = new TDistribution(rounds - 1 - rounds / 5).inverseCumulativeProbability(0.975);
+        double t = new TDistribution(rounds - 1 - winsorized(rounds)).inverseCumulativeProbability(0.975);
         double error = t * Math.sqrt(squares / rounds / (rounds - 1));
         return Math.max(error, Math.min(1.5 * error, Math.max(0.024, 0.4 * Math.abs(mean))));
     }

@@ -6,6 +6,7 @@ import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Unit;
 import gcounter.lab.stats.ForkValues;
+import gcounter.lab.stats.Samples;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,6 @@ import java.util.stream.IntStream;
  */
 final class JmhFigures {
     private static final List<String> PERCENTILES = List.of(Description.P50, "p90", Description.P99, "p99.9");
-    private static final double HARNESS_BYTES = 0.05;
 
     private final Description description;
     private final String mode;
@@ -58,7 +58,7 @@ final class JmhFigures {
 
     /** A fork that allocates nothing still reports JMH's own allocations, spread over its operations. */
     private static Figure withoutTheHarness(Figure bytes) {
-        ForkValues forks = bytes.forks().map(fork -> fork < HARNESS_BYTES ? 0 : fork);
+        ForkValues forks = bytes.forks().map(fork -> fork < Samples.HARNESS_BYTES ? 0 : fork);
         return forks.max() == 0 ? new Figure(bytes.unit(), forks) : bytes.with(forks);
     }
 

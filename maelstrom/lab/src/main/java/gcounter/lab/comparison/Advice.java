@@ -26,7 +26,8 @@ final class Advice {
 
     private static boolean isOpen(Finding finding) {
         Comparison comparison = finding.comparison();
-        boolean isAskedFor = finding.counts() || comparison.phase().isPart();
+        boolean isPairJudged = !finding.pair().judged().isEmpty();
+        boolean isAskedFor = finding.counts() || (isPairJudged && comparison.phase().isPart());
         return isAskedFor && comparison.shownVerdict() == RatioVerdict.UNDECIDED && comparison.gainsFromForks();
     }
 

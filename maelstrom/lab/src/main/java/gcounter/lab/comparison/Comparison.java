@@ -33,7 +33,7 @@ public final class Comparison {
         this.variant = variant;
         this.reference = reference;
         this.standard = Standard.USUAL;
-        this.estimate = quantity.isExact() ? samples.estimateWithoutNoise() : samples.estimate();
+        this.estimate = quantity.isExact() ? samples.estimateOfBytes() : samples.estimate();
     }
 
     private Comparison(Comparison other, Quantity quantity, Phase phase, Standard standard) {
@@ -174,8 +174,9 @@ public final class Comparison {
     private boolean allocatesNoMore() {
         ForkValues own = variant.values;
         ForkValues theirs = reference.values;
-        return quantity.isExact() && isTolerated(own.min(), theirs.min()) && isTolerated(own.mean(), theirs.mean())
-                && isTolerated(own.max(), theirs.max());
+        boolean isRatioTolerated = cost().value() <= standard.limit() || isBelowResolution();
+        return quantity.isExact() && isRatioTolerated && isTolerated(own.min(), theirs.min())
+                && isTolerated(own.mean(), theirs.mean()) && isTolerated(own.max(), theirs.max());
     }
 
     private boolean isTolerated(double own, double theirs) {

@@ -85,7 +85,7 @@ final class Remarks {
         boolean hasTicks = comparison.reference().values().tick() > 0;
         boolean passesByATick = finding.verdict() == RatioVerdict.NOT_SLOWER && comparison.isBelowResolution();
         if (hasTicks && passesByATick && !finding.gain().isWithin(Ratio.MARGIN)) {
-            list("Equal, because the difference is one tick of the timer at most", label);
+            list("Too small to count, because the difference is one tick of the timer at most", label);
         }
         if (finding.counts()) {
             comparison.outliers().forEach(sentence -> sentences.add(label + ": " + sentence));

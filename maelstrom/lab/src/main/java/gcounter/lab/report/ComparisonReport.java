@@ -116,7 +116,7 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
         if (!isBrief) {
             List<Block> lines = paragraphs(sentences);
             boolean folds = hasThreshold() || lines.size() > MAX_OPEN_SENTENCES;
-            blocks.addAll(folds ? List.of(new Block.Folded("In words", lines)) : lines);
+            blocks.addAll(folds ? List.of(new Block.Folded("The main ratios, line by line", lines)) : lines);
         }
         blocks.addAll(paragraphs(variants));
         blocks.addAll(paragraphs(findings.remarks()));

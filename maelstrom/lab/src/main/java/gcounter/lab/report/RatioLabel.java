@@ -20,7 +20,7 @@ public record RatioLabel(Comparison comparison) {
     public static final String CAPTION = "A dot is a ratio, and its bar is the 95 % confidence interval."
             + " Dashes and arrows mark values outside the axis.";
 
-    /** Ratios in this range get two decimals, and the others three significant digits. */
+    /** Ratios in this range get two decimals, and the others up to three significant digits. */
     private static final Range<Double> USUAL = Range.closedOpen(0.1, 9.995);
 
     /** Writes a bare ratio, such as {@code 0.83×}. */

@@ -9,6 +9,9 @@ import java.util.stream.IntStream;
  * @param isPaired whether the n-th forks of both sides shared a round
  */
 public record Samples(ForkValues variant, ForkValues reference, boolean isPaired) {
+    /** JMH's own allocation makes equal forks differ by up to so many bytes for each operation. */
+    public static final double HARNESS_BYTES = 0.05;
+
     /** Takes the rounds that both sides share, or all forks if they share none. */
     public static Samples of(ForkValues variant, ForkValues reference) {
         List<String> shared = variant.roundsSharedWith(reference);
@@ -29,17 +32,22 @@ public record Samples(ForkValues variant, ForkValues reference, boolean isPaired
     }
 
     /**
-     * Returns the same for a figure without noise. If a side has one fork, or if the sides' forks lie clearly apart,
-     * the interval is the range of the ratios between any two forks.
+     * Returns the same for allocation, which often has no noise. If a side has one fork, or is constant and lies
+     * clearly apart from the other, the interval is the range of the ratios between any two forks.
      */
-    public Estimate estimateWithoutNoise() {
+    public Estimate estimateOfBytes() {
         Estimate tested = estimate();
         Ratio usual = tested.ratio();
         double low = Ratio.divide(variant.min(), reference.max());
         double high = Ratio.divide(variant.max(), reference.min());
         boolean areApart = Math.max(low, 1 / high) > 1 + Ratio.MARGIN;
         boolean hasOneFork = usual.rounds() == 1;
-        return hasOneFork || areApart ? Estimate.certain(new Ratio(usual.value(), low, high, usual.rounds())) : tested;
+        boolean isCertain = hasOneFork || (areApart && (isConstant(variant) || isConstant(reference)));
+        return isCertain ? Estimate.certain(new Ratio(usual.value(), low, high, usual.rounds())) : tested;
+    }
+
+    private static boolean isConstant(ForkValues bytes) {
+        return bytes.max() - bytes.min() <= HARNESS_BYTES;
     }
 
     /** Returns the ratio within each round. Only for paired samples. */

@@ -12,25 +12,27 @@ import org.apache.commons.math3.stat.StatUtils;
  *
  * <p>A value that is far off may come from another program, or from the variant's own compiled code. So it has to
  * widen the interval on its own side, but it is no evidence for the other side. Therefore each end ignores how extreme
- * the values at the opposite end are: the outer fifth of them counts as the next value, which is called winsorizing.
- * Each winsorized value costs a degree of freedom. Immutable.
+ * the values at the opposite end are: the outermost count as the next value, which is called winsorizing. Each
+ * winsorized value costs a degree of freedom. Immutable.
  *
- * @param lower  for the lower end; the largest fifth is winsorized
- * @param centre for the ratio; both fifths are winsorized
- * @param upper  for the upper end; the smallest fifth is winsorized
+ * @param lower  for the lower end; the largest values are winsorized
+ * @param centre for the ratio; both are winsorized
+ * @param upper  for the upper end; the smallest values are winsorized
  */
 record Winsorized(Mean lower, double centre, Mean upper) {
     private static final int ONE_IN = 5;
+    /** Without a limit, no number of rounds would reveal a cost that only one fork in five has. */
+    private static final int MAX_WINSORIZED = 2;
 
     /** @param values at least two, all positive */
     static Winsorized of(List<Double> values) {
         double[] logarithms = values.stream().mapToDouble(Math::log).sorted().toArray();
         int last = logarithms.length - 1;
-        int fifth = logarithms.length / ONE_IN;
-        int degreesOfFreedom = last - fifth;
-        Mean lower = Mean.of(clamp(logarithms, 0, last - fifth), degreesOfFreedom);
-        Mean upper = Mean.of(clamp(logarithms, fifth, last), degreesOfFreedom);
-        return new Winsorized(lower, StatUtils.mean(clamp(logarithms, fifth, last - fifth)), upper);
+        int outer = Math.min(logarithms.length / ONE_IN, MAX_WINSORIZED);
+        int degreesOfFreedom = last - outer;
+        Mean lower = Mean.of(clamp(logarithms, 0, last - outer), degreesOfFreedom);
+        Mean upper = Mean.of(clamp(logarithms, outer, last), degreesOfFreedom);
+        return new Winsorized(lower, StatUtils.mean(clamp(logarithms, outer, last - outer)), upper);
     }
 
     private static double[] clamp(double[] sorted, int from, int to) {

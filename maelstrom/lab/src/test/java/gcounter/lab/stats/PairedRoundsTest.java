@@ -37,7 +37,7 @@ class PairedRoundsTest {
     }
 
     @Test
-    void winsorizesTheOppositeFifthForEachEnd() {
+    void winsorizesTheOppositeExtremeForEachEnd() {
         Ratio ratio = PairedRounds.ratio(Collections.nCopies(5, 1.0),
                 Stream.of(-0.2, -0.1, 0.0, 0.1, 0.6).map(Math::exp).toList());
 
@@ -45,6 +45,16 @@ class PairedRoundsTest {
         assertThat(ratio.value()).isCloseTo(1, within(1e-9));
         assertThat(Math.log(ratio.low())).isCloseTo(-0.02 - 3.182 * Math.sqrt(0.068 / 4 / 5), within(1e-4));
         assertThat(Math.log(ratio.high())).isCloseTo(0.1 + 3.182 * Math.sqrt(0.34 / 4 / 5), within(1e-4));
+    }
+
+    @Test
+    void enoughRoundsRevealACostThatOneForkInFiveHas() {
+        List<Double> variant = IntStream.range(0, 30).mapToObj(round -> round % 5 == 0 ? 2.0 : 1.0).toList();
+
+        Ratio ratio = PairedRounds.ratio(Collections.nCopies(30, 1.0), variant);
+
+        assertThat(ratio.value()).isCloseTo(Math.pow(2, 0.2), within(1e-9));
+        assertThat(ratio.direction()).isEqualTo(Ratio.Direction.MORE);
     }
 
     @Test

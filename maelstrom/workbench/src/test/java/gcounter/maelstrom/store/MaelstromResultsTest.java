@@ -52,7 +52,7 @@ class MaelstromResultsTest {
         Path ours = test("ours", "results.json", """
                 {"valid?": true, "net": {"servers": {"msgs-per-op": 0.25}}, "test": {"rate": 5.0}}""");
         assertThat(TestComparison.of(theirs, ours).text()).containsPattern("theirs +not valid\n")
-                .containsPattern("ours +valid\n").containsPattern("net servers msgs-per-op +0.5 +0.25 +0.5\n");
+                .containsPattern("ours +valid\n").containsPattern("net servers msgs-per-op +0.5 +0.25 +0.50×\n");
     }
 
     @Test
