@@ -28,7 +28,7 @@ final class AppliedTwice {
         if (!read.isWithin(trace.store())) {
             return Optional.empty();
         }
-        return Cause.clearest(trace.nodes().stream()
+        return Cause.first(trace.nodes().stream()
                 .filter(node -> trace.store().addedBy(node) > trace.acknowledgedSum(node, Long.MAX_VALUE))
                 .flatMap(node -> trace.addsAt(node).stream())
                 .filter(add -> add.value() > 0 && add.begin() <= read.call().end())
@@ -38,25 +38,25 @@ final class AppliedTwice {
     private static Optional<Cause> examine(Trace trace, ClientCall add, WrongRead read) {
         List<StoreLog.Write> writes = trace.store().writesOf(trace.sentDuring(add)).stream()
                 .filter(write -> write.growth() == add.value() && write.answer().sent() <= read.call().end()).toList();
-        if (writes.size() < 2) {
+        if (writes.size() < 2 || trace.hasTwin(add)) {
             return Optional.empty();
         }
         Packet first = writes.get(0).request();
-        List<Step> steps = new ArrayList<>(List.of(Steps.of(add.request(), "operation " + add.row()),
+        List<Step> steps = new ArrayList<>(List.of(Steps.ofRequest(add),
                 Steps.of(first, "applied"), Steps.of(writes.get(1).request(), "applied again"), read.step()));
         first.replies().stream().limit(2).map(Steps::ofArrival).forEach(steps::add);
         String finding = add.node() + " wrote one delta to " + first.dest() + " twice";
         Cause cause = new Cause(CauseKind.APPLIED_TWICE, finding, steps,
                 "A CAS may have been applied even if its reply is lost or an error. Let each node write its whole "
                 + "total to a key of its own, so that a retry is harmless.");
-        return Optional.of(cause.ambiguousIf(trace.hasTwin(add)));
+        return Optional.of(cause);
     }
 
     /** Finds deltas that a node received more often than their sender did, and that add up to the read's error. */
     static Optional<Cause> atPeer(Trace trace, WrongRead read) {
         // The reader comes first. Another node matters if it counts for all, as a leader does.
         Stream<String> receivers = Stream.concat(Stream.of(read.node()), trace.nodes().stream()).distinct();
-        return Cause.clearest(receivers
+        return Cause.first(receivers
                 .flatMap(node -> PeerField.receivedBy(trace, node, read.call().end()).stream())
                 .map(field -> examine(trace, field, read)));
     }
@@ -93,13 +93,13 @@ final class AppliedTwice {
             }
             surplus += delta.value;
         }
-        if (!read.isOffBy(surplus)) {
+        if (!read.isOffBy(surplus) || duplicated == null && !read.hasDistinctiveError()) {
             return Optional.empty();
         }
         if (duplicated != null) {
             return Optional.of(cause(duplicated, "arrives again", surplus, read));
         }
-        return Optional.of(cause(resent, "the same delta", surplus, read).ambiguousIf(!read.hasDistinctiveError()));
+        return Optional.of(cause(resent, "the same delta", surplus, read));
     }
 
     private static Cause cause(List<PeerField.Value> pair, String note, long surplus, WrongRead read) {

@@ -37,7 +37,7 @@ final class EarlyAck {
         if (read.hasFallen() || !storeLacked || !read.isWithin(trace.store())) {
             return Optional.empty();
         }
-        return Cause.clearest(read.adders(trace).stream().map(node -> examine(trace, node, read)));
+        return Cause.first(read.adders(trace).stream().map(node -> examine(trace, node, read)));
     }
 
     /** Blames a node that had acknowledged more than it had written when the read began, and caught up later. */
@@ -58,7 +58,7 @@ final class EarlyAck {
             return Optional.empty();
         }
         ClientCall add = lastAddBefore(trace, node, read).orElseThrow();
-        List<Step> steps = List.of(Steps.of(add.request(), "operation " + add.row()),
+        List<Step> steps = List.of(Steps.ofRequest(add),
                 Steps.of(add.reply(), "its adds come to " + acknowledged + ", its writes to " + written),
                 Steps.of(read.call().request()), Steps.of(later.get(0), "its next write is applied"), read.step());
         String finding = node + " acknowledged an add before the store had it, and a read overtook the write";
@@ -135,7 +135,7 @@ final class EarlyAck {
 
     private static Cause appliedLate(Trace trace, ClientCall add, WrongRead read) {
         long acknowledged = trace.acknowledgedSum(add.node(), read.call().begin());
-        List<Step> steps = List.of(Steps.of(add.request(), "operation " + add.row()),
+        List<Step> steps = List.of(Steps.ofRequest(add),
                 Steps.of(add.reply(), "its adds come to " + acknowledged), Steps.of(read.call().request()),
                 read.step());
         String finding = add.node() + " acknowledged an add before its reads included it. No add was lost in the end";

@@ -26,7 +26,7 @@ final class ErrorButApplied {
         if (!read.isWithin(trace.store())) {
             return Optional.empty();
         }
-        return Cause.clearest(failed.stream().map(add -> byWrite(trace, add, read)));
+        return Cause.first(failed.stream().filter(add -> !trace.hasTwin(add)).map(add -> byWrite(trace, add, read)));
     }
 
     /** Finds the write that carried the delta, at a node whose writes add more than it acknowledged. */
@@ -39,25 +39,25 @@ final class ErrorButApplied {
         Step applied = Steps.of(write.get().request(), "applied");
         String finding = add.node() + " answered an add with a definite error, but wrote its delta to "
                 + write.get().key().store();
-        return Optional.of(cause(finding, add, read, applied).ambiguousIf(trace.hasTwin(add)));
+        return Optional.of(cause(finding, add, read, applied));
     }
 
     /** Without a store, the failed adds have to be the whole excess. */
     private static Optional<Cause> byAmount(List<ClientCall> failed, WrongRead read) {
         long sum = failed.stream().mapToLong(ClientCall::value).sum();
         Optional<ClientCall> add = failed.stream()
-                .filter(each -> read.isOffBy(sum) || read.hasDistinctiveError() && read.isOffBy(each.value()))
+                .filter(each -> read.hasDistinctiveError() && (read.isOffBy(sum) || read.isOffBy(each.value())))
                 .findFirst();
         return add.map(each -> {
             String finding = each.node() + " answered an add with a definite error, and the excess of the read fits "
                     + "the adds that failed";
-            return cause(finding, each, read).ambiguousIf(!read.hasDistinctiveError());
+            return cause(finding, each, read);
         });
     }
 
     private static Cause cause(String finding, ClientCall add, WrongRead read, Step... more) {
         List<Step> steps = new ArrayList<>(List.of(more));
-        steps.add(Steps.of(add.request(), "operation " + add.row()));
+        steps.add(Steps.ofRequest(add));
         steps.add(Steps.of(add.reply(), "says that nothing was added"));
         steps.add(read.step());
         return new Cause(CauseKind.ERROR_BUT_APPLIED, finding, steps, "Send add_ok if the delta was added. If that is "

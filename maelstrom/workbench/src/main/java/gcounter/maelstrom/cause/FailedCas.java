@@ -22,7 +22,7 @@ final class FailedCas {
         if (read.hasFallen() || trace.store().amountAt(read.call().begin()) >= read.call().value() + read.minError()) {
             return Optional.empty(); // a lost add neither takes back what a read has seen, nor is it in the store
         }
-        return Cause.clearest(read.adders(trace).stream()
+        return Cause.first(read.adders(trace).stream()
                 .filter(node -> trace.store().addedBy(node) < trace.acknowledgedSum(node, Long.MAX_VALUE))
                 .flatMap(node -> trace.addsAt(node).stream())
                 .filter(add -> add.isAcknowledged() && add.value() > 0 && add.end() <= read.call().begin())
@@ -35,18 +35,19 @@ final class FailedCas {
                 .filter(packet -> store.isAboutCounter(packet) && store.attemptedGrowth(packet) == add.value())
                 .toList();
         Optional<Packet> failed = Lists.reverse(attempts).stream().filter(cas -> failedBy(cas, add.end())).findFirst();
-        if (failed.isEmpty() || !store.writesOf(attempts).isEmpty() || isCarriedLater(trace, add)) {
+        boolean isApplied = !store.writesOf(attempts).isEmpty();
+        if (failed.isEmpty() || isApplied || trace.hasTwin(add) || isCarriedLater(trace, add)) {
             return Optional.empty();
         }
         List<Step> steps = new ArrayList<>(Steps.ofExchange(failed.get()));
-        steps.add(Steps.of(add.request(), "operation " + add.row()));
+        steps.add(Steps.ofRequest(add));
         steps.add(Steps.of(add.reply(), "no write has carried the delta"));
         steps.add(read.step());
         String finding = add.node() + " acknowledged an add whose CAS did not succeed. Its writes add "
                 + store.addedBy(add.node()) + " in all, and it acknowledged "
                 + trace.acknowledgedSum(add.node(), Long.MAX_VALUE);
         String advice = "Send add_ok only after cas_ok. If a CAS fails, read the key again and retry.";
-        return Optional.of(new Cause(CauseKind.FAILED_CAS, finding, steps, advice).ambiguousIf(trace.hasTwin(add)));
+        return Optional.of(new Cause(CauseKind.FAILED_CAS, finding, steps, advice));
     }
 
     /** The node may carry the delta while it serves a concurrent add. */

@@ -29,7 +29,7 @@ final class LateGossip {
     static Optional<Cause> find(Trace trace, WrongRead read) {
         // A message that arrived during the read may or may not have been handled before the reply.
         List<PeerTotals> fields = PeerTotals.receivedBy(trace, read.node(), read.call().end());
-        return Cause.clearest(Stream.of(read.call().begin(), read.call().end())
+        return Cause.first(Stream.of(read.call().begin(), read.call().end())
                 .flatMap(time -> fields.stream().map(totals -> examine(trace, totals, time, read))));
     }
 
@@ -50,12 +50,12 @@ final class LateGossip {
                 .filter(call -> call.isAcknowledged() && call.end() <= read.call().end())
                 .sorted(Comparator.comparingLong(ClientCall::end).reversed()).limit(SAMPLED_READS)
                 .map(call -> compare(trace, totals, call)).toList();
-        if (others.contains(Fit.LARGEST_VALUES)) {
+        boolean isClear = read.hasDistinctiveError() || Collections.frequency(others, Fit.LAST_VALUES) >= ENOUGH_READS;
+        if (!isClear || others.contains(Fit.LARGEST_VALUES)) {
             return Optional.empty();
         }
-        boolean isClear = read.hasDistinctiveError() || Collections.frequency(others, Fit.LAST_VALUES) >= ENOUGH_READS;
         PeerTotals.Setback largest = Collections.max(setbacks, Comparator.comparingLong(PeerTotals.Setback::amount));
-        return Optional.of(cause(largest, read).ambiguousIf(!isClear));
+        return Optional.of(cause(largest, read));
     }
 
     private static Fit compare(Trace trace, PeerTotals totals, ClientCall read) {

@@ -21,7 +21,7 @@ final class LostGossip {
     }
 
     static Optional<Cause> find(Trace trace, WrongRead read) {
-        if (!read.isFinal()) {
+        if (!read.isFinal() || !read.hasDistinctiveError()) {
             return Optional.empty();
         }
         ListMultimap<Field, Packet> byField = MultimapBuilder.linkedHashKeys().arrayListValues().build();
@@ -30,7 +30,7 @@ final class LostGossip {
                 packet.numbers().keySet().forEach(path -> byField.put(new Field(packet.type(), path), packet));
             }
         }
-        return Cause.clearest(byField.keySet().stream()
+        return Cause.first(byField.keySet().stream()
                 .map(field -> examine(field.path, byField.get(field), read)));
     }
 
@@ -65,6 +65,6 @@ final class LostGossip {
                 + ", which fits the error of the read";
         Cause cause = new Cause(CauseKind.LOST_GOSSIP, finding, steps,
                 "A fault loses messages for good. Send each node's total again from time to time.");
-        return Optional.of(cause.ambiguousIf(!read.hasDistinctiveError()));
+        return Optional.of(cause);
     }
 }

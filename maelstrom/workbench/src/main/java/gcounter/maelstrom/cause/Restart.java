@@ -7,6 +7,7 @@ import gcounter.maelstrom.cause.trace.Downtime;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.services.message.Names;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Evidence that a node lost its state in a kill: the last value before it, and the first write or read after it. */
 final class Restart {
@@ -63,9 +65,14 @@ final class Restart {
                 .anyMatch(earlier -> earlier.request().sent() > kill.time() && earlier.growth() > 0);
     }
 
+    /** The kill of another node than the reader explains only adds that no node has in the end. */
     static Optional<Cause> find(Trace trace, WrongRead read) {
-        return Cause.clearest(trace.kills().stream().filter(kill -> kill.time() < read.call().begin())
-                .map(kill -> examine(trace, kill, read)));
+        WorkloadResult workload = trace.workload();
+        boolean isLostEverywhere = read.isFinal() && workload.errors().size() == workload.finalReads().size();
+        Stream<String> others = isLostEverywhere ? trace.nodes().stream() : Stream.empty();
+        return Cause.first(Stream.concat(Stream.of(read.node()), others).distinct()
+                .flatMap(node -> Lists.reverse(trace.downtimes(node, read.call().begin())).stream())
+                .filter(Downtime::isKill).map(kill -> examine(trace, kill, read)));
     }
 
     private static Optional<Cause> examine(Trace trace, Downtime kill, WrongRead read) {
@@ -80,7 +87,7 @@ final class Restart {
         boolean isFirstRead = firstRead.equals(Optional.of(read.call()));
         boolean unstored = isUnstored(trace, kill, acknowledged);
         boolean spansKill = read.contradicted() == null || read.contradicted().end() <= kill.time();
-        if (!(fell && isFirstRead || unstored && spansKill)) {
+        if (!fell || !(isFirstRead || unstored && spansKill)) {
             return Optional.empty();
         }
         List<Step> steps = new ArrayList<>(List.of(Steps.of(kill), read.step()));
@@ -90,22 +97,9 @@ final class Restart {
         if (!isFirstRead) {
             firstRead.ifPresent(call -> steps.add(Steps.ofRead(call, "the first read after the kill")));
         }
-        if (!fell) {
-            String finding = node + " was killed with acknowledged adds that it had not written to a store";
-            return Optional.of(new Cause(CauseKind.RESTART, finding, steps, STORE_AND_LOAD).ambiguousIf(true));
-        }
-
         String finding = node + " had a lower value after its restart than before";
-        String advice = storesEachAdd(trace, node) ? LOAD : STORE_AND_LOAD;
+        String advice = unstored && read.isFinal() ? STORE_AND_LOAD : LOAD;
         return Optional.of(new Cause(CauseKind.RESTART, finding, steps, advice));
-    }
-
-    /** Whether a store has answered a change during each acknowledged add that is not 0. */
-    private static boolean storesEachAdd(Trace trace, String node) {
-        return trace.addsAt(node).stream().filter(add -> add.isAcknowledged() && add.value() > 0)
-                .allMatch(add -> trace.sentDuring(add).stream().filter(Restart::isChange)
-                        .flatMap(change -> change.replies().stream())
-                        .anyMatch(answer -> answer.id() < add.reply().id()));
     }
 
     /**

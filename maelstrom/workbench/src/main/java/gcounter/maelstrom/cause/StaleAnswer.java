@@ -38,7 +38,6 @@ final class StaleAnswer {
         boolean concurrent = !trace.concurrentWith(call).isEmpty();
         Map<StoreLog.Key, Packet> latest = new LinkedHashMap<>();
         Packet guilty = null;
-        Packet suspect = null;
         for (int i = 0; i < answers.size(); i++) {
             latest.put(StoreLog.Key.of(answers.get(i).request()), answers.get(i));
             boolean isLast = i == answers.size() - 1;
@@ -46,20 +45,12 @@ final class StaleAnswer {
             if (!mayHaveReplied || latest.values().stream().mapToLong(store::lagOf).sum() < read.minError()) {
                 continue;
             }
-            suspect = Collections.max(latest.values(), Comparator.comparingLong(store::lagOf));
             boolean showsFalseBarrier = guilty != null && !guilty.request().type().equals("read");
             if (!showsFalseBarrier && addsUp(store, latest.values(), read)) {
-                guilty = suspect;
+                guilty = Collections.max(latest.values(), Comparator.comparingLong(store::lagOf));
             }
         }
-        if (guilty != null) {
-            return Optional.of(cause(store, answers, guilty, read));
-        }
-        // A node that caches values, or mixes the answers of concurrent reads, leaves no exact sum.
-        if (suspect != null && read.isFinal()) {
-            return Optional.of(cause(store, answers, suspect, read).ambiguousIf(true));
-        }
-        return Optional.empty();
+        return Optional.ofNullable(guilty).map(stale -> cause(store, answers, stale, read));
     }
 
     /** Finds a stale answer whose number the client got, whether or not its key is known to hold the counter. */

@@ -8,8 +8,11 @@ import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.report.lamport.MessageLabels;
 import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.store.TimedMessage;
+import gcounter.maelstrom.workload.History;
+import gcounter.maelstrom.workload.Operation;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Builds the lines of evidence from messages and events. Stateless. */
@@ -17,6 +20,8 @@ final class Steps {
     /** An event comes after the messages of the same duty cycle. */
     static final Comparator<Step> ORDER = Comparator.comparingLong(Step::time)
             .thenComparing(Step::message, Comparator.nullsLast(Comparator.naturalOrder()));
+
+    private static final double MICROS = 1e6;
 
     private Steps() {
     }
@@ -28,6 +33,10 @@ final class Steps {
 
     static Step of(Packet packet, String note) {
         return of(new Delivery(packet.sent(), packet), note);
+    }
+
+    static Step of(Delivery delivery) {
+        return of(delivery, fate(delivery.packet()));
     }
 
     /** A message at the time of its arrival. */
@@ -63,6 +72,25 @@ final class Steps {
         return new Step(read.end(), null, read.node() + " → " + read.client(), "read_ok " + read.value(), note);
     }
 
+    /** The request of an operation. The history supplies it if the journal can't. */
+    static Step ofRequest(ClientCall call) {
+        String note = "operation " + call.row();
+        if (call.request() != null) {
+            return of(call.request(), note);
+        }
+        String label = call.operation() == Operation.ADD ? "add " + call.value() : "read";
+        return new Step(call.begin(), null, call.client() + " → " + call.node(), label, note);
+    }
+
+    /** The end of an operation that did not succeed. */
+    static Step ofFailure(ClientCall call) {
+        String error = History.errorName(call.code());
+        if (call.isAnswered() && call.hasReply()) {
+            return of(call.reply(), error);
+        }
+        return event(call.end(), call.client(), call.isAnswered() ? "gets an error: " + error : "gives up");
+    }
+
     /** A request and its first reply, if it has one. */
     static List<Step> ofExchange(Packet request) {
         return Stream.concat(Stream.of(request), request.replies().stream().limit(1)).map(Steps::of).toList();
@@ -70,6 +98,14 @@ final class Steps {
 
     static Step event(long time, String who, String what) {
         return new Step(time, null, who, what, "");
+    }
+
+    static Step noted(Step step, String note) {
+        return new Step(step.time(), step.message(), step.who(), step.what(), note);
+    }
+
+    static String seconds(long micros) {
+        return String.format(Locale.ROOT, "%.3f s", micros / MICROS);
     }
 
     private static String fate(Packet packet) {
@@ -83,6 +119,6 @@ final class Steps {
         } else if (message.received().size() > 1) {
             return "delivered twice";
         }
-        return "";
+        return packet.isForwarded() ? "passed on by a node" : "";
     }
 }

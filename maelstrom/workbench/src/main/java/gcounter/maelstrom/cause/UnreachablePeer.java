@@ -1,8 +1,6 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
-import com.google.common.collect.Multiset;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
@@ -20,16 +18,14 @@ import java.util.Set;
  * it is no higher than the adds of all other nodes, and the missing ones cover its error.
  */
 final class UnreachablePeer {
-    private static final int SAMPLED_READS = 200;
-
     private UnreachablePeer() {
     }
 
     static Optional<Cause> find(Trace trace, WrongRead read) {
         ClientCall call = read.call();
-        Set<String> types = typesSentInReads(trace, read.node());
+        Set<RequestShape> usual = RequestShape.usualIn(trace, call);
         List<Packet> unanswered = trace.sentDuring(call).stream()
-                .filter(packet -> types.contains(packet.type()) && isUnanswered(trace, packet, call))
+                .filter(packet -> usual.contains(RequestShape.of(packet)) && isUnanswered(trace, packet, call))
                 .filter(packet -> !ownersBehind(trace, packet).isEmpty())
                 .sorted(Comparator.comparing(packet -> !packet.isExchangeLost())).toList();
         Set<String> missing = new HashSet<>();
@@ -40,18 +36,6 @@ final class UnreachablePeer {
             }
         }
         return Optional.empty();
-    }
-
-    /** The types of request that most reads cause. Gossip on a timer falls into a read only by chance. */
-    private static Set<String> typesSentInReads(Trace trace, String node) {
-        Multiset<String> types = HashMultiset.create();
-        List<ClientCall> reads = trace.readsAt(node).stream().limit(SAMPLED_READS).toList();
-        for (ClientCall read : reads) {
-            trace.sentDuring(read).stream().filter(packet -> packet.request() == null).map(Packet::type).distinct()
-                    .forEach(types::add);
-        }
-        types.entrySet().removeIf(type -> type.getCount() <= reads.size() / 2);
-        return types.elementSet();
     }
 
     private static boolean isUnanswered(Trace trace, Packet request, ClientCall read) {

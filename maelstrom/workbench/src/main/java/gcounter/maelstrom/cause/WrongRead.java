@@ -8,7 +8,10 @@ import gcounter.maelstrom.check.Violation;
 import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A read that a check rejected, and the size of its error. Adds in doubt make that size a range.
@@ -30,8 +33,23 @@ record WrongRead(ClientCall call, Check check, boolean isLow, long minError, lon
         if (!workload.errors().isEmpty()) {
             return ofFinal(workload.errors().get(0), trace);
         }
+        return ofFirstViolation(trace);
+    }
+
+    private static List<WrongRead> ofFirstViolation(Trace trace) {
+        WorkloadResult workload = trace.workload();
         return workload.firstBroken().map(check -> of(check, workload.violationsOf(check).get(0), trace))
                 .orElse(List.of());
+    }
+
+    /** The first reply that any check rejected, if that was for its value. */
+    static Optional<WrongRead> first(Trace trace) {
+        WorkloadResult workload = trace.workload();
+        long firstViolation = workload.firstViolation().map(Violation::time).orElse(Long.MAX_VALUE);
+        Stream<WrongRead> finalReads = workload.errors().stream().flatMap(read -> ofFinal(read, trace).stream());
+        return Stream.concat(finalReads, ofFirstViolation(trace).stream())
+                .filter(read -> read.call.end() <= firstViolation)
+                .min(Comparator.comparingLong(read -> read.call.end()));
     }
 
     /** The first wrong reads of each check. */

@@ -29,7 +29,8 @@ final class ReplyCheck {
         List<UnsolicitedReply> first = unsolicited.first(kind);
         for (UnsolicitedReply reply : first) {
             int row = kind == Kind.UNKNOWN ? Violations.NO_ROW : row(reply);
-            violations.add(() -> sentence(reply, row), reply.time(), row, Violations.NO_ROW, null);
+            String node = nodes.get(reply.node());
+            violations.add(() -> sentence(reply, row), node, reply.time(), row, Violations.NO_ROW, null);
         }
         violations.addUndescribed(unsolicited.count(kind) - first.size());
         return violations.result(null, kind == Kind.LATE ? unsolicited.count(Kind.EXCUSED) : null);

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.check;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 
 /**
@@ -11,8 +12,10 @@ import java.util.List;
  * @param against   the operation that set the bound, or null
  * @param operation the number of the operation that broke the rule; null for a reply that belongs to none
  * @param around    that operation and its nearest neighbours at the same node; null if there is no operation
+ * @param node      the node that replied; it is not stored
  */
-public record Violation(String what, Long time, Long bound, Row against, Integer operation, List<Row> around) {
+public record Violation(String what, Long time, Long bound, Row against, Integer operation, List<Row> around,
+                        @JsonIgnore String node) {
 
     /**
      * An operation, as in {@code history.jsonl}.

@@ -41,12 +41,13 @@ final class Violations {
      * Counts a violation.
      *
      * @param sentence describes it; called only for the first few
+     * @param node     the node that replied
      * @param time     when it happened, in nanoseconds since the test began
      * @param row      the operation that broke the rule, or {@link #NO_ROW}
      * @param against  the operation that it contradicts, or {@link #NO_ROW}
      * @param bound    the bound that a read broke, or null
      */
-    void add(Supplier<String> sentence, long time, int row, int against, Long bound) {
+    void add(Supplier<String> sentence, String node, long time, int row, int against, Long bound) {
         count++;
         if (shown.size() == MOST_SHOWN) {
             return;
@@ -54,9 +55,9 @@ final class Violations {
         Violation.Row contradicted = against == NO_ROW ? null : operation(against);
         long micros = time / NANOS_PER_MICRO;
         if (row == NO_ROW) {
-            shown.add(new Violation(sentence.get(), micros, bound, contradicted, null, null));
+            shown.add(new Violation(sentence.get(), micros, bound, contradicted, null, null, node));
         } else {
-            shown.add(new Violation(sentence.get(), micros, bound, contradicted, row, around(row)));
+            shown.add(new Violation(sentence.get(), micros, bound, contradicted, row, around(row), node));
         }
     }
 

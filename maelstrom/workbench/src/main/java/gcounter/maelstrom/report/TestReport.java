@@ -88,7 +88,8 @@ public final class TestReport {
         page.section("The cause").listing(String.join("\n", cause.lines()));
         Excerpt excerpt = Excerpt.ofCause(messages, cause);
         if (!excerpt.messages().isEmpty()) {
-            page.figure(SpaceTimeDiagram.of(excerpt), "The same messages. Time runs downwards, and is not to scale.");
+            page.figure(SpaceTimeDiagram.of(excerpt),
+                    "The messages of the first list. Time runs downwards, and is not to scale.");
         }
     }
 

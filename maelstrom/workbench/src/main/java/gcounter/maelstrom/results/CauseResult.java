@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The cause of a verdict, with its evidence.
+ * The cause of a verdict, with its evidence. If no cause is proven, it has the first thing that went wrong instead.
  *
  * @param kind      the name of a {@code CauseKind}, such as {@code stale-answer}
  * @param finding   the fact that the steps show, as a sentence without a full stop; it is printed before the steps
  * @param steps     the evidence, in the order of time
  * @param advice    what to change or to try; it is printed after the steps
- * @param ambiguous whether other messages might fit the symptom as well. The text then begins with "A possible cause"
+ * @param ambiguous true only in results of older releases, which also named causes that were merely possible
  * @param operation the operation that went wrong, as its line in {@code history.jsonl}, counted from 0; or null
  * @param next      a test that would show more, or null
- * @param lines     all of this as the summary prints it
+ * @param lines     all of this as the summary prints it, with the facts
  */
 public record CauseResult(String kind, String finding, List<Step> steps, String advice, boolean ambiguous,
                           Integer operation, NextTest next, List<String> lines) {
@@ -27,7 +27,7 @@ public record CauseResult(String kind, String finding, List<Step> steps, String 
      *
      * @param time    in microseconds since the test began
      * @param message the id in {@code messages.jsonl}, or null if that file does not have it
-     * @param who     sender and receiver
+     * @param who     sender and receiver; empty in a line that counts the messages that were left out
      * @param what    the message in short, such as "read_ok 65", or the event
      * @param note    why it matters; may be empty
      */

@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
  * @param conditions   what the test was measured with: {@code program} (its path), {@code program-hash} (a hash of its
  *                     files), {@code commit}, {@code jdk}, {@code processors}, {@code cpu-quota}, and each environment
  *                     variable that changes how programs run. {@code compare} shows the conditions that differ
- * @param cause        why the test went wrong; optional, because the search may have nothing to add to the verdict
+ * @param cause        why the test went wrong; null if no node and no operation did
  */
 public record TestResults(
         @JsonProperty("valid?") Verdict valid,

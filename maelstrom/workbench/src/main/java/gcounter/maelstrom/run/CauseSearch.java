@@ -1,15 +1,18 @@
 package gcounter.maelstrom.run;
 
 import gcounter.maelstrom.cause.Diagnosis;
+import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.TestResults;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Runs the {@link Diagnosis} of a test that went wrong, on a thread of its own and for a limited time. Stateless. */
 final class CauseSearch {
@@ -19,25 +22,36 @@ final class CauseSearch {
     private CauseSearch() {
     }
 
-    /** Returns the results with their cause, if there is one. A failure is printed, and the verdict stands. */
-    static TestResults addCause(TestResults results, TestRecord recorded, TestOptions options, Console console)
-            throws InterruptedException {
+    /**
+     * Returns the results with their cause, if there is one. If the search fails, that is printed, and the results get
+     * the facts alone.
+     *
+     * @param stderr the last lines of each node
+     */
+    static TestResults addCause(TestResults results, TestRecord recorded, Map<String, List<String>> stderr,
+                                String command, Console console) throws InterruptedException {
         if (results.valid() == Verdict.VALID || results.valid() == Verdict.UNKNOWN && results.partial()) {
             return results;
         }
-        FutureTask<Optional<CauseResult>> search = new FutureTask<>(
-                () -> new Diagnosis(results, recorded.history(), recorded.timedMessages(), options.command()).cause());
+        AtomicReference<CauseResult> known = new AtomicReference<>();
+        FutureTask<Void> search = new FutureTask<>(() -> {
+            Trace trace = new Trace(results, recorded.history(), recorded.timedMessages());
+            Diagnosis.of(results, trace, stderr, command).ifPresent(diagnosis -> {
+                known.set(diagnosis.facts());
+                known.set(diagnosis.search());
+            });
+        }, null);
         Thread thread = new Thread(search, "diagnosis");
         thread.setDaemon(true);
         thread.start();
         try {
-            return search.get(MOST_SECONDS, TimeUnit.SECONDS).map(results::withCause).orElse(results);
+            search.get(MOST_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             console.line("The search for the cause failed: " + e.getCause() + ".");
         } catch (TimeoutException e) {
             console.line("The search for the cause was given up after " + MOST_SECONDS + " s. Try a shorter test, "
                     + "or fewer clients.");
         }
-        return results;
+        return results.withCause(known.get());
     }
 }

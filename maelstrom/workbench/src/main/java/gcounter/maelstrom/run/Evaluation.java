@@ -141,10 +141,6 @@ final class Evaluation {
         return results;
     }
 
-    boolean hasMessages() {
-        return options.output().keptMessages() > 0;
-    }
-
     LatencySummary latencies() {
         return latencies;
     }

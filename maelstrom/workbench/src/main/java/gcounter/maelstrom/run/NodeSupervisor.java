@@ -61,7 +61,7 @@ final class NodeSupervisor implements NodeControl {
         if (killed.get(node) && !starting.get(node)) {
             starting.set(node);
             cluster.restart(node, String.format(Locale.ROOT,
-                    "---- killed, and started again %.3f s into the test ----", clock.seconds()));
+                    "%s %.3f s into the test ----", Cluster.RESTART_MARK, clock.seconds()));
         }
     }
 

@@ -4,7 +4,6 @@ import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.Violation;
-import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.report.ResultFigure;
 import gcounter.maelstrom.results.CauseResult;
@@ -17,8 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Formats the summary that a test prints at its end: the verdict, its cause, the main figures, errors and files. Lines
@@ -130,22 +127,12 @@ final class Summary {
                 .ifPresent(what -> lines.addAll(Text.wrap("First violation: " + what, WIDTH, LINES_OF_VIOLATION)));
     }
 
-    /** Adds the command that draws the cause, or else the first violation. */
+    /** Adds the command that draws the cause, or else the facts. */
     private void drawing() {
         CauseResult cause = results.cause();
         if (cause != null && cause.hasMessages()) {
             line("to draw it", "maelstrom/maelstrom lamport store/latest --cause");
-        } else if (cause == null && evaluation.hasMessages()) {
-            firstWrongOperation().ifPresent(
-                    number -> line("to draw it", "maelstrom/maelstrom lamport store/latest --operation " + number));
         }
-    }
-
-    private Optional<Integer> firstWrongOperation() {
-        WorkloadResult workload = results.workload();
-        Stream<Integer> finalReads = workload.errors().stream().map(WorkloadResult.WrongFinalRead::operation);
-        Stream<Integer> others = workload.firstViolation().map(Violation::operation).stream();
-        return Stream.concat(finalReads, others).findFirst();
     }
 
     private void files(boolean report, TestDirectory store) {

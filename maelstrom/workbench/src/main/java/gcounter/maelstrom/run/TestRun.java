@@ -1,5 +1,6 @@
 package gcounter.maelstrom.run;
 
+import com.google.common.collect.Maps;
 import gcounter.lab.profile.Recorder;
 import gcounter.lab.program.Conditions;
 import gcounter.maelstrom.check.Verdict;
@@ -131,14 +132,17 @@ public final class TestRun {
             if (!conductor.isDone()) {
                 explain(conductor.recorded(), store);
             }
+            // Before stdin closes, because many programs answer that with an error that would mislead.
+            List<String> nodes = options.nodes().names();
+            Map<String, List<String>> stderr = Maps.toMap(nodes, node -> cluster.lastStderr(nodes.indexOf(node)));
             cluster.stop(recorder.grace(Cluster.GRACE));
             progress.over();
-            String missing = recorder.collect(options.nodes().names(), store.profiles());
+            String missing = recorder.collect(nodes, store.profiles());
             if (!missing.isEmpty()) {
                 console.line(missing);
             }
             TestRecord recorded = conductor.recorded();
-            Verdict valid = checkAndReport(recorded, conditions, store);
+            Verdict valid = checkAndReport(recorded, stderr, conditions, store);
             if (recorded.timing().interrupted()) {
                 throw new InterruptedException();
             }
@@ -228,10 +232,10 @@ public final class TestRun {
     }
 
     /** Runs the checks, stores the results, prints the summary, and writes the report. */
-    private Verdict checkAndReport(TestRecord recorded, Conditions conditions, TestDirectory store)
-            throws IOException, InterruptedException {
+    private Verdict checkAndReport(TestRecord recorded, Map<String, List<String>> stderr, Conditions conditions,
+                                   TestDirectory store) throws IOException, InterruptedException {
         Evaluation evaluation = new Evaluation(recorded, options, conditions);
-        TestResults results = CauseSearch.addCause(evaluation.results(), recorded, options, console);
+        TestResults results = CauseSearch.addCause(evaluation.results(), recorded, stderr, options.command(), console);
         save(recorded, evaluation, results, store);
         link(store);
         stored = true;

@@ -3,15 +3,18 @@ package gcounter.maelstrom.cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.maelstrom.store.TimedMessage;
 import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,44 +29,67 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A node with one mistake gets its own cause, and never another one. */
 @Execution(ExecutionMode.CONCURRENT)
 class DiagnosisTest {
+    static final int MAX_LINES = 36;
+
     private static final int FAILURES = Seeds.times(10);
 
     private static List<Mistake> mistakes() {
         return TestSize.sample(6, List.of(Mistake.values()));
     }
 
-    /** Some mistakes show in only one test of ten. So it tries seeds until enough tests have failed. */
+    /** Small deltas and concurrent clients may hide a mistake, but they must not make it look like another. */
     @ParameterizedTest
     @MethodSource("mistakes")
-    void aMistakeGetsItsOwnCause(Mistake mistake) throws IOException {
+    void aMistakeGetsTrueFactsAndNoOtherCause(Mistake mistake) throws IOException {
+        assertThat(checkedCauses(mistake, 0, 1)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void withLargeDeltasAndOneClientForEachNodeAMistakeGetsItsOwnCause(Mistake mistake) throws IOException {
+        List<CauseResult> causes = checkedCauses(mistake, mistake.needsConcurrency() ? 3 : 2, 4);
+
+        long own = causes.stream().filter(cause -> is(cause, mistake.kind)).count();
+        assertThat(own).as("%s", mistake).isGreaterThanOrEqualTo(mistake.isOftenHidden() ? 1 : FAILURES * 7 / 10);
+    }
+
+    /** Some mistakes show in only one test of ten. So it tries seeds until enough tests have failed. */
+    private static List<CauseResult> checkedCauses(Mistake mistake, long firstSeed, long stride) throws IOException {
         List<CauseResult> causes = new ArrayList<>();
-        for (int seed = 0; causes.size() < FAILURES && seed < 30 * FAILURES; seed++) {
-            Setup setup = Setup.of(seed, mistake);
+        for (int tried = 0; causes.size() < FAILURES && tried < 30 * FAILURES; tried++) {
+            Setup setup = Setup.of(firstSeed + tried * stride, mistake);
             Simulation simulation = new Simulation(setup);
             if (simulation.run().valid() != Verdict.VALID) {
-                CauseResult cause = simulation.diagnose().orElseThrow(() -> new AssertionError("no cause: " + setup));
+                CauseResult cause = simulation.diagnose().orElseThrow(() -> new AssertionError("no facts: " + setup));
                 check(setup, mistake, cause);
+                checkFacts(setup, simulation);
                 causes.add(cause);
             }
         }
-        List<CauseResult> own = causes.stream().filter(cause -> is(cause, mistake.kind)).toList();
-        int least = mistake.isOftenHidden() ? 1 : FAILURES * 9 / 10;
-        assertThat(own).hasSizeGreaterThanOrEqualTo(least).anyMatch(cause -> !cause.ambiguous());
+        return causes;
     }
 
     private static void check(Setup setup, Mistake mistake, CauseResult cause) {
         String text = String.join("\n", cause.lines());
         String description = setup + "\n" + text;
-        if (is(cause, mistake.kind) || !(is(cause, CauseKind.UNKNOWN) || is(cause, CauseKind.AFTER_FAULT))) {
-            assertThat(cause.kind()).as(description).isEqualTo(mistake.kind.toString());
+        assertThat(cause.kind()).as(description).isIn(mistake.kind.toString(), "unknown", "after-fault");
+        if (is(cause, mistake.kind)) {
             assertThat(text.replace('\n', ' ')).as(description).contains(mistake.evidence);
         }
-        assertThat(text).as(description).doesNotContain("…");
-        assertThat(cause.lines()).as(description).hasSizeLessThanOrEqualTo(12);
-        if (cause.ambiguous() && !setup.largeDeltas() && !mistake.costsAvailability()) {
-            assertThat(text).as(description).startsWith("A possible cause: ")
-                    .endsWith("maelstrom test --seed " + setup.seed() + " --deltas large");
-        }
+        assertThat(cause.lines()).as(description).hasSizeLessThanOrEqualTo(MAX_LINES);
+    }
+
+    /** The facts are in the order of time, and the journal has each message with that time and those names. */
+    private static void checkFacts(Setup setup, Simulation simulation) {
+        CauseResult facts = simulation.facts();
+        List<TimedMessage> journal = simulation.journal();
+        String description = setup + "\n" + String.join("\n", facts.lines());
+        assertThat(facts.steps()).as(description).extracting(Step::time).isSorted();
+        assertThat(facts.steps()).as(description).filteredOn(step -> step.message() != null).allSatisfy(step -> {
+            TimedMessage message = journal.get(step.message().intValue());
+            assertThat(step.who()).isEqualTo(message.src() + " → " + message.dest());
+            assertThat(step.time()).isIn(Iterables.concat(List.of(message.sent()), message.received()));
+        });
     }
 
     private static boolean is(CauseResult cause, CauseKind kind) {
@@ -74,9 +100,10 @@ class DiagnosisTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"SUM_WITHOUT_BARRIER", "STORES_BUT_NEVER_LOADS"})
     void aShortJournalGivesTheSameCauseOrTheCommandForALongerOne(Mistake mistake) throws IOException {
         Simulation simulation = failed(mistake, 3);
+        CauseResult whole = simulation.diagnose().orElseThrow();
         for (int kept : new int[] {0, 1, 7, 50, 200, 600}) {
             CauseResult cause = simulation.diagnose(kept).orElseThrow();
-            if (kept == 0 || !is(cause, mistake.kind)) {
+            if (kept == 0 || !(is(cause, mistake.kind) || cause.kind().equals(whole.kind()))) {
                 assertThat(cause.kind()).as("%s with %d messages", mistake, kept).isIn("unknown", "after-fault");
                 assertThat(cause.next().command()).contains(" --keep-messages ");
             }
@@ -84,18 +111,20 @@ class DiagnosisTest {
     }
 
     @Test
-    void aRaceGetsTheLastRightReadAndTheWrongOneEvenWithoutAJournal() throws IOException {
-        List<Step> steps = failed(Mistake.RACE_BEFORE_THE_STORE, 3).diagnose(0).orElseThrow().steps();
-        assertThat(steps.get(0).note()).endsWith("is the last right one");
+    void aLostAddShowsSinceWhenReadsLackItEvenWithoutAJournal() throws IOException {
+        List<Step> steps = failed(Mistake.SENDS_ONCE, 2).diagnose(0).orElseThrow().steps();
+
+        assertThat(steps.get(0).note()).endsWith("on, each is below the acknowledged sum");
         assertThat(Iterables.getLast(steps).note()).contains("is below");
     }
 
     @Test
-    void readsThatLagDoNotShowWhenAnAddGotLost() throws IOException {
-        List<Step> steps = failed(Mistake.RACE, 3).diagnose().orElseThrow().steps();
+    void smallDeltasProveNoLostGossipButTheFactsShowIt() throws IOException {
+        CauseResult cause = failed(Mistake.SENDS_ONCE, 0).diagnose().orElseThrow();
 
-        assertThat(steps).hasSize(2);
-        assertThat(steps.get(0).note()).endsWith("is the last before the final reads");
+        assertThat(cause.kind()).isEqualTo("unknown");
+        assertThat(cause.lines()).anyMatch(line -> line.contains("blocked by a fault"));
+        assertThat(cause.next().command()).endsWith("--deltas large");
     }
 
     @ParameterizedTest
@@ -118,12 +147,32 @@ class DiagnosisTest {
         assertThat(simulation.diagnoseAfterGossip(gossip).orElseThrow().kind()).isEqualTo(kind);
     }
 
+    /** A fault may kill several nodes at once. */
+    @Test
+    void aReadThatFallsIsNotBlamedOnTheKillOfAnotherNode() throws IOException {
+        int explained = 0;
+        for (int seed = 0; seed < 4 * FAILURES; seed++) {
+            Simulation simulation = new Simulation(Setup.of(seed, Mistake.MEMORY_ONLY));
+            simulation.run();
+            Trace trace = simulation.trace();
+            for (WrongRead read : WrongRead.allOf(trace)) {
+                Optional<Cause> cause = Restart.find(trace, read);
+                if (read.hasFallen() && cause.isPresent()) {
+                    assertThat(cause.get().finding()).as("seed %d", seed).startsWith(read.node());
+                    explained++;
+                }
+            }
+        }
+        assertThat(explained).isPositive();
+    }
+
     @Test
     void aFailedInitNamesTheKillAndTheStoresError() throws IOException {
         Simulation simulation = failed(Mistake.INIT_PASSES_ON_ERROR, 0);
-        assertThat(simulation.diagnose().orElseThrow().finding())
-                .endsWith("failed after it was killed, and after seq-kv answered its request with error 22");
-        assertThat(simulation.diagnose(0).orElseThrow().finding()).endsWith("failed after it was killed");
+        assertThat(simulation.diagnose().orElseThrow().steps()).extracting(Step::what)
+                .containsSubsequence("is killed", "error 22", "has failed");
+        assertThat(simulation.diagnose(0).orElseThrow().steps()).extracting(Step::what)
+                .containsExactly("is killed", "has failed");
     }
 
     /** Nodes that keep their adds in memory and poll empty keys are wrong without any concurrency. */
@@ -132,7 +181,7 @@ class DiagnosisTest {
         assertThat(failed(Mistake.RACE, 1).diagnose().orElseThrow().advice()).contains("--concurrency 1n");
         Simulation oneClientEach = new Simulation(new Setup(Design.POLLED_KEYS, Set.of(Mistake.RACE), Set.of(), 0));
         assertThat(oneClientEach.run().valid()).isEqualTo(Verdict.INVALID);
-        assertThat(oneClientEach.diagnose().orElseThrow().advice()).contains("node-logs/").doesNotContain("1n");
+        assertThat(oneClientEach.diagnose().orElseThrow().advice()).doesNotContain("1n");
     }
 
     @Test

@@ -33,16 +33,16 @@ public enum Mistake {
     STORES_BUT_NEVER_LOADS(Design.GOSSIP, CauseKind.RESTART, "recover the counter's value", FaultKind.KILL,
             FaultKind.PARTITION),
     INIT_PASSES_ON_ERROR(Design.SHARED_KEY, CauseKind.AFTER_FAULT, "is killed", FaultKind.KILL),
-    CRASHES_ON_TIMEOUT(Design.SHARED_KEY, CauseKind.AFTER_FAULT, "the network lost", FaultKind.LOSS),
-    FALLS_SILENT_ON_ERROR(Design.SHARED_KEY, CauseKind.AFTER_FAULT, "with error 22"),
+    CRASHES_ON_TIMEOUT(Design.SHARED_KEY, CauseKind.AFTER_FAULT, "never arrived", FaultKind.LOSS),
+    FALLS_SILENT_ON_ERROR(Design.SHARED_KEY, CauseKind.UNKNOWN, "gives up"),
     ANSWERS_INIT_TWICE(Design.GOSSIP, CauseKind.SECOND_REPLY, "the second reply to init", FaultKind.LOSS),
     APPLIES_AFTER_ACKNOWLEDGING(Design.GOSSIP, CauseKind.EARLY_ACK, "before its reads included it"),
     BUFFERS_IN_MEMORY(Design.WRITE_BEHIND, CauseKind.RESTART, "is killed", FaultKind.KILL),
-    FLUSHES_WITHOUT_TIMEOUT(Design.WRITE_BEHIND, CauseKind.NO_TIMEOUT, "never arrived", FaultKind.LOSS),
+    FLUSHES_WITHOUT_TIMEOUT(Design.WRITE_BEHIND, CauseKind.AFTER_FAULT, "never arrived", FaultKind.LOSS),
     FLUSHES_RARELY(Design.WRITE_BEHIND, CauseKind.UNKNOWN, "--recovery-time 10"),
     WAITS_WHILE_IT_POLLS(Design.POLLED_KEYS, CauseKind.NO_TIMEOUT, "never arrived", FaultKind.LOSS),
     /** Its retry looks like a poll. */
-    FORGETS_CLIENT_AFTER_RETRY(Design.POLLED_KEYS, CauseKind.AFTER_FAULT, "the network lost", FaultKind.LOSS),
+    FORGETS_CLIENT_AFTER_RETRY(Design.POLLED_KEYS, CauseKind.AFTER_FAULT, "never arrived", FaultKind.LOSS),
     /** The faults leave many late, lost and repeated messages that are not to blame. */
     RACE(Design.GOSSIP, CauseKind.UNKNOWN, "is below", FaultKind.PARTITION, FaultKind.LOSS, FaultKind.DUPLICATE),
     /** There are many stale answers, errors and kills that are not to blame. */
@@ -65,8 +65,13 @@ public enum Mistake {
         return this == SUM_WITHOUT_BARRIER || this == STORES_BUT_NEVER_LOADS;
     }
 
+    boolean needsConcurrency() {
+        return this == RACE || this == RACE_BEFORE_THE_STORE;
+    }
+
     /** Whether it only makes operations fail, which takes {@code --availability total} to notice. */
     boolean costsAvailability() {
-        return kind == CauseKind.NO_TIMEOUT || this == FALLS_SILENT_ON_ERROR || this == FORGETS_CLIENT_AFTER_RETRY;
+        return kind == CauseKind.NO_TIMEOUT || this == FALLS_SILENT_ON_ERROR || this == FORGETS_CLIENT_AFTER_RETRY
+                || this == FLUSHES_WITHOUT_TIMEOUT;
     }
 }

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.cause;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.AvailabilityResult;
 import gcounter.maelstrom.check.OutcomeChecks;
 import gcounter.maelstrom.check.RewindExcuse;
@@ -102,7 +103,7 @@ final class Simulation implements NodeControl {
         services = new MemoryServices(seeds.split());
         ClientRegistry registry = new ClientRegistry();
         RequestWriter requests = new RequestWriter(nodes, network, node -> running.get(node).stdin);
-        handshake = new InitHandshake(nodes, requests, registry, Clients.TIMEOUT, new Silence(), this::failed);
+        handshake = new InitHandshake(nodes, requests, registry, Clients.TIMEOUT, new NoSigns(), this::failed);
         Deltas deltas = setup.largeDeltas() ? new Deltas(RATE, seeds.split()) : null;
         clients = new Clients(setup.clients(), nodes.size(), history, requests, registry,
                 new OperationMix(seeds.split(), deltas), seeds.split(), ErrorCodes::isDefinite, unsolicited, null);
@@ -137,8 +138,8 @@ final class Simulation implements NodeControl {
     }
 
     private TestResults check() {
-        NodesResult processes = new NodesResult(hasCrashed() ? Verdict.INVALID : Verdict.VALID, null, null, null, null,
-                crash);
+        NodesResult processes = new NodesResult(hasCrashed() ? Verdict.INVALID : Verdict.VALID, null,
+                new NodesResult.ProtocolErrors(0, 0, 0, 0, 0), null, null, crash);
         WorkloadResult workload = new WorkloadCheck(nodes, RuleSet.ALL)
                 .check(history, unsolicited, new RewindExcuse(log.rewinds(), 0));
         StatsResult stats = OutcomeChecks.stats(history);
@@ -170,17 +171,33 @@ final class Simulation implements NodeControl {
 
     /** Searches the first messages of the finished test. */
     Optional<CauseResult> diagnose(int kept) {
-        List<TimedMessage> messages = TimedMessage.of(log, 0).stream().limit(kept).toList();
-        return new Diagnosis(results, history, messages, "maelstrom test").cause();
+        List<TimedMessage> messages = journal().stream().limit(kept).toList();
+        return diagnosis(messages).map(Diagnosis::search);
+    }
+
+    CauseResult facts() {
+        return diagnosis(journal()).orElseThrow().facts();
+    }
+
+    Trace trace() {
+        return new Trace(results, history, journal());
+    }
+
+    List<TimedMessage> journal() {
+        return TimedMessage.of(log, 0);
+    }
+
+    private Optional<Diagnosis> diagnosis(List<TimedMessage> messages) {
+        return Diagnosis.of(results, new Trace(results, history, messages), Map.of(), "maelstrom test");
     }
 
     /** Searches the journal, as if a peer's message had reached n0 just as the first wrong read began. */
     Optional<CauseResult> diagnoseAfterGossip(String body) {
         int read = results.workload().firstViolation().orElseThrow().operation();
         long time = TimeUnit.NANOSECONDS.toMicros(history.invoked(read));
-        List<TimedMessage> messages = new ArrayList<>(TimedMessage.of(log, 0));
+        List<TimedMessage> messages = new ArrayList<>(journal());
         messages.add(new TimedMessage(messages.size(), "n1", "n0", body, time, List.of(time), List.of()));
-        return new Diagnosis(results, history, messages, "maelstrom test").cause();
+        return diagnosis(messages).map(Diagnosis::search);
     }
 
     private boolean hasCrashed() {
@@ -294,7 +311,7 @@ final class Simulation implements NodeControl {
     }
 
     /** The signs of a node that hangs. */
-    private static final class Silence implements InitHandshake.Signs {
+    private static final class NoSigns implements InitHandshake.Signs {
         @Override
         public boolean isWorking(int node) {
             return false;

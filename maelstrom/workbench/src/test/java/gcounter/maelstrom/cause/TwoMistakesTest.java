@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,7 +29,7 @@ class TwoMistakesTest {
     private static final Pattern NAMED_READ = Pattern.compile("Read (\\d+) at ");
 
     /** The symptoms that a verdict may name, each with the kinds of cause that can produce it. */
-    private enum Symptom {
+    private enum Complaint {
         CRASH(CauseKind.CRASH_ON_DUPLICATE, CauseKind.AFTER_FAULT),
         FAILED_OPERATIONS(CauseKind.NO_TIMEOUT, CauseKind.STUCK_KEY, CauseKind.AFTER_FAULT),
         SECOND_REPLY(CauseKind.SECOND_REPLY),
@@ -42,12 +41,12 @@ class TwoMistakesTest {
 
         final ImmutableSet<CauseKind> causes;
 
-        Symptom(CauseKind... causes) {
+        Complaint(CauseKind... causes) {
             this.causes = ImmutableSet.copyOf(causes);
         }
 
         /** Reads the verdict as a user does. */
-        static Symptom of(TestResults results) {
+        static Complaint of(TestResults results) {
             String reason = results.workload().reason();
             if (results.nodes().crash() != null) {
                 return CRASH;
@@ -81,9 +80,9 @@ class TwoMistakesTest {
             Simulation simulation = new Simulation(setup);
             TestResults results = simulation.run();
             if (results.valid() != Verdict.VALID) {
-                Optional<CauseResult> cause = simulation.diagnose();
-                cause.ifPresent(found -> check(setup, results, found));
-                isFound |= cause.map(CauseResult::kind).filter(own::contains).isPresent();
+                CauseResult cause = simulation.diagnose().orElseThrow();
+                check(setup, results, cause);
+                isFound |= own.contains(cause.kind());
             }
         }
 
@@ -100,16 +99,16 @@ class TwoMistakesTest {
     }
 
     private static void check(Setup setup, TestResults results, CauseResult cause) {
-        Symptom symptom = Symptom.of(results);
+        Complaint symptom = Complaint.of(results);
         String reason = String.valueOf(results.workload().reason());
         String description = setup + "\n" + symptom + ": " + reason + "\n" + String.join("\n", cause.lines());
         Set<CauseKind> right = EnumSet.copyOf(kindsOf(setup));
         right.retainAll(symptom.causes);
         right.add(CauseKind.UNKNOWN);
         assertThat(cause.kind()).as(description).isIn(right.stream().map(CauseKind::toString).toList());
-        assertThat(cause.lines()).as(description).hasSizeLessThanOrEqualTo(12);
+        assertThat(cause.lines()).as(description).hasSizeLessThanOrEqualTo(DiagnosisTest.MAX_LINES);
         Matcher read = NAMED_READ.matcher(reason);
-        if (symptom != Symptom.CRASH && read.find()) {
+        if (symptom != Complaint.CRASH && !cause.kind().equals("unknown") && read.find()) {
             assertThat(cause.operation()).as(description).isEqualTo(Integer.valueOf(read.group(1)));
         }
     }

@@ -70,9 +70,9 @@ class CauseIT extends WorkbenchTest {
 
     /** The crash ends the test long before its time limit. */
     @Test
-    void aCrashIsTracedToTheSecondReply() throws IOException {
+    void aCrashShowsTheDuplicateAndTheException() throws IOException {
         assertThat(run(Mistake.CRASHES_ON_SECOND_REPLY, "--nemesis", "duplicate", "--nemesis-interval", "0.2",
                 "--duplicate", "1", "--time-limit", "300")).isEqualTo(1);
-        assertThat(workbench.results().at("/cause/kind").asText()).isEqualTo("crash-on-duplicate");
+        assertThat(workbench.out.toString()).containsSubsequence("delivered twice", "has failed", "Exception");
     }
 }

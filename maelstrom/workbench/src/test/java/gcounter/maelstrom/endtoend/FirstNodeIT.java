@@ -137,7 +137,7 @@ class FirstNodeIT {
         return program;
     }
 
-    private static void needs(String tool) {
+    static void needs(String tool) {
         assumeThat(Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch(place -> Files.isExecutable(Path.of(place, tool))))
                 .as("there is no '" + tool + "' on this machine: install it to try the nodes that need it").isTrue();

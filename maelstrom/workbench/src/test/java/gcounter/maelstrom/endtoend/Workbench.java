@@ -94,6 +94,17 @@ final class Workbench {
         return execute(args.toArray(String[]::new));
     }
 
+    /** Runs a short test of {@code flawed.py} with a journal, and returns the exit status. */
+    int runFlawed(String flaw, String... flags) {
+        FirstNodeIT.needs("python3");
+        Path node = Path.of("../src/test/nodes/flawed.py").toAbsolutePath();
+        List<String> args = new ArrayList<>(List.of("test", "--bin", node.toString(), "--node-count", "1",
+                "--rate", "50", "--time-limit", "2", "--recovery-time", "0", "--seed", SEED));
+        args.addAll(List.of(flags));
+        args.addAll(List.of("--", flaw));
+        return execute(args.toArray(String[]::new));
+    }
+
     /** Runs any command, and returns the exit status. */
     int execute(String... args) {
         return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(args);

@@ -19,6 +19,7 @@ public final class Packet {
     private final JsonNode body;
     private final List<Packet> replies = new ArrayList<>(1);
     private Packet request;
+    private boolean isForwarded;
 
     Packet(TimedMessage message) {
         this.message = message;
@@ -36,6 +37,15 @@ public final class Packet {
     void addReply(Packet reply) {
         replies.add(reply);
         reply.request = this;
+    }
+
+    void markForwarded() {
+        isForwarded = true;
+    }
+
+    /** Whether a node sent it in a client's name. */
+    public boolean isForwarded() {
+        return isForwarded;
     }
 
     public TimedMessage message() {

@@ -2,8 +2,13 @@ package gcounter.maelstrom.cause.trace;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Lists;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
+import com.google.common.collect.TreeRangeSet;
 import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.FaultResult;
@@ -43,35 +48,56 @@ public final class Trace {
     private final List<ClientCall> calls = new ArrayList<>();
     private final ListMultimap<String, ClientCall> adds = ArrayListMultimap.create();
     private final ListMultimap<String, ClientCall> reads = ArrayListMultimap.create();
-    private final List<Downtime> downtimes = new ArrayList<>();
+    private final ListMultimap<String, Downtime> downtimes = ArrayListMultimap.create();
     private final Set<String> answeredTypes = new HashSet<>();
-    private final boolean hasConcurrentClients;
-    private long longestDelay;
+    private final RangeSet<Long> timesOfLoss = TreeRangeSet.create();
+    private final boolean isWhole;
+    private final boolean showsWhoSentWhat;
     private final StoreLog store;
 
     private record RequestId(String src, String dest, String msgId) {
+        RequestId {
+            dest = Names.isClient(src) ? "" : dest; // any node may answer a client
+        }
     }
 
     public Trace(TestResults results, History history, List<TimedMessage> messages) {
         this.history = history;
         workload = results.workload();
         nodes = results.test().nodes();
-        hasConcurrentClients = results.test().concurrency() > nodes.size();
+        isWhole = messages.size() >= results.net().all().msgCount();
         packets = messages.stream().map(Packet::new).toList();
         indexPackets();
-        linkReplies();
         indexCalls();
-        results.faults().forEach(this::addDowntimes);
+        linkReplies();
+        results.faults().forEach(this::addFault);
+        showsWhoSentWhat = results.nodes().noLongerHeard() == null
+                && results.nodes().protocolErrors().falseSources() == 0
+                && packets.stream().noneMatch(Packet::isForwarded);
         store = new StoreLog(packets, adds);
     }
 
-    private void addDowntimes(FaultResult fault) {
-        if (fault.fault() == FaultKind.KILL || fault.fault() == FaultKind.PAUSE) {
-            long end = fault.end() == null ? Long.MAX_VALUE : micros(fault.end());
-            for (String node : fault.target().nodes()) {
-                downtimes.add(new Downtime(fault.fault(), node, micros(fault.begin()), end));
-            }
+    private void addFault(FaultResult fault) {
+        long begin = micros(fault.begin());
+        long end = fault.end() == null ? Long.MAX_VALUE : micros(fault.end());
+        if (fault.fault() == FaultKind.LOSS) {
+            timesOfLoss.add(Range.closed(begin, end));
+        } else if (fault.fault() == FaultKind.KILL || fault.fault() == FaultKind.PAUSE) {
+            fault.target().nodes().forEach(node -> addDowntime(new Downtime(fault.fault(), node, begin, end)));
         }
+    }
+
+    /** A dead node can't be paused, and a kill ends a pause. */
+    private void addDowntime(Downtime next) {
+        List<Downtime> own = downtimes.get(next.node());
+        Downtime last = Iterables.getLast(own, null);
+        if (last != null && last.end() > next.time()) {
+            if (last.isKill()) {
+                return;
+            }
+            own.set(own.size() - 1, new Downtime(last.kind(), last.node(), last.time(), next.time()));
+        }
+        own.add(next);
     }
 
     /** Converts the seconds of the results to the journal's unit, rounded down as the journal's times are. */
@@ -88,7 +114,6 @@ public final class Trace {
         deliveries.sort(Comparator.comparingLong(Delivery::time));
         for (Delivery delivery : deliveries) {
             byReceiver.put(delivery.packet().dest(), delivery);
-            longestDelay = Math.max(longestDelay, delivery.time() - delivery.packet().sent());
         }
     }
 
@@ -98,7 +123,7 @@ public final class Trace {
      */
     private void linkReplies() {
         Map<RequestId, NavigableMap<Long, Deque<Packet>>> arrivals = new HashMap<>();
-        for (Packet packet : packets) {
+        for (Packet packet : Iterables.filter(packets, each -> !each.isForwarded())) {
             JsonNode inReplyTo = packet.field("in_reply_to");
             RequestId answered = new RequestId(packet.dest(), packet.src(), inReplyTo.asText(""));
             var latest = arrivals.getOrDefault(answered, Collections.emptyNavigableMap()).floorEntry(packet.sent());
@@ -123,7 +148,7 @@ public final class Trace {
     private void indexCalls() {
         for (Packet packet : packets) {
             int row = calls.size();
-            if (row < history.size() && packet.src().equals("c" + history.client(row))) {
+            if (row < history.size() && isRequestOf(call(row), packet)) {
                 ClientCall call = call(row, packet);
                 calls.add(call);
                 if (call.operation() == Operation.ADD) {
@@ -131,8 +156,14 @@ public final class Trace {
                 } else {
                     reads.put(call.node(), call);
                 }
+            } else if (Names.isClient(packet.src()) && !packet.type().equals("init")) {
+                packet.markForwarded();
             }
         }
+    }
+
+    private static boolean isRequestOf(ClientCall call, Packet packet) {
+        return packet.src().equals(call.client()) && packet.dest().equals(call.node()) && packet.sent() == call.begin();
     }
 
     /** Any operation of the history, even one beyond the journal. */
@@ -145,7 +176,7 @@ public final class Trace {
         long begin = TimeUnit.NANOSECONDS.toMicros(history.invoked(row));
         long end = outcome == Outcome.OPEN ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.toMicros(history.completed(row));
         return new ClientCall(row, "c" + history.client(row), nodes.get(history.node(row)), history.operation(row),
-                outcome, history.value(row), begin, end, request);
+                outcome, history.value(row), history.code(row), begin, end, request);
     }
 
     public History history() {
@@ -165,32 +196,50 @@ public final class Trace {
         return store;
     }
 
-    public List<Downtime> kills() {
-        return downtimes.stream().filter(Downtime::isKill).toList();
+    /** The kills and pauses of a node that had begun at a time. */
+    public List<Downtime> downtimes(String node, long time) {
+        return downtimes.get(node).stream().filter(downtime -> downtime.time() <= time).toList();
     }
 
     /** The last kill of a node before a time. */
     public Optional<Downtime> lastKill(String node, long time) {
-        return downtimesBefore(node, time).filter(kill -> kill.isKill() && kill.time() < time).findFirst();
+        return Streams.findLast(downtimes(node, time - 1).stream().filter(Downtime::isKill));
     }
 
-    /** The last kill or pause of a node that had begun at a time. */
-    public Optional<Downtime> lastDowntime(String node, long time) {
-        return downtimesBefore(node, time).findFirst();
+    /** Whether the journal has all messages until a time. */
+    public boolean isRecorded(long time) {
+        return isWhole || !packets.isEmpty() && Iterables.getLast(packets).sent() > time;
     }
 
-    private Stream<Downtime> downtimesBefore(String node, long time) {
-        return Lists.reverse(downtimes).stream().filter(fault -> fault.node().equals(node) && fault.time() <= time);
+    /** False if a node was ignored, or sent a message in another name than its own. */
+    public boolean showsWhoSentWhat() {
+        return showsWhoSentWhat;
     }
 
-    /** Whether a node has more than one client. */
-    public boolean hasConcurrentClients() {
-        return hasConcurrentClients;
+    /** Whether a message met a fault, and never arrived. Others may have been on their way when the test ended. */
+    public boolean isLost(Packet packet) {
+        return !packet.isDelivered() && (!packet.message().dropped().isEmpty() || timesOfLoss.contains(packet.sent()));
     }
 
-    /** The longest time that the network may take for a request and its reply. */
-    public long longestRoundTrip() {
-        return 2 * longestDelay;
+    /** A node's first request between two times that was lost, or whose replies were. */
+    public Optional<Packet> firstLostRequest(String node, long from, long to) {
+        return sentBy(node).stream().filter(packet -> packet.sent() >= from && packet.sent() <= to)
+                .filter(packet -> isRequest(packet) && packet.isExchangeLost())
+                .filter(request -> isLost(request) || request.replies().stream().anyMatch(this::isLost)).findFirst();
+    }
+
+    /**
+     * The messages of a node and its clients until a time, as the node saw them: its input when it arrived, and all
+     * others when they were sent. Within a duty cycle the workbench takes a node's output first.
+     */
+    public List<Delivery> messagesAt(String node, long time) {
+        Set<String> names = Sets.newHashSet(node);
+        calls.stream().filter(call -> call.node().equals(node)).map(ClientCall::client).forEach(names::add);
+        Stream<Delivery> others = packets.stream().filter(packet -> packet.sent() <= time)
+                .filter(packet -> packet.dest().equals(node) ? isLost(packet) : packet.message().involvesAny(names))
+                .map(packet -> new Delivery(packet.sent(), packet));
+        return Stream.concat(others, receivedBy(node, time).stream())
+                .sorted(Comparator.comparingLong(Delivery::time)).toList();
     }
 
     /** Whether a node's message expects a reply: it goes to a service, or others of its type have got one. */

@@ -27,6 +27,8 @@ import java.util.function.Consumer;
 public final class Cluster {
     /** The usual time that a node may take to exit. */
     public static final Duration GRACE = Duration.ofMillis(500);
+    /** The start of the line that separates two processes in a node's log. */
+    public static final String RESTART_MARK = "---- killed, and started again";
 
     private static final int LARGEST_BACKLOG = 1 << 26;
     private static final int STDERR_BYTES = 1 << 14;

@@ -1,0 +1,72 @@
+package gcounter.maelstrom.cause;
+
+import gcounter.maelstrom.cause.trace.ClientCall;
+import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.results.TestResults;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Searches the journal for proof of a known mistake. A node may have several, so only evidence on the symptom that the
+ * verdict names counts. A rule finds nothing if other messages would explain the symptom as well.
+ *
+ * <p>The rules link each reply to its request by {@code in_reply_to}. They don't know the format of the nodes' own
+ * messages. So they test whether the whole numbers in a message or a stored value behave like deltas or totals. They
+ * don't look into encoded strings, or follow values in lww-kv. Only the built-in seq-kv marks its stale answers.
+ */
+record Rules(TestResults results, Trace trace) {
+    /** Damage in the store comes first, because it makes a read wrong however the node reads. */
+    private static final List<ReadRule> OF_LOW_READS = List.of(EarlyAck::ofWrite, FailedCas::find, Overwrite::find,
+            StaleAnswer::find, StaleAnswer::passedOn, UnreachablePeer::find, Restart::find, LateGossip::find,
+            LostGossip::find, EarlyAck::inMemory);
+    private static final List<ReadRule> OF_HIGH_READS =
+            List.of(ErrorButApplied::find, AppliedTwice::inStore, AppliedTwice::atPeer);
+
+    @FunctionalInterface
+    private interface ReadRule {
+        Optional<Cause> find(Trace trace, WrongRead read);
+    }
+
+    Optional<Cause> explain(Symptom symptom) {
+        if (results.nodes().noLongerHeard() != null && symptom.kind() != Symptom.Kind.CRASH) {
+            return SecondReply.toInit(trace);
+        }
+        if (!trace.showsWhoSentWhat()) {
+            return Optional.empty();
+        }
+        return switch (symptom.kind()) {
+            case CRASH -> Crash.find(trace, symptom.end());
+            case REJECTED_REPLY -> ofRejectedReply(symptom);
+            case FAILED_OPERATION -> ofFailures(Failures.decisiveFor(results, trace).first());
+        };
+    }
+
+    private Optional<Cause> ofRejectedReply(Symptom symptom) {
+        List<WrongRead> named = WrongRead.named(trace);
+        if (!named.isEmpty()) {
+            return ofReads(named);
+        }
+        return switch (results.workload().firstBroken().orElseThrow()) {
+            case SECOND_REPLIES -> SecondReply.find(trace);
+            case LATE_REPLIES -> ofFailures(List.of(symptom.call()));
+            default -> Optional.empty();
+        };
+    }
+
+    /** The cause of the first of these reads that has one. */
+    Optional<Cause> ofReads(List<WrongRead> reads) {
+        return Cause.first(reads.stream().filter(read -> read.call().isAcknowledged()).map(this::ofRead));
+    }
+
+    private Optional<Cause> ofRead(WrongRead read) {
+        List<ReadRule> rules = read.isLow() ? OF_LOW_READS : OF_HIGH_READS;
+        return Cause.first(rules.stream().map(rule -> rule.find(trace, read))).map(cause -> cause.about(read.call()));
+    }
+
+    /** A key that stops all nodes explains more than a lost request, which stops only its own operation. */
+    private Optional<Cause> ofFailures(List<ClientCall> failures) {
+        List<ClientCall> recorded = failures.stream().filter(call -> call.request() != null).toList();
+        return Cause.first(recorded.stream().map(call -> StuckKey.find(trace, call)))
+                .or(() -> Cause.first(recorded.stream().map(call -> NoTimeout.find(trace, call))));
+    }
+}

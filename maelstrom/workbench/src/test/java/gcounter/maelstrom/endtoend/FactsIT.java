@@ -1,0 +1,44 @@
+package gcounter.maelstrom.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The summary of a node whose mistake no rule knows. */
+@Execution(ExecutionMode.CONCURRENT)
+class FactsIT extends WorkbenchTest {
+    @Test
+    void aNodeWhoseLoopDiedShowsSinceWhenAndItsTraceback() throws IOException {
+        assertThat(workbench.runFlawed("loop-dies")).isNotZero();
+
+        assertThat(workbench.out.toString())
+                .containsPattern("Since [0-9.]+ s, no operation at n0 was answered in time \\(2 began\\)")
+                .containsSubsequence("gives up", "node-logs/n0.log", "ValueError: the third add")
+                .doesNotContain("\u001b", "\u0007");
+        assertThat(workbench.store().resolve("report.html")).content().contains("ValueError: the third add");
+        assertThat(workbench.results().at("/cause/kind").asText()).isEqualTo("unknown");
+    }
+
+    @Test
+    void aCrashShowsTheLastMessagesAndBlamesNone() throws IOException {
+        assertThat(workbench.runFlawed("dies-of-cas-ok")).isEqualTo(1);
+
+        assertThat(workbench.out.toString())
+                .containsSubsequence("cas k 0 → 1", "cas_ok", "has failed", "AssertionError: unexpected cas_ok");
+        assertThat(workbench.results().at("/cause/kind").asText()).isEqualTo("unknown");
+    }
+
+    @Test
+    void theFirstReadThatIsTooHighComesBeforeTheFinalOne() throws IOException {
+        assertThat(workbench.runFlawed("doubles")).isEqualTo(1);
+
+        JsonNode results = workbench.results();
+        int first = results.at("/workload/reads-above-all-adds/violations/0/operation").asInt();
+        assertThat(first).isLessThan(results.at("/workload/errors/0/operation").asInt());
+        assertThat(workbench.out.toString()).contains("read " + first + " is above").doesNotContain("stdin has ended");
+    }
+}
