@@ -22,7 +22,7 @@ public record NodesResult(Verdict valid, String reason, @JsonUnwrapped ProtocolE
      *
      * @param unparsableLines     lines on stdout that were not messages
      * @param unknownDestinations messages to a name that does not exist
-     * @param falseSources        messages whose {@code src} was not their sender's name
+     * @param falseSources        messages whose {@code src} was not their sender's name, except forwarded requests
      * @param malformedReplies    replies to clients with a wrong type, or with wrong, missing or extra fields
      * @param nodesNoLongerHeard  how often the workbench stopped listening to a node, under {@code --checks maelstrom}
      */

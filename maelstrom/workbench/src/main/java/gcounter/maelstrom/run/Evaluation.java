@@ -79,7 +79,8 @@ final class Evaluation {
         results = new TestResults(worst.valid(), interrupted, nodes, workload, stats, recorded.workload().errors(),
                 availability, net(), latency, rate.results(), nodeCpu(), faults(),
                 options.results(), ProgramVersion.number(), conditions.all(), null);
-        beyondMaelstrom = MaelstromVerdict.remark(recorded, results).or(() -> MaelstromVerdict.warning(results));
+        beyondMaelstrom = MaelstromVerdict.remark(recorded, results)
+                .or(() -> MaelstromVerdict.warning(recorded, results));
     }
 
     private RateReport rateReport() {

@@ -5,30 +5,22 @@ import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadCheck;
 import gcounter.maelstrom.check.WorkloadResult;
-import gcounter.maelstrom.results.NodesResult.ProtocolErrors;
 import gcounter.maelstrom.results.TestResults;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says where Maelstrom would have judged a test differently. Stateless. */
 final class MaelstromVerdict {
-    private static final ProtocolErrors NO_ERRORS = new ProtocolErrors(0, 0, 0, 0, 0);
-
     private MaelstromVerdict() {
     }
 
     /** Warns of a valid test in which Maelstrom would have stopped listening to a node. */
-    static Optional<String> warning(TestResults results) {
-        ProtocolErrors errors = results.nodes().protocolErrors();
-        long strays = errors.unknownDestinations() + errors.unparsableLines() + errors.falseSources();
-        if (results.valid() != Verdict.VALID || strays == 0 || errors.nodesNoLongerHeard() > 0) {
+    static Optional<String> warning(TestRecord recorded, TestResults results) {
+        if (results.valid() != Verdict.VALID || results.nodes().noLongerHeard() != null) {
             return Optional.empty();
         }
-        // Maelstrom accepts some lines that are no messages here, and the name of another node as the source.
-        String warning = errors.unknownDestinations() > 0
-                ? "Maelstrom stops listening to a node that sends a message to a destination that does not exist"
-                : "Maelstrom may stop listening to a node that prints a line that is not a message in its own name";
-        return Optional.of(warning + ", as in this test. To test by Maelstrom's rules, use --checks maelstrom.");
+        return recorded.nodes().output().firstStray().map(stray -> "Maelstrom would have stopped listening to " + stray
+                + ". To test by Maelstrom's rules, use --checks maelstrom.");
     }
 
     /** Explains a test that is not valid although Maelstrom's check passes, which looks like a false alarm. */
@@ -46,7 +38,8 @@ final class MaelstromVerdict {
                 : "--checks maelstrom";
         String passed = theirs.finalReads().isEmpty() ? theirs.agreement()
                 : "Maelstrom's own check, of the final reads, passed.";
-        String caveat = hasStrayOutput(results) ? " But Maelstrom may ignore a node after its stray output." : "";
+        boolean hasStrays = hasStrayReplies(results) || recorded.nodes().output().firstStray().isPresent();
+        String caveat = hasStrays ? " But Maelstrom may ignore a node after its stray output." : "";
         return Optional.of(passed + " " + difference(results.workload()) + caveat + " To test by Maelstrom's rules, "
                 + "use " + flags + ".");
     }
@@ -58,9 +51,8 @@ final class MaelstromVerdict {
         return "The check that failed, " + ours.firstBroken().orElseThrow() + ", is a further one.";
     }
 
-    private static boolean hasStrayOutput(TestResults results) {
-        boolean hasStrayReplies = Stream.of(Check.LATE_REPLIES, Check.SECOND_REPLIES, Check.UNKNOWN_REPLIES)
+    private static boolean hasStrayReplies(TestResults results) {
+        return Stream.of(Check.LATE_REPLIES, Check.SECOND_REPLIES, Check.UNKNOWN_REPLIES)
                 .anyMatch(check -> !results.workload().violationsOf(check).isEmpty());
-        return hasStrayReplies || !results.nodes().protocolErrors().equals(NO_ERRORS);
     }
 }

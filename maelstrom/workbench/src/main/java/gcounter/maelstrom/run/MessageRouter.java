@@ -80,16 +80,27 @@ final class MessageRouter {
             boolean known = true;
             if (!message.src().equals(node)) {
                 known = isThere(message.src());
-                report(Mistake.FALSE_SOURCE, "Node " + node + " sent a message in the name of '" + message.src()
-                        + "': the src of its messages has to be the node_id that it got with init.");
+                checkSource(node, message);
             }
-            boolean deliverable = !strict || known && isThere(message.dest());
+            boolean deliverable = known && (isForPresentClient(message) || isThere(message.dest()));
             if (known && !output.isIgnored(sent.node())) {
                 route(sent.node(), message, now);
             }
             if (!deliverable) {
-                ignore(sent.node(), whyUndeliverable(message));
+                onStray(sent.node(), whyUndeliverable(message));
             }
+        }
+    }
+
+    /** A node may pass a client's request on to another node. Any other borrowed name is likely a mistake. */
+    private void checkSource(String node, Message message) {
+        String src = message.src();
+        boolean isToPeer = places.containsKey(message.dest()) && !message.dest().equals(node);
+        if (!isToPeer || !registry.known(Names.clientNumber(src))) {
+            report(Mistake.FALSE_SOURCE, "Node " + node + " sent a message in the name of '" + src
+                    + "': the src of its messages has to be the node_id that it got with init.");
+        } else if (!isThere(src)) {
+            report(Mistake.FALSE_SOURCE, "Node " + node + " passed on a request of " + src + ", which had given up.");
         }
     }
 
@@ -143,6 +154,11 @@ final class MessageRouter {
         return places.containsKey(name) || services.names().contains(name);
     }
 
+    /** Spares most replies the parsing of their destination. */
+    private boolean isForPresentClient(Message message) {
+        return message.reply() != null && registry.isThere(message.reply().client());
+    }
+
     private boolean isThere(String name) {
         int client = Names.clientNumber(name);
         return client == Names.NO_CLIENT ? isServer(name) : registry.isThere(client);
@@ -161,8 +177,9 @@ final class MessageRouter {
         return new Reason("sent a message to '" + dest + "', which does not exist", false);
     }
 
-    private void ignore(int node, Reason reason) {
-        if (!output.isIgnored(node)) {
+    private void onStray(int node, Reason reason) {
+        output.noteStray(node, reason);
+        if (strict && !output.isIgnored(node)) {
             output.ignore(node, reason);
             String opening = reason.isRace() ? "As may happen in Maelstrom" : "As in Maelstrom";
             report(Mistake.IGNORED_NODE,
@@ -176,14 +193,16 @@ final class MessageRouter {
 
     void unparsable(NodeEvent.Unparsable unparsable) {
         report(Mistake.UNPARSABLE, "Node " + nodes.get(unparsable.node()) + " " + describe(unparsable) + ".");
-        if (strict) {
-            ignore(unparsable.node(), new Reason("printed a line that is not a message", false));
+        if (!unparsable.isTolerated()) {
+            onStray(unparsable.node(), new Reason("printed a line that is not a message", false));
         }
     }
 
     static String describe(NodeEvent.Unparsable unparsable) {
+        String advice = unparsable.isTolerated() ? "Maelstrom tolerates that, and so does --checks maelstrom"
+                : "Stdout is for messages only, so log to stderr";
         return "printed a line on stdout that is not a message: `" + unparsable.line() + "` ("
-                + unparsable.reason() + "). Stdout is for messages only, so log to stderr";
+                + unparsable.reason() + "). " + advice;
     }
 
     /** Counts a protocol error, and prints the first few of each kind. */

@@ -26,6 +26,7 @@ final class NodeActivity {
     private final BitSet ignored = new BitSet();
     /** All nodes that have ever been ignored, each with its first reason. */
     private final Map<String, Reason> reasons = new LinkedHashMap<>();
+    private String firstStray;
 
     /**
      * Why a node is ignored.
@@ -53,6 +54,18 @@ final class NodeActivity {
 
     boolean hasSentSince(int node, long time) {
         return lastSent[node] > time;
+    }
+
+    /** Notes output after which Maelstrom would ignore a node. */
+    void noteStray(int node, Reason reason) {
+        if (firstStray == null && !reason.isRace()) {
+            firstStray = nodes.get(node) + " when it " + reason.predicate();
+        }
+    }
+
+    /** The first such output, as in "n0 when it printed a line that is not a message". */
+    Optional<String> firstStray() {
+        return Optional.ofNullable(firstStray);
     }
 
     void ignore(int node, Reason reason) {

@@ -3,6 +3,7 @@ package gcounter.maelstrom.run;
 import com.google.common.collect.Maps;
 import gcounter.lab.profile.Recorder;
 import gcounter.lab.program.Conditions;
+import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.cluster.process.Inbox;
@@ -173,7 +174,8 @@ public final class TestRun {
         for (String node : options.nodes().names()) {
             try {
                 cluster.start(node, command, recorder.environment(node), store.nodeLog(node),
-                        options.output().logStderr() ? line -> console.line(node + ": " + line) : null);
+                        options.output().logStderr() ? line -> console.line(node + ": " + line) : null,
+                        options.demands().rules() == RuleSet.MAELSTROM);
             } catch (IOException e) {
                 throw new TestException("Node " + node + " could not be started: " + e.getMessage() + ".");
             }

@@ -35,10 +35,10 @@ public final class UnsolicitedReplies {
      * @param client the reply's destination, or null if that client never existed
      */
     void take(int node, Reply reply, ClientState client, long time) {
-        add(new UnsolicitedReply(kind(reply, client), node, "c" + reply.client(), reply.inReplyTo(), time));
+        add(new UnsolicitedReply(kind(node, reply, client), node, "c" + reply.client(), reply.inReplyTo(), time));
     }
 
-    private Kind kind(Reply reply, ClientState client) {
+    private Kind kind(int node, Reply reply, ClientState client) {
         if (client == null || reply.inReplyTo() < 1 || reply.inReplyTo() > client.requests) {
             return Kind.UNKNOWN;
         }
@@ -50,8 +50,9 @@ public final class UnsolicitedReplies {
             return Kind.SECOND;
         }
         client.answeredLate = true;
-        return client.excused || code == History.KILLED || paused.test(client.node, history.invoked(client.row))
-                ? Kind.EXCUSED : Kind.LATE;
+        long invoked = history.invoked(client.row);
+        boolean wasPaused = paused.test(client.node, invoked) || paused.test(node, invoked); // it may be forwarded
+        return client.excused || code == History.KILLED || wasPaused ? Kind.EXCUSED : Kind.LATE;
     }
 
     public void add(UnsolicitedReply reply) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class FactsIT extends WorkbenchTest {
     @Test
     void aNodeWhoseLoopDiedShowsSinceWhenAndItsTraceback() throws IOException {
-        assertThat(workbench.runFlawed("loop-dies")).isNotZero();
+        assertThat(workbench.runFlawed("loop-dies", "n0")).isNotZero();
 
         assertThat(workbench.out.toString())
                 .containsPattern("Since [0-9.]+ s, no operation at n0 was answered in time \\(2 began\\)")
@@ -25,7 +25,7 @@ class FactsIT extends WorkbenchTest {
 
     @Test
     void aCrashShowsTheLastMessagesAndBlamesNone() throws IOException {
-        assertThat(workbench.runFlawed("dies-of-cas-ok")).isEqualTo(1);
+        assertThat(workbench.runFlawed("dies-of-cas-ok", "n0")).isEqualTo(1);
 
         assertThat(workbench.out.toString())
                 .containsSubsequence("cas k 0 → 1", "cas_ok", "has failed", "AssertionError: unexpected cas_ok");
@@ -34,11 +34,18 @@ class FactsIT extends WorkbenchTest {
 
     @Test
     void theFirstReadThatIsTooHighComesBeforeTheFinalOne() throws IOException {
-        assertThat(workbench.runFlawed("doubles")).isEqualTo(1);
+        assertThat(workbench.runFlawed("doubles", "n0")).isEqualTo(1);
 
         JsonNode results = workbench.results();
         int first = results.at("/workload/reads-above-all-adds/violations/0/operation").asInt();
         assertThat(first).isLessThan(results.at("/workload/errors/0/operation").asInt());
         assertThat(workbench.out.toString()).contains("read " + first + " is above").doesNotContain("stdin has ended");
+    }
+
+    @Test
+    void aForwardedRequestIsMarked() {
+        assertThat(workbench.runFlawed("forwards-and-doubles", "n1,n0", "--concurrency", "1")).isEqualTo(1);
+
+        assertThat(workbench.out.toString()).containsSubsequence("operation ", "passed on by a node", "is above");
     }
 }

@@ -101,7 +101,7 @@ class MaelstromRulesIT extends WorkbenchTest {
     void aValidTestWarnsOfAnUnknownDestination() {
         assertThat(workbench.run("misaddresses", "--time-limit", "1")).isZero();
         assertThat(workbench.out.toString().replace('\n', ' '))
-                .containsOnlyOnce("Maelstrom stops listening to a node that sends a message to a destination");
+                .containsPattern("Maelstrom would have stopped listening to n. when it sent a message to");
     }
 
     @Test
@@ -119,5 +119,21 @@ class MaelstromRulesIT extends WorkbenchTest {
         assertThat(workbench.run("borrows-names", "--time-limit", "1", "--availability", "total")).isEqualTo(1);
         assertThat(workbench.results().path("availability").path("ok-fraction").doubleValue()).isEqualTo(1);
         assertThat(protocolErrors("false-sources")).isPositive();
+    }
+
+    /** With this latency, a request that took the nodes' network would time out. */
+    @ParameterizedTest
+    @ValueSource(strings = {"all", "maelstrom"})
+    void aNodeMayPassARequestOn(String checks) throws Exception {
+        assertThat(workbench.runFlawed("forwards", "n0,n1,n2", "--checks", checks, "--latency", "6000",
+                "--availability", "total")).isZero();
+        assertThat(protocolErrors("false-sources")).isZero();
+        assertThat(workbench.out.toString() + workbench.err).doesNotContain("listening", "node_id");
+    }
+
+    @Test
+    void flawedLinesThatMaelstromToleratesAreMessages() {
+        assertThat(workbench.runFlawed("odd-lines", "n0", "--checks", "maelstrom", "--availability", "total"))
+                .isZero();
     }
 }

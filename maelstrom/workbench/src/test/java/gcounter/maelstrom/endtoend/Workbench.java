@@ -95,10 +95,10 @@ final class Workbench {
     }
 
     /** Runs a short test of {@code flawed.py} with a journal, and returns the exit status. */
-    int runFlawed(String flaw, String... flags) {
+    int runFlawed(String flaw, String nodes, String... flags) {
         FirstNodeIT.needs("python3");
         Path node = Path.of("../src/test/nodes/flawed.py").toAbsolutePath();
-        List<String> args = new ArrayList<>(List.of("test", "--bin", node.toString(), "--node-count", "1",
+        List<String> args = new ArrayList<>(List.of("test", "--bin", node.toString(), "--nodes", nodes,
                 "--rate", "50", "--time-limit", "2", "--recovery-time", "0", "--seed", SEED));
         args.addAll(List.of(flags));
         args.addAll(List.of("--", flaw));

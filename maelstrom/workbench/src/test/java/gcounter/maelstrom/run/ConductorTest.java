@@ -57,7 +57,7 @@ class ConductorTest {
         Inbox inbox = new Inbox();
         Cluster cluster = new Cluster(inbox);
         try {
-            cluster.start("n0", List.of("/bin/sh", "-c", node), Map.of(), directory.resolve("n0.log"), null);
+            cluster.start("n0", List.of("/bin/sh", "-c", node), Map.of(), directory.resolve("n0.log"), null, false);
             long origin = System.nanoTime();
             conductor = new Conductor(ParsedOptions.ofTest("--node-count", "1", "--concurrency", "4n", "--rate", "1000",
                     "--time-limit", "6", "--recovery-time", "0"), () -> time() - origin, inbox, cluster,

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.cluster.net;
 
 import gcounter.services.message.Message;
+import gcounter.services.message.Names;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
@@ -30,12 +31,14 @@ public final class SimulatedNetwork {
         this.random = random;
     }
 
-    /** Sends a message between nodes and services. */
+    /** Sends a message. As in Maelstrom, one that a node passes on in a client's name has no latency and no loss. */
     public void send(Message message, long now) {
         long id = nextId++;
         counts.sent(Link.between(message.src(), message.dest()), message.type());
         log.sent(id, now, message);
-        if (networkFaults.loses()) {
+        if (Names.isClient(message.src())) {
+            underway.add(new Envelope(now, id, message));
+        } else if (networkFaults.loses()) {
             counts.lost();
         } else {
             carry(id, message, now);

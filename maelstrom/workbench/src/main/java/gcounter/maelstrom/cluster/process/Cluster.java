@@ -58,11 +58,13 @@ public final class Cluster {
      *
      * @param environment additional environment variables
      * @param console     receives each line of stderr; null to write only the log
+     * @param isTolerant  whether to accept the flawed lines that Maelstrom accepts
      */
     public synchronized void start(String name, List<String> command, Map<String, String> environment, Path logFile,
-                                   Consumer<String> console) throws IOException {
+                                   Consumer<String> console, boolean isTolerant) throws IOException {
         if (!killed) {
-            NodeProgram program = new NodeProgram(nodes.size(), name, command, environment, logFile, console);
+            NodeProgram program =
+                    new NodeProgram(nodes.size(), name, command, environment, logFile, console, isTolerant);
             add(program, program.start());
         }
     }
@@ -70,7 +72,7 @@ public final class Cluster {
     /** Makes a running process the next node. It has no log, and must not be paused or restarted. */
     public synchronized void adopt(String name, Process process) {
         Path noLog = ProcessBuilder.Redirect.DISCARD.file().toPath();
-        add(new NodeProgram(nodes.size(), name, List.of(), Map.of(), noLog, null), process);
+        add(new NodeProgram(nodes.size(), name, List.of(), Map.of(), noLog, null, false), process);
     }
 
     private void add(NodeProgram program, Process started) {

@@ -19,8 +19,9 @@ public sealed interface NodeEvent {
     record Sent(int node, int incarnation, List<Message> messages, long readAt) implements NodeEvent {
     }
 
-    /** A line on stdout that is not a message. */
-    record Unparsable(int node, int incarnation, String line, String reason) implements NodeEvent {
+    /** A line on stdout that is not a message. It is <i>tolerated</i> if Maelstrom takes it for one. */
+    record Unparsable(int node, int incarnation, String line, String reason, boolean isTolerated)
+            implements NodeEvent {
     }
 
     /** The process has ended, and everything it wrote has been read. */

@@ -63,7 +63,8 @@ final class NodeProcess {
             readers.add(thread("stderr", this::showStderr));
         }
         stdin = new StdinWriter(process.getOutputStream());
-        stdout = new StdoutReader(program.index(), incarnation, program.name(), process.getInputStream(), inbox);
+        stdout = new StdoutReader(program.index(), incarnation, program.name(), process.getInputStream(), inbox,
+                program.isTolerant());
         readers.add(thread("stdout", stdout));
     }
 

@@ -15,9 +15,10 @@ import java.util.function.Consumer;
  * @param environment additional environment variables
  * @param logFile     the file to which stderr is appended
  * @param console     receives each line of stderr; null to write only the log
+ * @param isTolerant  whether to accept the flawed lines that Maelstrom accepts
  */
 record NodeProgram(int index, String name, List<String> command, Map<String, String> environment, Path logFile,
-                   Consumer<String> console) {
+                   Consumer<String> console, boolean isTolerant) {
     /** Starts a process as Maelstrom does: in the system's temporary directory, by its canonical path. */
     Process start() throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir")));

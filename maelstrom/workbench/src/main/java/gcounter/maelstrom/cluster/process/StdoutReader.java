@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads a node's stdout on a thread of its own: frames lines, parses them, and puts all messages of one read
@@ -26,6 +27,8 @@ public final class StdoutReader implements Runnable {
     private final InputStream in;
     private final MessageParser parser;
     private final Inbox inbox;
+    private final boolean isTolerant;
+    private boolean lastEndedWithReturn;
     private byte[] buffer = new byte[CHUNK];
     private int filled;
     private long readAt;
@@ -35,13 +38,15 @@ public final class StdoutReader implements Runnable {
 
     /**
      * @param incarnation which of the node's processes this is
+     * @param isTolerant  whether to accept the flawed lines that Maelstrom accepts
      */
-    public StdoutReader(int node, int incarnation, String name, InputStream in, Inbox inbox) {
+    public StdoutReader(int node, int incarnation, String name, InputStream in, Inbox inbox, boolean isTolerant) {
         this.node = node;
         this.incarnation = incarnation;
         this.in = in;
         this.parser = new MessageParser(name);
         this.inbox = inbox;
+        this.isTolerant = isTolerant;
     }
 
     @Override
@@ -76,7 +81,7 @@ public final class StdoutReader implements Runnable {
     private int read() throws IOException {
         if (filled == buffer.length) {
             if (filled >= LONGEST_LINE) {
-                unparsable("a line of more than " + LONGEST_LINE + " bytes", 0, SHOWN);
+                unparsable("a line of more than " + LONGEST_LINE + " bytes", 0, SHOWN, false);
                 filled = 0;
                 skipping = true;
             } else {
@@ -90,8 +95,12 @@ public final class StdoutReader implements Runnable {
         List<Message> messages = new ArrayList<>();
         int start = 0;
         for (int i = searched; i < filled; i++) {
-            if (buffer[i] == '\n') {
-                line(start, i, messages);
+            if (buffer[i] == '\n' || isTolerant && buffer[i] == '\r') {
+                boolean completesCrLf = lastEndedWithReturn && i == start && buffer[i] == '\n';
+                if (!completesCrLf) {
+                    line(start, i, messages);
+                }
+                lastEndedWithReturn = buffer[i] == '\r';
                 start = i + 1;
             }
         }
@@ -108,15 +117,20 @@ public final class StdoutReader implements Runnable {
         try {
             messages.add(parser.parse(buffer, from, to));
         } catch (MalformedMessageException e) {
+            Optional<Message> tolerated = TolerantParser.parse(parser, buffer, from, to);
+            if (isTolerant && tolerated.isPresent()) {
+                messages.add(tolerated.get());
+                return;
+            }
             send(new ArrayList<>(messages));
             messages.clear();
-            unparsable(e.getMessage(), from, to);
+            unparsable(e.getMessage(), from, to, tolerated.isPresent());
         }
     }
 
-    private void unparsable(String reason, int from, int to) {
+    private void unparsable(String reason, int from, int to, boolean isTolerated) {
         String line = new String(buffer, from, Math.min(to - from, SHOWN), StandardCharsets.UTF_8);
-        inbox.put(new NodeEvent.Unparsable(node, incarnation, line, reason));
+        inbox.put(new NodeEvent.Unparsable(node, incarnation, line, reason, isTolerated));
     }
 
     private void send(List<Message> messages) {

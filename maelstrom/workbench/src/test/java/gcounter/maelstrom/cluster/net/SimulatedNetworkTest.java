@@ -145,4 +145,17 @@ class SimulatedNetworkTest {
         });
         assertThat(arrived).containsExactly("1", "2");
     }
+
+    @Test
+    void aForwardedRequestArrivesOnceAndAtOnce() {
+        SimulatedNetwork network = network(Latency.Shape.constant, 100);
+        networkFaults.loss(1);
+        networkFaults.duplication(1);
+
+        network.send(message("c3", "n0", 1), 0);
+        deliver(network, 0);
+
+        assertThat(arrived).containsExactly("1");
+        assertThat(counts.servers().sent()).isZero();
+    }
 }

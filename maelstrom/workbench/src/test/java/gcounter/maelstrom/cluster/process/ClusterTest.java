@@ -49,7 +49,7 @@ class ClusterTest {
     }
 
     private void start(Path script) throws IOException {
-        cluster.start("n0", List.of(script.toString()), Map.of(), directory.resolve("log"), null);
+        cluster.start("n0", List.of(script.toString()), Map.of(), directory.resolve("log"), null, false);
     }
 
     /** Waits for an event of this kind. */
@@ -133,7 +133,7 @@ class ClusterTest {
         List<String> shown = new ArrayList<>();
         for (Consumer<String> console : Arrays.<Consumer<String>>asList(null, shown::add)) {
             Path log = directory.resolve("log" + (console == null));
-            cluster.start("n0", List.of(talker.toString()), Map.of(), log, console);
+            cluster.start("n0", List.of(talker.toString()), Map.of(), log, console, false);
             await(NodeEvent.Exited.class);
             assertThat(log).hasContent("one\ntwo");
         }

@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.testkit.Thorough;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StdoutReaderTest {
     private final Inbox inbox = new Inbox();
+    private boolean isTolerant;
 
     private static String line(int i, int padding) {
         return "{\"src\":\"n1\",\"dest\":\"n2\",\"body\":{\"i\":" + i + ",\"p\":\"" + "x".repeat(padding)
@@ -20,7 +24,7 @@ class StdoutReaderTest {
     }
 
     private List<String> read(InputStream in) {
-        new StdoutReader(0, 0, "n1", in, inbox).run();
+        new StdoutReader(0, 0, "n1", in, inbox, isTolerant).run();
         List<String> read = new ArrayList<>();
         inbox.drain(event -> {
             if (event instanceof NodeEvent.Sent sent) {
@@ -59,6 +63,39 @@ class StdoutReaderTest {
     void reportsGarbageAndKeepsReading() {
         assertThat(read(dripping(line(1, 0) + "\nhello\n\n" + line(2, 0) + "\r\n")))
                 .containsExactly("{\"i\":1,\"p\":\"\"}", "garbage hello", "garbage ", "{\"i\":2,\"p\":\"\"}");
+    }
+
+    /** The lines are in Latin-1. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ,"body":{"a":1}}}        | {"a":1}
+            `,"body":{"a":1}}\0`     | {"a":1}
+            ,"body":{"a":1}} {}      | {"a":1}
+            ,"body":{"a":1}},        | {"a":1}
+            ,"body":{"a":"é"}}       | {"a":"\uFFFD"}
+            ,"body":{"a":"\t"}}      | {"a":"\\t"}
+            ,"body":[]}              | {}
+            ,"body":null}            | {}
+            }                        | {}
+            ,"body":{"a":1,}}        | garbage
+            ,"body":7}               | garbage
+            ,"body":{},"time":1}     | garbage
+            ,"src":1,"src":"n1"}     | {}
+            """)
+    void onlyATolerantReaderTakesWhatMaelstromTakes(String end, String body) {
+        byte[] line = ("{\"src\":\"n1\",\"dest\":\"n2\"" + end + "\n").getBytes(StandardCharsets.ISO_8859_1);
+
+        assertThat(read(new ByteArrayInputStream(line))).singleElement().asString().startsWith("garbage");
+        isTolerant = true;
+        assertThat(read(new ByteArrayInputStream(line))).singleElement().asString().startsWith(body);
+    }
+
+    @Test
+    void aTolerantReaderTakesEachEndOfALineHoweverItArrives() {
+        isTolerant = true;
+        String lines = line(1, 0) + "\r" + line(1, 0) + "\r\n" + line(1, 0) + "\n";
+
+        assertThat(read(dripping(lines.repeat(200)))).hasSize(600).containsOnly("{\"i\":1,\"p\":\"\"}");
     }
 
     @Test
