@@ -46,11 +46,6 @@ public record LatencyResult(String unit, Percentiles add, Percentiles read, Perc
                     millis(nanos.getMaxValue()));
         }
 
-        /** An upper bound of the mean: each operation is taken to last as long as the next percentile. */
-        public double meanAtMost() {
-            return 0.5 * p50 + 0.45 * p95 + 0.04 * p99 + 0.009 * p999 + 0.001 * max;
-        }
-
         /** Replaces the zeros that stand for no operations with NaN. */
         public Percentiles orNaN() {
             return count == 0 ? UNMEASURED : this;

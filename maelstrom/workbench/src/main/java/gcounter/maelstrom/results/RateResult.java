@@ -1,6 +1,7 @@
 package gcounter.maelstrom.results;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import gcounter.maelstrom.cluster.process.CpuUse;
 import java.util.List;
 import java.util.Locale;
 
@@ -10,7 +11,7 @@ import java.util.Locale;
  * @param asked             operations per second
  * @param achieved          operations that began per second
  * @param missing           the fraction of the scheduled operations that never began
- * @param limit             the bottleneck that {@code RateReport} found: {@code node}, {@code workbench},
+ * @param limit             the {@code Bottleneck}: {@code node}, {@code workbench},
  *                          {@code machine} or {@code concurrency}. Null unless {@code missing} is above 0.01
  * @param clientsAllWaiting the fraction of the time in which an operation was due and no client was free
  * @param unread            for each node, the fraction of the time in which it left messages unread
@@ -58,6 +59,30 @@ public record RateResult(double asked, Double achieved, Double missing, Limit li
      */
     public record Cores(int machine, Double quota, double workbench, double workbenchThread, List<Double> nodes,
                         double others) {
+        private static final double NEARLY_ALL = 0.95;
+
+        public static Cores of(CpuUse use, int processors) {
+            Double quota = use.quota() == null ? null : use.quota().processors();
+            int machine = quota == null ? processors : (int) Math.ceil(quota);
+            return new Cores(machine, quota, use.workbench(), use.thread(), use.nodes(), use.others());
+        }
+
+        /** Returns 0 if nothing was measured. */
+        public double ofNode(int node) {
+            return node < nodes.size() ? nodes.get(node) : 0;
+        }
+
+        public double ofNodes() {
+            return nodes.stream().mapToDouble(Double::doubleValue).sum();
+        }
+
+        public double busy() {
+            return workbench + ofNodes() + others;
+        }
+
+        public boolean areAllBusy() {
+            return busy() >= NEARLY_ALL * available();
+        }
 
         /** The cores that the test was allowed to use. */
         public double available() {

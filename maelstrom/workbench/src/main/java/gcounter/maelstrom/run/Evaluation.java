@@ -74,7 +74,7 @@ final class Evaluation {
         CheckResult otherwise = interrupted ? interruption() : CheckResult.of(Verdict.VALID, workload.agreement());
         worst = otherwise.orWorse(nodes).orWorse(workload).orWorse(stats).orWorse(availability);
 
-        ProcessorUser takenBy = recorded.resources().cpu().waits().takenBy();
+        ProcessorUser takenBy = recorded.resources().cpu().takenBy();
         LatencyResult latency = LatencyResult.of(latencies, DelayResult.of(recorded.workload().ownDelays(), takenBy));
         results = new TestResults(worst.valid(), interrupted, nodes, workload, stats, recorded.workload().errors(),
                 availability, net(), latency, rate.results(), nodeCpu(), faults(),

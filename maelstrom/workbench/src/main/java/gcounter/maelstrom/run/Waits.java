@@ -4,6 +4,7 @@ import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,14 @@ record Waits(List<Double> meanMillis, long timeouts, double timeoutShare, double
                 .toList();
         double timeoutShare = timeouts == 0 ? 0 : timeoutMillis / DoubleStream.of(millis).sum();
         return new Waits(means, timeouts, timeoutShare, quickMillis(answered.values()));
+    }
+
+    double longestMean() {
+        return Collections.max(meanMillis);
+    }
+
+    boolean areMostlyTimeouts() {
+        return 2 * timeoutShare >= 1;
     }
 
     private static double quickMillis(Collection<Histogram> kinds) {

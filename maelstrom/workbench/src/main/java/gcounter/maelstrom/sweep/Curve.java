@@ -53,7 +53,7 @@ record Curve(@JsonProperty("series") String label, List<RateStep> steps, @JsonIg
 
     /** Whether the nodes may carry more than the knee: no higher rate was tried, or they were not its limit. */
     boolean isLowerBound() {
-        return knee == steps.size() - 1 || OutsideLimit.of(steps.get(knee + 1).tests(), steps).isPresent();
+        return knee == steps.size() - 1 || Knee.outsideLimit(steps.get(knee + 1).tests()).isPresent();
     }
 
     @JsonProperty("knee")

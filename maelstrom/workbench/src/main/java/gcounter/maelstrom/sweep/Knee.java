@@ -1,7 +1,10 @@
 package gcounter.maelstrom.sweep;
 
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.results.RateResult.Limit;
+import gcounter.maelstrom.run.Bottleneck;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -34,5 +37,12 @@ final class Knee {
         double best = steps.stream().filter(step -> step.keptUp() && step.hasLatencies()).mapToDouble(RateStep::p99)
                 .min().orElse(Double.NaN);
         return IntStream.range(0, steps.size()).filter(i -> carried(steps.get(i), SLOWER * best)).max().orElse(NONE);
+    }
+
+    /** The limit of the tests above a knee, unless it was the nodes in most. The knee is then only a lower bound. */
+    static Optional<Limit> outsideLimit(List<TestFigures> failed) {
+        List<Limit> outside = failed.stream().map(test -> Bottleneck.of(test.results()))
+                .filter(limit -> limit != Limit.NODE).sorted().toList();
+        return 2 * outside.size() >= failed.size() ? outside.stream().findFirst() : Optional.empty();
     }
 }

@@ -1,7 +1,9 @@
 package gcounter.maelstrom.sweep;
 
 import gcounter.lab.document.text.Numbers;
+import gcounter.maelstrom.results.RateResult.Limit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,6 +14,10 @@ import java.util.Optional;
  */
 record KneeInterval(List<RateStep> steps, double mostP99) {
     private static final String FURTHER = "To load a node alone, use counter-bench/bench run FloodBenchmark";
+    private static final Map<Limit, String> REASONS = Map.of(
+            Limit.WORKBENCH, "the workbench gave out before the nodes did",
+            Limit.MACHINE, "the machine had no processor to spare",
+            Limit.CONCURRENCY, "all clients were waiting for answers");
 
     /** The highest rate up to which every test was carried, or NaN. */
     double low() {
@@ -50,24 +56,24 @@ record KneeInterval(List<RateStep> steps, double mostP99) {
     }
 
     /** The limit of the tests that failed between the proven rate and the upper end, unless it was the nodes. */
-    private Optional<OutsideLimit> outsideLimit() {
+    private Optional<Limit> outsideLimit() {
         double begin = Double.isNaN(proven()) ? 0 : proven();
         double end = Double.isNaN(high()) ? Double.POSITIVE_INFINITY : high();
         List<TestFigures> failed = steps.stream().filter(step -> step.rate() > begin && step.rate() <= end)
                 .flatMap(step -> failures(step).stream()).toList();
-        return OutsideLimit.of(failed, steps);
+        return Knee.outsideLimit(failed);
     }
 
     /** Returns the result in words, without the subject and the last full stop. */
     String sentence() {
         String bound = " operations/s at p99 ≤ " + Numbers.format(mostP99) + " ms";
-        Optional<OutsideLimit> limit = outsideLimit();
+        Optional<Limit> limit = outsideLimit();
         if (Double.isNaN(proven())) {
-            return noRateCarried() + bound + limit.map(other -> ", but " + other.reason()).orElse("");
+            return noRateCarried() + bound + limit.map(other -> ", but " + REASONS.get(other)).orElse("");
         }
         String atLeast = "carries at least " + Numbers.format(proven()) + bound;
         if (limit.isPresent()) {
-            return atLeast + ". Beyond that, " + limit.get().reason() + ". " + advice(limit.get());
+            return atLeast + ". Beyond that, " + REASONS.get(limit.get()) + ". " + advice(limit.get());
         }
         boolean hasBothEnds = !Double.isNaN(low()) && !Double.isNaN(high());
         return hasBothEnds ? "carries " + range() + bound : atLeast;
@@ -78,8 +84,8 @@ record KneeInterval(List<RateStep> steps, double mostP99) {
                 : "carries less than " + Numbers.format(high());
     }
 
-    private static String advice(OutsideLimit limit) {
-        return limit == OutsideLimit.CLIENTS ? "A higher --concurrency shows whether the nodes carry more" : FURTHER;
+    private static String advice(Limit limit) {
+        return limit == Limit.CONCURRENCY ? "A higher --concurrency shows whether the nodes carry more" : FURTHER;
     }
 
     /** The middle and the half width, rounded so that they cover both ends. */

@@ -34,14 +34,6 @@ record RateStep(double rate, List<TestFigures> tests) {
         return median(SweepFigure.P50);
     }
 
-    /** An upper bound of the mean latency. */
-    double meanAtMost() {
-        return median(test -> {
-            LatencyResult latency = test.results().latency();
-            return latency == null ? Double.NaN : latency.all().orNaN().meanAtMost();
-        });
-    }
-
     double p99() {
         return median(SweepFigure.P99);
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.program.CpuQuota;
 import gcounter.maelstrom.cli.ParsedOptions;
-import gcounter.maelstrom.cluster.process.Contention;
 import gcounter.maelstrom.cluster.process.CpuUse;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.results.RateResult.Limit;
@@ -12,22 +11,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class RateReportTest {
     private static final int CORES = 4;
     private static final Waits QUICK = answered(3.0, 5.0);
     private static final CpuUse RESTING = cpu(0.5, 0.2, List.of(0.1, 0.3), 0.1);
+    private static final CpuUse CROWDED = cpu(0.5, 0.2, List.of(0.3, 0.3), 2.9);
 
-    /** On a system that does not report the wait for a processor. */
     private static CpuUse cpu(double workbench, double thread, List<Double> nodes, double others) {
-        return new CpuUse(workbench, thread, nodes, others, null, Contention.UNKNOWN);
-    }
-
-    /** Other programs keep the machine busy. Takes the waits of workbench and second node for a processor. */
-    private static CpuUse crowded(double workbench, double node) {
-        return new CpuUse(0.5, 0.2, List.of(0.3, 0.3), 2.9, null, new Contention(workbench, List.of(0.3, node), null));
+        return new CpuUse(workbench, thread, nodes, others, null, null);
     }
 
     private static Waits answered(Double... meanMillis) {
@@ -133,22 +125,20 @@ class RateReportTest {
 
     @Test
     void aMachineWithoutACoreToSpareIsTheLimit() {
-        RateReport report = report(5, saturation(1, 0.1), crowded(0.6, 0.1));
+        RateReport report = report(5, saturation(1, 0.1), CROWDED);
         assertThat(report.results().limit()).isEqualTo(Limit.MACHINE);
         assertThat(report.remark()).endsWith("The limit was the machine. The machine's 4 cores were busy: the "
                 + "workbench used 0.5, the nodes 0.6, other programs 2.9.");
     }
 
-    /** Twenty clients need answers within 20 ms. The second node is slow in all answers, or in a few. */
-    @ParameterizedTest
-    @CsvSource({"30, 25", "250, 1"})
-    void namesNobodyIfAnIdleMachineMightNotHelp(double meanMillis, double quickMillis) {
-        Waits waits = new Waits(List.of(3.0, meanMillis), 0, 0, quickMillis);
+    /** Twenty clients need answers within 20 ms. */
+    @Test
+    void namesNobodyIfAnIdleMachineMightNotHelp() {
+        Waits waits = new Waits(List.of(3.0, 30.0), 0, 0, 25);
 
-        RateReport report = new RateReport(options(), 5000, 10, 5, saturation(1, 0), crowded(0.6, 0.1), CORES, waits);
+        RateReport report = new RateReport(options(), 5000, 10, 5, saturation(1, 0), CROWDED, CORES, waits);
 
-        assertThat(report.remark()).contains("The limit was the wait for answers", "other programs 2.9")
-                .doesNotContain("sleeps");
+        assertThat(report.remark()).contains("The limit was the wait for answers", "other programs 2.9");
     }
 
     @Test
@@ -156,7 +146,7 @@ class RateReportTest {
         Saturation saturation = saturation(0.5, 0);
         saturation.wereAllDown(40);
 
-        assertThat(report(5, saturation, crowded(0.6, 0.1)).remark())
+        assertThat(report(5, saturation, CROWDED).remark())
                 .contains("The limit was the 40 % of the time in which the clients' nodes were down.");
         Waits slow = new Waits(List.of(3.0, 100.0), 0, 0, 50);
         assertThat(new RateReport(options(), 5000, 10, 5, saturation, RESTING, CORES, slow).remark())
@@ -166,7 +156,7 @@ class RateReportTest {
     @Test
     void aCpuQuotaThatIsUsedUpIsTheLimit() {
         RateReport report = report(5, saturation(1, 0.1),
-                new CpuUse(0.2, 0.1, List.of(0.05, 0.05), 0, new CpuQuota(0.3, Path.of("group")), Contention.UNKNOWN));
+                new CpuUse(0.2, 0.1, List.of(0.05, 0.05), 0, new CpuQuota(0.3, Path.of("group")), null));
         assertThat(report.remark()).endsWith("The limit was the CPU quota. The CPU quota of 0.3 processors was used "
                 + "up: the workbench used 0.20, the nodes 0.10, other programs 0.00.");
         assertThat(report.results().cores().quota()).isEqualTo(0.3);
@@ -181,27 +171,11 @@ class RateReportTest {
 
     @Test
     void aNodeThatSleepsIsTheLimitOnABusyMachineToo() {
-        assertThat(remarkOnSlowNode(crowded(0.3, 0.1))).endsWith("The limit was node n1, which took 250 ms for an "
-                + "answer on average and kept 0.3 cores busy: it sleeps or waits for something.");
-    }
-
-    @Test
-    void withoutTheWaitForAProcessorASlowNodeGetsNoReason() {
-        assertThat(remarkOnSlowNode(crowded(Double.NaN, Double.NaN))).endsWith("on average and kept 0.3 cores busy.");
-    }
-
-    @Test
-    void aNodeMayWaitForAProcessorWhileOthersAreFree() {
-        CpuUse pinned = new CpuUse(0.1, 0.1, List.of(0.0, 0.3), 1, null, new Contention(0, List.of(0.0, 0.7), null));
-
-        assertThat(remarkOnSlowNode(pinned)).endsWith("kept 0.3 cores busy: it often waited for a processor.");
-    }
-
-    private String remarkOnSlowNode(CpuUse cpu) {
-        RateReport report = new RateReport(options(), 500, 10, 9, saturation(0.99, 0), cpu, CORES,
+        RateReport report = new RateReport(options(), 500, 10, 9, saturation(0.99, 0), CROWDED, CORES,
                 answered(3.0, 250.0));
+
         assertThat(report.results().limit()).isEqualTo(Limit.NODE);
-        return report.remark();
+        assertThat(report.remark()).contains("node n1, which took 250 ms for an answer on average and kept 0.3 cores");
     }
 
     @Test

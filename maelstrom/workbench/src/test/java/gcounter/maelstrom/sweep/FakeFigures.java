@@ -30,16 +30,6 @@ final class FakeFigures {
                 "latency", Map.of("all", Map.of("count", 1, "p99", 50), "workbench", own)));
     }
 
-    /** A valid test with ten clients, on a quiet machine. If it did not keep up, its clients were all waiting. */
-    static TestFigures ofTenClients(double achieved, double median, double p95, boolean keptUp) {
-        Map<String, Object> cores = Map.of("machine", 2, "workbench", 0.2, "workbench-thread", 0.1, "nodes", List.of());
-        Map<String, Object> rate = keptUp ? Map.of("achieved", achieved, "missing", 0)
-                : Map.of("achieved", achieved, "missing", 0.5, "limit", "concurrency", "cores", cores);
-        Map<String, Object> millis = Map.of("count", 1, "p50", median, "p95", p95, "p99", p95);
-        return read(Map.of("valid?", Verdict.VALID, "rate", rate, "test", Map.of("concurrency", 10),
-                "latency", Map.of("all", millis)));
-    }
-
     /** A valid test whose tail is the workbench's wait for a processor. */
     static TestFigures starved(String takenBy) {
         Map<String, Object> own = Map.of("all", Map.of("max", 40), "tail-share", 0.8, "processor-share", 0.7,

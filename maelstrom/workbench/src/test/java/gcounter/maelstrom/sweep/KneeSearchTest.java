@@ -85,6 +85,7 @@ class KneeSearchTest {
         "none        | 0.9 | 0.3  | 0.3  | Beyond that, the workbench gave out",
         "workbench   | 0.1 | 1.0  | 0.3  | bench run FloodBenchmark",
         "machine     | 0.1 | 0.5  | 1.4  | Beyond that, the machine had no processor to spare",
+        "machine     | 0.1 | 1.4  | 0.5  | Beyond that, the machine",
         "concurrency | 0.1 | 0.2  | 0.2  | A higher --concurrency shows"})
     void aKneeThatIsNotTheNodesIsALowerBound(String limit, double share, double workbench, double nodes, String why) {
         failure = FakeFigures.slow(limit, share, workbench, nodes);
@@ -104,18 +105,6 @@ class KneeSearchTest {
         failure = FakeFigures.starved(takenBy);
 
         assertThat(search(rate -> rate <= 212_000)).contains(why);
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', value = {
-        "a node that caps its rate answers quickly below the cap | 0.2 | 0.4 | carries 2,000 ± 100",
-        "ten clients can't do more if each answer takes 5 ms     | 5   | 5   | carries at least 1,900",
-        "nor if a few slow answers keep them waiting             | 0.2 | 10  | carries at least 1,900"})
-    void waitingClientsAreTheLimitOnlyIfALowerRateNeededThem(String what, double p50, double p95, String said) {
-        List<RateStep> steps = List.of(new RateStep(1900, List.of(FakeFigures.ofTenClients(1900, p50, p95, true))),
-                new RateStep(2100, List.of(FakeFigures.ofTenClients(2000, 300, 300, false))));
-
-        assertThat(new KneeInterval(steps, 10).sentence()).as(what).startsWith(said);
     }
 
     @Test

@@ -31,15 +31,11 @@ final class CpuMeter {
     private long[] threadsBefore = {};
     private Reading first;
     private Reading latest;
-    private Reading waitsBefore;
     /** The CPU time of all programs in the windows so far. */
     private double busySeconds;
     private volatile CpuUse use = CpuUse.UNKNOWN;
 
-    /**
-     * A total of the workbench and of each node at one moment: either their CPU time or their wait for a processor. It
-     * is in seconds, and NaN for a node that has exited.
-     */
+    /** The CPU seconds of the workbench and of each node at one moment; NaN for a node that has exited. */
     private record Reading(long time, double workbench, List<Double> nodes) {
         double secondsSince(Reading earlier) {
             return (time - earlier.time) / NANOS;
@@ -49,18 +45,15 @@ final class CpuMeter {
         Rates since(Reading earlier) {
             double seconds = secondsSince(earlier);
             List<Double> ofNodes = IntStream.range(0, earlier.nodes.size())
-                    .mapToObj(node -> Math.max(0, nodes.get(node) - earlier.nodes.get(node)) / seconds).toList();
+                    .mapToObj(node -> nodes.get(node) - earlier.nodes.get(node))
+                    .map(used -> used > 0 ? used / seconds : 0).toList();
             return new Rates(Math.max(0, workbench - earlier.workbench) / seconds, ofNodes);
         }
     }
 
     private record Rates(double workbench, List<Double> nodes) {
-        List<Double> nodesOrZero() {
-            return nodes.stream().map(cores -> cores.isNaN() ? 0 : cores).toList();
-        }
-
         double ofNodes() {
-            return nodesOrZero().stream().mapToDouble(Double::doubleValue).sum();
+            return nodes.stream().mapToDouble(Double::doubleValue).sum();
         }
 
         double others(double busyCores) {
@@ -80,7 +73,6 @@ final class CpuMeter {
         quotaMeter = newQuotaMeter();
         first = readCpu();
         latest = first;
-        waitsBefore = readWaits();
     }
 
     /**
@@ -110,11 +102,10 @@ final class CpuMeter {
         double seconds = latest.secondsSince(first);
         double busiestThread = busiestThread() / NANOS / seconds;
         Rates cores = latest.since(first);
-        Rates waits = readWaits().since(waitsBefore);
         ProcessorUser takenBy = duringStalls.entrySet().stream().max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey).orElse(null);
-        use = new CpuUse(cores.workbench(), busiestThread, cores.nodesOrZero(), cores.others(busySeconds / seconds),
-                quota, new Contention(waits.workbench(), waits.nodes(), takenBy));
+        use = new CpuUse(cores.workbench(), busiestThread, cores.nodes(), cores.others(busySeconds / seconds),
+                quota, takenBy);
     }
 
     private QuotaMeter newQuotaMeter() {
@@ -124,11 +115,6 @@ final class CpuMeter {
     private Reading readCpu() {
         return new Reading(System.nanoTime(), system.getProcessCpuTime() / NANOS,
                 nodes.stream().map(NodeProcess::cpuNow).toList());
-    }
-
-    private Reading readWaits() {
-        return new Reading(System.nanoTime(), ProcessorDemand.waitingSeconds(ProcessHandle.current()),
-                nodes.stream().map(NodeProcess::waitingSeconds).toList());
     }
 
     private long busiestThread() {

@@ -136,16 +136,6 @@ final class NodeProcess {
                 .mapToDouble(Duration::toNanos).sum() / NANOS).orElse(Double.NaN);
     }
 
-    /** Returns how long the process and its children have waited for a processor. NaN if unknown, as after a kill. */
-    double waitingSeconds() {
-        if (incarnation > 0) {
-            return Double.NaN;
-        }
-        double ofChildren = descendants.stream().mapToDouble(ProcessorDemand::waitingSeconds).filter(Double::isFinite)
-                .sum();
-        return ProcessorDemand.waitingSeconds(process.toHandle()) + ofChildren;
-    }
-
     /** Reads the clocks of this process and its descendants; empty after a kill. CPU meter's thread only. */
     Optional<CpuClock.Reading> readCpuClocks() {
         return incarnation > 0 || !process.isAlive() ? Optional.empty()

@@ -34,17 +34,12 @@ class ProcessorWaitTest {
     }
 
     @Test
-    void theWaitOfThisThreadIsPartOfThatOfItsProcess() {
+    void theWaitOfThisThreadIsPartOfTheDemandOfItsProcess() {
         try (ProcessorWait wait = new ProcessorWait()) {
             long nanos = wait.nanos();
             assumeThat(nanos).isNotEqualTo(ProcessorWait.UNKNOWN);
 
-            assertThat(ProcessorDemand.waitingSeconds(ProcessHandle.current())).isGreaterThanOrEqualTo(nanos / 1e9);
+            assertThat(ProcessorDemand.seconds(ProcessHandle.current())).isGreaterThanOrEqualTo(nanos / 1e9);
         }
-    }
-
-    @Test
-    void threadsThatHaveEndedAreTakenToHaveWaitedLikeTheOthers() {
-        assertThat(new ProcessorDemand(2, 1).waitingFor(6)).isEqualTo(3);
     }
 }
