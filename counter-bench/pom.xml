@@ -146,6 +146,7 @@
                 <archive launcher="no-groups-node" program="MutexNode no-groups"/>
                 <archive launcher="cas-per-add-node" program="MutexNode cas-per-add"/>
                 <archive launcher="locked-node" program="LockedNode"/>
+                <archive launcher="queue-node" program="QueueNode"/>
                 <archive launcher="commit-node" program="CommitNode"/>
                 <archive launcher="floor-node" program="FloorNode"/>
               </target>

@@ -47,6 +47,11 @@ public interface AddPath {
 
     /** @param capacity for each handler; a path whose handlers share a buffer gets the same total */
     static AddPath named(String name, int handlers, int capacity) {
+        return named(name, handlers, capacity, "");
+    }
+
+    /** @param queue which of JCTools' queues the path {@code adder+queue} has; empty for the node's kind */
+    static AddPath named(String name, int handlers, int capacity, String queue) {
         if (capacity < 2 || Integer.bitCount(capacity) != 1) {
             throw new IllegalArgumentException("the capacity must be a power of two from 2 on, such as " + CAPACITY
                     + ", not " + capacity);
@@ -55,7 +60,7 @@ public interface AddPath {
         return switch (name) {
             case "node" -> new NodeAddPath(handlers, capacity);
             case "striped" -> new StripedAddPath(handlers, capacity);
-            case "adder+queue" -> new QueueAddPath(total);
+            case "adder+queue" -> new QueueAddPath(total, queue);
             case "lock" -> new LockedAddPath(total);
             case "synchronized" -> new SynchronizedAddPath(total);
             default -> throw new IllegalArgumentException("no add path is called \"" + name

@@ -41,13 +41,21 @@ public class AddPathBenchmark extends AbstractBenchmark {
     @Param("")
     public String capacity;
 
+    /** The flusher's work for each add: {@code replies} as in the node, or {@code checksum}. Empty means the first. */
+    @Param("")
+    public String sink;
+
+    /** The queue of the path {@code adder+queue}: see {@code MpscQueues}. The other paths ignore it. */
+    @Param("")
+    public String queue;
+
     private AddPath addPath;
     private FlusherThread flusher;
 
     @Setup
     public void startFlusher(BenchmarkParams params) {
-        addPath = AddPath.named(path, params.getThreads(), capacityPerHandler());
-        flusher = new FlusherThread(addPath, client -> { });
+        addPath = AddPath.named(path, params.getThreads(), capacityPerHandler(), queue);
+        flusher = new FlusherThread(addPath, AddSink.named(sink));
         flusher.start();
     }
 

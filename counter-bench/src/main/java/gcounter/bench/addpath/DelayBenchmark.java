@@ -43,6 +43,7 @@ public class DelayBenchmark extends AbstractBenchmark {
     private final Client measured = new Client("measured");
     private final Doorbell arrival = new Doorbell();
     private final List<Thread> busyHandlers = new ArrayList<>();
+    private final AddSink work = new ChecksumSink();
     private AddPath addPath;
     private FlusherThread flusher;
     private volatile boolean ended;
@@ -67,7 +68,8 @@ public class DelayBenchmark extends AbstractBenchmark {
         busyHandlers.forEach(Thread::start);
     }
 
-    private void onDrained(Client client) {
+    private void onDrained(Client client, long messageId, long readAt) {
+        work.onAdd(client, messageId, readAt);
         if (client.equals(measured)) {
             hasArrived = true;
             arrival.ring();

@@ -3,10 +3,9 @@ package gcounter.bench.addpath;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
- * Drains an add path, and reads every column as the node's flusher does. It counts in fields of its own: next to those
+ * Drains an add path into a sink, and checks the sum of the adds. It counts in fields of its own: next to those
  * that the handlers read for each add, every count would cost the handlers a cache miss, which no node has.
  */
 final class FlusherThread extends Thread implements Lane.Sink {
@@ -14,19 +13,16 @@ final class FlusherThread extends Thread implements Lane.Sink {
     private static final long REST = TimeUnit.MICROSECONDS.toNanos(20);
 
     private final AddPath addPath;
-    private final Consumer<Client> onDrained;
+    private final AddSink sink;
     private volatile boolean ended;
     private int drained;
     private long sum;
     private long total;
-    /** Keeps the compiler from dropping the loads of clients, ids and times. */
-    private long checksum;
 
-    /** @param onDrained gets the client of each add, on this thread */
-    FlusherThread(AddPath addPath, Consumer<Client> onDrained) {
+    FlusherThread(AddPath addPath, AddSink sink) {
         super("flusher");
         this.addPath = addPath;
-        this.onDrained = onDrained;
+        this.sink = sink;
         setDaemon(true);
     }
 
@@ -37,6 +33,7 @@ final class FlusherThread extends Thread implements Lane.Sink {
             isLast = ended; // read before the drain, so that the last drain sees all adds
             drained = 0;
             total = addPath.drain(this);
+            sink.endTurn();
             if (drained < AddPath.GROUP && !isLast) {
                 addPath.rest(REST);
             }
@@ -47,8 +44,7 @@ final class FlusherThread extends Thread implements Lane.Sink {
     public void onRequest(Client client, long messageId, long readAt, long delta) {
         drained++;
         sum += delta;
-        checksum += client.hashCode() + messageId + readAt;
-        onDrained.accept(client);
+        sink.onAdd(client, messageId, readAt);
     }
 
     /** Ends the thread after it has drained every add, and checks their sum. */
@@ -56,8 +52,7 @@ final class FlusherThread extends Thread implements Lane.Sink {
         ended = true;
         join();
         if (sum != total) {
-            throw new IllegalStateException("the drained adds sum up to " + sum + ", but the total is " + total
-                    + " (checksum " + checksum + ")");
+            throw new IllegalStateException("the drained adds sum up to " + sum + ", but the total is " + total);
         }
     }
 }

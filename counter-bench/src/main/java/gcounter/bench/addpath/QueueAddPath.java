@@ -5,31 +5,64 @@ import gcounter.node.wire.Client;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.jctools.queues.MessagePassingQueue;
-import org.jctools.queues.atomic.MpscAtomicArrayQueue;
 
-/** A {@code LongAdder}, and a JCTools MPSC queue with an object for each add: the obvious lock-free path. */
+/**
+ * A {@code LongAdder}, and a JCTools MPSC queue with an object for each add: the obvious lock-free path. A burst claims
+ * all its places in one atomic step.
+ */
 final class QueueAddPath extends DoorbellAddPath {
     private static final long PAUSE_NANOS = 20_000;
+    /** A handler looks at the size of an unbounded queue once in so many adds, because that costs a cache miss. */
+    private static final int SIZE_CHECK = 1 << 10;
 
     private record Add(Client client, long messageId, long readAt, long delta) {}
 
     private final LongAdder adder = new LongAdder();
     private final MessagePassingQueue<Add> adds;
+    private final int capacity;
+    private final boolean isUnbounded;
 
-    QueueAddPath(int capacity) {
-        adds = new MpscAtomicArrayQueue<>(capacity);
+    QueueAddPath(int capacity, String queue) {
+        this.capacity = capacity;
+        adds = MpscQueues.named(queue, capacity);
+        isUnbounded = adds.capacity() == MessagePassingQueue.UNBOUNDED_CAPACITY;
     }
 
     @Override
     public void put(int handler, Client client, long messageId, long delta, int burst) {
-        adder.add(delta * burst);
-        for (int i = 0; i < burst; i++) {
-            Add add = new Add(client, messageId + i, 0, delta);
-            while (!adds.offer(add)) {
-                doorbell.ring();
-                LockSupport.parkNanos(PAUSE_NANOS);
-            }
+        while (isUnbounded && messageId % SIZE_CHECK < burst && adds.size() >= capacity) {
+            awaitRoom(); // or the benchmark would measure a queue that only grows
         }
+        adder.add(delta * burst);
+        if (burst == 1) {
+            offer(new Add(client, messageId, 0, delta));
+        } else {
+            fill(client, messageId, delta, burst);
+        }
+    }
+
+    private void offer(Add add) {
+        while (!adds.offer(add)) {
+            awaitRoom();
+        }
+    }
+
+    private void fill(Client client, long firstId, long delta, int burst) {
+        long[] nextId = {firstId};
+        MessagePassingQueue.Supplier<Add> next = () -> new Add(client, nextId[0]++, 0, delta);
+        int left = burst;
+        while (left > 0) {
+            int filled = adds.fill(next, left);
+            if (filled == 0) {
+                awaitRoom();
+            }
+            left -= filled;
+        }
+    }
+
+    private void awaitRoom() {
+        doorbell.ring();
+        LockSupport.parkNanos(PAUSE_NANOS);
     }
 
     @Override

@@ -11,7 +11,7 @@
  *     its slots, but at most once for each turn of the flusher.
  * <li>{@code striped} takes two atomic operations, to lock and to unlock. Its handlers write no common memory.
  * <li>{@code lock} and {@code synchronized} take the same two. All handlers write the lock and the end of the buffer.
- * <li>{@code adder+queue} takes one atomic operation for the adder, and one for each add. All handlers write the
+ * <li>{@code adder+queue} takes one atomic operation for the adder, and one for the queue. All handlers write the
  *     queue's tail and its slots. It is the only path that allocates an object for each add.
  * </ul>
  *
@@ -19,6 +19,7 @@
  * line.
  *
  * <p>Each path with a lock has the kind of buffer with which it is faster: a double buffer if the handlers share it,
- * and a ring buffer if each handler has its own. A shared buffer is as large as all ring buffers together.
+ * and a ring buffer if each handler has its own. Each half of the double buffer is as large as all ring buffers
+ * together, so it has twice their memory.
  */
 package gcounter.bench.addpath;

@@ -4,6 +4,7 @@
  *
  * <ul>
  * <li>{@code LockedNode} is the product with a locked hand-over.
+ * <li>{@code QueueNode} is the product with one queue element for each request, and no ring buffer.
  * <li>{@code MutexCounter} does group commit under a mutex.
  * <li>{@code CasPerAddCounter} is the usual solution, with a CAS for each add.
  * <li>{@code CommitNode} only stores adds and then acknowledges them.

@@ -17,6 +17,8 @@ public enum NodeKind {
     own_thread("maelstrom/counter", "--flusher", "thread"),
     /** The same flusher with a locked hand-over. */
     locked("counter-bench/locked-node"),
+    /** The same flusher with one queue element for each request. */
+    queue("counter-bench/queue-node"),
     /** Group commit under one mutex. */
     mutex("counter-bench/mutex-node"),
     /** The same with a commit for each add. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jmh.annotations.Param;
 
 /** The contract that every add path keeps: no add is lost, and a drain's total covers all adds drained so far. */
@@ -33,7 +34,16 @@ class AddPathTest {
     @ParameterizedTest
     @MethodSource("contenders")
     void theTotalCoversEveryDrainedAdd(String name, int capacity) throws InterruptedException {
-        AddPath path = AddPath.named(name, HANDLERS, capacity);
+        assertContract(AddPath.named(name, HANDLERS, capacity));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"atomic", "array", "chunked", "growable", "unbounded", "xadd"})
+    void soItDoesWithEachQueue(String queue) throws InterruptedException {
+        assertContract(AddPath.named("adder+queue", HANDLERS, SMALL_CAPACITY, queue));
+    }
+
+    private void assertContract(AddPath path) throws InterruptedException {
         List<Thread> handlers = new ArrayList<>();
         for (int i = 0; i < HANDLERS; i++) {
             int handler = i;

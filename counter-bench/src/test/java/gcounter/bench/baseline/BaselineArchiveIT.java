@@ -27,7 +27,7 @@ class BaselineArchiveIT {
 
     @ParameterizedTest
     @CsvSource({"mutex-node, MutexCounter", "cas-per-add-node, CasPerAddCounter", "locked-node, LockedNode",
-        "no-groups-node, MutexCounter",
+        "no-groups-node, MutexCounter", "queue-node, QueueNode",
         "commit-node, CommitNode", "floor-node, FloorNode"})
     void rehearsesAndLoadsItsOwnClassesFromAnArchive(String launcher, String ownClass) throws Exception {
         List<String> classes = classes(launcher, "--rehearsal", "60000");

@@ -40,6 +40,7 @@ class BaselineNodeIT {
                 arguments("mutex-node", "3", "partition,kill,loss,duplicate"),
                 arguments("no-groups-node", "3", "partition,kill,loss,duplicate"),
                 arguments("locked-node", "3", "partition,kill,loss,duplicate"),
+                arguments("queue-node", "3", "partition,kill,loss,duplicate"),
                 arguments("cas-per-add-node", "3", "partition,kill,loss"),
                 arguments("commit-node", "1", "pause")));
     }
@@ -76,7 +77,7 @@ class BaselineNodeIT {
     void launchersSayWhatIsMissing() throws Exception {
         Path bench = Files.createDirectories(directory.resolve("a house/counter-bench"));
         for (String node : List.of("locked-node", "mutex-node", "no-groups-node", "cas-per-add-node", "commit-node",
-                "floor-node")) {
+                "floor-node", "queue-node")) {
             Programs.copy(HOME.resolve("counter-bench/" + node), bench.resolve(node));
             Path link = Files.createSymbolicLink(directory.resolve("link to " + node), bench.resolve(node));
             Process process = new ProcessBuilder(link.toString()).redirectErrorStream(true).start();
@@ -88,7 +89,7 @@ class BaselineNodeIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"locked-node", "mutex-node", "no-groups-node", "cas-per-add-node", "commit-node",
-        "floor-node"})
+        "floor-node", "queue-node"})
     void saysItsVersion(String node) throws Exception {
         Process process = new ProcessBuilder(HOME.resolve("counter-bench").resolve(node).toString(), "--version")
                 .redirectErrorStream(true).start();

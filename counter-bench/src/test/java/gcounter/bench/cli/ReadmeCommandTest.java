@@ -74,7 +74,7 @@ class ReadmeCommandTest {
         for (PictureRow row : PictureRow.ALL) {
             Question question = row.question();
             String param = question.baselines().param();
-            for (String variant : param.equals("node") ? List.of(nodes) : List.of("node", "striped", "lock")) {
+            for (String variant : param.equals("node") ? List.of(nodes) : List.of("node", "striped", "adder+queue")) {
                 Map<String, String> params = new HashMap<>(row.params());
                 params.putAll(question.cases().only());
                 params.put(param, variant);
@@ -99,7 +99,7 @@ class ReadmeCommandTest {
         Path first = write("README.md", "Before `<!-- figures: none -->`\n\n" + place("speed") + "\nAfter\n");
         Path second = write("a module/README.md", place("speed"));
         Path other = write("another/README.md", "No figures.\n");
-        speed("floor", "counter", "one_slot", "own_thread", "locked", "mutex", "no_groups", "cas_per_add");
+        speed("floor", "counter", "one_slot", "own_thread", "locked", "queue", "mutex", "no_groups", "cas_per_add");
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(first).content()
                 .startsWith("Before `<!-- figures: none -->`\n\n<!-- figures: speed -->\n<picture>")
@@ -115,8 +115,7 @@ class ReadmeCommandTest {
                         "Group commit", "5.00× (5.00 to 5.00), better",
                         "Extra slots", "0.33× (0.33 to 0.33), better",
                         "Flat combining", "0.17× (0.17 to 0.17), better",
-                        "A buffer for each handler", "3.50× (3.50 to 3.50), better",
-                        "against a lock for each handler", "0.14× (0.14 to 0.14), worse",
+                        "against queue-node", "0.50× (0.50 to 0.50), worse",
                         "Beside busy handlers", "0.14× (0.14 to 0.14), better",
                         "itself with a lock", "0.13× (0.13 to 0.13), worse",
                         "All together", "0.50× (0.50 to 0.50), worse",
@@ -128,7 +127,7 @@ class ReadmeCommandTest {
     @Test
     void drawsTheSmallPictureIntoFilesOfItsOwn() throws Exception {
         Path file = write("README.md", place("ideas"));
-        speed("counter", "one_slot", "own_thread", "locked", "mutex", "no_groups", "cas_per_add");
+        speed("counter", "one_slot", "own_thread", "locked", "queue", "mutex", "no_groups", "cas_per_add");
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content().contains("plots/ideas.svg", "plots/ideas-narrow.svg");
         assertThat(home.resolve("counter-bench/results/plots/ideas.svg")).content()
@@ -248,7 +247,7 @@ class ReadmeCommandTest {
     @Test
     void leavesFilesAloneOutsideOfARepository() throws Exception {
         Path file = write("another clone/README.md", place("speed"));
-        speed("floor", "counter", "one_slot", "own_thread", "locked", "mutex", "no_groups", "cas_per_add");
+        speed("floor", "counter", "one_slot", "own_thread", "locked", "queue", "mutex", "no_groups", "cas_per_add");
         fails("no page has a line", "--from", results());
         assertThat(file).content().isEqualTo(place("speed"));
     }

@@ -31,6 +31,7 @@ public record Baselines(String param, String ours, String subject, List<String> 
     private static final Map<String, String> EXPLANATIONS = ImmutableMap.<String, String>builder()
             .put("mutex-node", "group commit under one lock")
             .put("locked-node", "our node with a lock in its add path")
+            .put("queue-node", "our node with a queue element for each request")
             .put("no-groups-node", "mutex-node with a commit for each add")
             .put("cas-per-add-node", "the usual solution, a read and a CAS for each add")
             .put("one-slot-node", "our node with --slots 1")

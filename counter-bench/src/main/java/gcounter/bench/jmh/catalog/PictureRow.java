@@ -7,8 +7,7 @@ import java.util.Map;
  * A row of the published pictures. Each step of a picture switches off one optimisation, and the last step compares the
  * whole node with {@code mutex-node}. The lists are fixed, so a result can't decide whether it is shown.
  *
- * <p>The sides of the step on a buffer for each handler also differ in the kind of buffer. The flusher's thread has no
- * step, because no two nodes differ only in that thread. Immutable.
+ * <p>The flusher's thread has no step, because no two nodes differ only in that thread. Immutable.
  *
  * @param params the case of the question
  */
@@ -24,18 +23,18 @@ public record PictureRow(Step step, String label, Question question, String figu
             new Step("Extra slots: our node against itself with one slot", "counter", "one_slot");
     private static final Step FLAT_COMBINING =
             new Step("Flat combining: our node against itself with --flusher thread", "counter", "own_thread");
-    private static final Step STRIPING =
-            new Step("A buffer for each handler: against one buffer, both with locks", "striped", "lock");
+    private static final Step RINGS_ALONE =
+            new Step("Ring buffers: the add path alone against a queue element for each add", "node", "adder+queue");
+    private static final Step RINGS = new Step("Ring buffers: our node against queue-node", "counter", "queue");
     private static final Step NO_LOCK_ALONE =
             new Step("No lock: the add path alone against a lock for each handler", "node", "striped");
     private static final Step NO_LOCK = new Step("No lock: our node against itself with a lock", "counter", "locked");
     private static final Step ALL_TOGETHER =
             new Step("All together: our node against mutex-node", "counter", "mutex");
-    private static final String RING_BUFFERS = "A ring buffer for each handler, against one shared buffer";
+    private static final String RING_BUFFERS = "A ring buffer for each handler, against a queue element for each add";
 
     private static final Map<String, String> STORE_AT_1_MS = Map.of("storeMicros", "1000");
     private static final Map<String, String> STORE_AT_20_MS = Map.of("storeMicros", "20000");
-    private static final Map<String, String> ONE_HANDLER = Map.of("threads", "1");
     private static final Map<String, String> FOUR_HANDLERS = Map.of("threads", "4");
     private static final Map<String, String> ALL_CORES = Map.of("mix", "mixed", "cores", "all");
     private static final Map<String, String> ONE_CORE = Map.of("mix", "mixed", "cores", "one");
@@ -46,12 +45,10 @@ public record PictureRow(Step step, String label, Question question, String figu
             GROUP_COMMIT.row("128 adds in flight", Questions.STORE, STORE_AT_1_MS),
             FURTHER_SLOTS.row("Store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
             FLAT_COMBINING.row("First requests", Questions.COLD, Map.of()),
-            STRIPING.row("4 handlers, one add at a time", Questions.ADD_PATH, FOUR_HANDLERS),
-            STRIPING.row("4 handlers, bursts of 64", Questions.BURSTS, FOUR_HANDLERS),
-            NO_LOCK_ALONE.row("1 handler, one add at a time", Questions.ADD_PATH, ONE_HANDLER),
-            NO_LOCK_ALONE.row("1 handler, bursts of 64", Questions.BURSTS, ONE_HANDLER),
-            NO_LOCK_ALONE.row("4 handlers, one add at a time", Questions.ADD_PATH, FOUR_HANDLERS),
-            NO_LOCK_ALONE.row("4 handlers, bursts of 64", Questions.BURSTS, FOUR_HANDLERS),
+            RINGS_ALONE.row("4 handlers, single adds", Questions.ADD_PATH, FOUR_HANDLERS),
+            RINGS.row("Flood", Questions.FLOOD, ALL_CORES),
+            RINGS.row("Flood, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
+            RINGS.row("Flood", Questions.FLOOD_CPU, ALL_CORES),
             new PictureRow(NO_LOCK_ALONE, "Beside busy handlers", Questions.DELAY, Description.P99, Map.of()),
             NO_LOCK.row("Flood", Questions.FLOOD, ALL_CORES),
             NO_LOCK.row("Flood, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
@@ -62,7 +59,7 @@ public record PictureRow(Step step, String label, Question question, String figu
             ALL_TOGETHER.row("First requests", Questions.COLD, Map.of()));
 
     /**
-     * The rows of the README's picture: one for each idea, and two where an idea both wins and loses. They have the
+     * The rows of the README's picture: one for each idea, and two where one figure would mislead. They have the
      * sides of rows of {@link #ALL}, so they need no measurement of their own.
      */
     public static final List<PictureRow> HEADLINES = List.of(
@@ -73,8 +70,8 @@ public record PictureRow(Step step, String label, Question question, String figu
             FURTHER_SLOTS.titled("Pipelining: several CAS in flight")
                     .row("Slow store", Questions.ARRIVAL, STORE_AT_20_MS),
             FLAT_COMBINING.titled("Flat combining").row("Low rate", Questions.COLD, Map.of()),
-            STRIPING.titled(RING_BUFFERS).row("4 handlers, single adds", Questions.ADD_PATH, FOUR_HANDLERS),
-            STRIPING.titled(RING_BUFFERS).row("4 handlers, 64 adds at a time", Questions.BURSTS, FOUR_HANDLERS),
+            RINGS_ALONE.titled(RING_BUFFERS).row("Hand-over alone, 4 handlers", Questions.ADD_PATH, FOUR_HANDLERS),
+            RINGS.titled(RING_BUFFERS).row("Whole node, flood", Questions.FLOOD, ALL_CORES),
             NO_LOCK.titled("No lock between handler and flusher").row("Flood", Questions.FLOOD, ALL_CORES),
             ALL_TOGETHER.row("Flood", Questions.FLOOD, ALL_CORES),
             ALL_TOGETHER.row("Flood", Questions.FLOOD_CPU, ALL_CORES));
@@ -93,6 +90,14 @@ public record PictureRow(Step step, String label, Question question, String figu
         private PictureRow row(String label, Question question, Map<String, String> params) {
             return new PictureRow(this, label, question, question.figures().get(0), params);
         }
+    }
+
+    /** Compares our add path with another, in one case of {@code AddPathBenchmark}. */
+    public static PictureRow ofAddPath(String rival, int handlers, int burst, String sink) {
+        Question withReplies = burst == 1 ? Questions.ADD_PATH : Questions.BURSTS;
+        Question question = sink.equals("checksum") ? Questions.CHECKSUM : withReplies;
+        Map<String, String> params = Map.of("threads", Integer.toString(handlers), "burst", Integer.toString(burst));
+        return new Step("", "node", rival).row(handlers + ", " + burst + ", " + sink, question, params);
     }
 
     /** Returns whether a result is a side of any row. */

@@ -1,5 +1,6 @@
 package gcounter.bench.jmh.catalog;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -37,7 +38,9 @@ public record Question(String id, String heading, String label, Description benc
         }
 
         Cases where(String param, String value) {
-            return new Cases(name, Map.of(param, value), headlines);
+            Map<String, String> all = new HashMap<>(only);
+            all.put(param, value);
+            return new Cases(name, Map.copyOf(all), headlines);
         }
 
         Cases headline(Map<String, String> params) {

@@ -10,7 +10,8 @@ public final class Questions {
     private static final List<String> SCORE = List.of(Description.SCORE);
     private static final List<String> NODE_CPU = List.of(AuxCounter.NODE_CPU);
 
-    private static final Cases HANDLERS = Cases.named("{threads} handlers").headline(Map.of("threads", "4"));
+    private static final Cases HANDLERS = Cases.named("{threads} handlers").where("sink", "")
+            .headline(Map.of("threads", "4"));
     private static final Cases FLOODS = Cases.named("{mix}, {cores} cores")
             .headline(Map.of("mix", "mixed", "cores", "all"))
             .headline(Map.of());
@@ -27,6 +28,10 @@ public final class Questions {
                     .headline(Map.of("threads", "1"))
                     .headline(Map.of("threads", "2"))
                     .headline(Map.of("threads", "16")));
+    static final Question CHECKSUM = new Question("add-path-checksum", "The add path, with the checksum as its sink",
+            "%s, checksum", Catalog.ADD_PATH, SCORE, "ops/us",
+            Cases.named("{threads} handlers, {burst} at a time").where("sink", "checksum")
+                    .headline(Map.of("threads", "4")).headline(Map.of()));
     static final Question DELAY = new Question("add-path-delay", "An add's way to the flusher, beside busy handlers",
             "Beside busy handlers", Catalog.DELAY, TAIL, "us/op", Cases.ONE);
     /** The rate of a whole node in a flood. */
@@ -55,6 +60,7 @@ public final class Questions {
     public static final List<Question> ALL = List.of(
             ADD_PATH,
             BURSTS,
+            CHECKSUM,
             DELAY,
             FLOOD,
             FLOOD_CPU,

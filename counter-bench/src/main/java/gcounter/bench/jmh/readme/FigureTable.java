@@ -5,11 +5,14 @@ import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Questions;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.report.ChartData;
+import gcounter.bench.jmh.results.Axes;
+import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
 import gcounter.bench.jmh.runner.Calibration;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.DataTable;
+import gcounter.lab.measurement.Phase;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
@@ -37,9 +40,15 @@ public enum FigureTable {
     DAEMON(WorkbenchRuns.LOAD),
     CALIBRATION(Calibration.NAME),
     /** The README's picture, which has some of the rows of {@link #SPEED}. */
-    IDEAS("gcounter.bench");
+    IDEAS("gcounter.bench"),
+    /** Our add path against its rivals, with each sink. */
+    SINKS("AddPathBenchmark");
 
-    private static final String C2_FLOOD = "FloodBenchmark -p cores=all -p mix=mixed -p compiler=c2";
+    private static final String FLOOD = "FloodBenchmark -p cores=all -p mix=mixed -p node=counter,locked,queue,mutex";
+    private static final String C2_FLOOD = FLOOD + " -p compiler=c2";
+    private static final String ONE_CORE_FLOOD = "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex";
+    private static final List<String> RIVALS = List.of("adder+queue", "striped", "lock");
+    private static final String PATHS = "AddPathBenchmark.handlers(1|4)$ -p path=node," + String.join(",", RIVALS);
 
     /** A pattern for the benchmarks that it needs. */
     private final String benchmarks;
@@ -64,6 +73,9 @@ public enum FigureTable {
         if (this == SPEED || this == IDEAS) {
             return scores(results).stream().map(Score::key).anyMatch(FigureTable::isPicturedFlood);
         }
+        if (this == SINKS) {
+            return scores(results).stream().anyMatch(score -> score.param("sink").equals("checksum"));
+        }
         if (this == OPTIONS) {
             return comparisons(scores(results), FigureTable::againstOwnOptions).size() > 1; // the first is the head
         }
@@ -80,20 +92,19 @@ public enum FigureTable {
             case ADD_PATH -> List.of("AddPathBenchmark -p burst=1");
             case SPEED, IDEAS -> List.of("StoreBenchmark -p storeMicros=1000 -p node=mutex,no_groups,cas_per_add",
                     "ArrivalBenchmark -p node=counter,one_slot",
-                    "AddPathBenchmark.handlers1$ -p path=node,striped",
-                    "AddPathBenchmark.handlers4$ -p path=node,striped,lock",
+                    "AddPathBenchmark.handlers4$ -p burst=1 -p path=node,adder+queue",
                     "DelayBenchmark -p path=node,striped",
-                    "FloodBenchmark -p cores=all -p mix=mixed", C2_FLOOD,
-                    "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex",
+                    FLOOD, C2_FLOOD, ONE_CORE_FLOOD,
                     "ColdBenchmark -p requests=3000 -p node=counter,own_thread,mutex");
             case QUESTIONS -> List.of("AddPathBenchmark -p burst=1",
-                    "AddPathBenchmark.handlers(1|4)$ -p burst=64 -p path=node,striped,lock,synchronized",
-                    "DelayBenchmark -p path=node,striped", "FloodBenchmark -p mix=mixed", C2_FLOOD, "ArrivalBenchmark",
+                    "AddPathBenchmark.handlers(1|4)$ -p burst=64",
+                    "DelayBenchmark -p path=node,striped", FLOOD, C2_FLOOD, ONE_CORE_FLOOD, "ArrivalBenchmark",
                     "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex,locked",
                     "StoreBenchmark -p storeMicros=1000", "OneAddBenchmark -p node=counter,mutex,floor",
                     "ColdBenchmark -p requests=3000", "ParserBenchmark", "IdleBenchmark");
             case OPTIONS -> List.of("ArrivalBenchmark -p node=counter,one_slot",
                     "ColdBenchmark -p requests=3000 -p node=counter,own_thread", "ParserBenchmark", "IdleBenchmark");
+            case SINKS -> List.of(PATHS, PATHS + " -p sink=checksum");
             case WORKBENCH, DAEMON, CALIBRATION -> List.of();
         };
     }
@@ -117,6 +128,7 @@ public enum FigureTable {
             case ADD_PATH -> table(ranges(ChartData.of(Questions.ADD_PATH, scores)));
             case QUESTIONS -> table(comparisons(scores, FigureTable::againstBestBaseline));
             case OPTIONS -> table(comparisons(scores, FigureTable::againstOwnOptions));
+            case SINKS -> table(sinks(scores));
             case WORKBENCH -> table(WorkbenchRuns.testRows(scores));
             case DAEMON -> table(WorkbenchRuns.daemonRows(scores));
             case CALIBRATION -> table(Calibration.rows(scores));
@@ -140,7 +152,40 @@ public enum FigureTable {
         return new DataTable(row(head.get(0), head.stream().skip(1).map(name -> "#" + name)), rows).markdown();
     }
 
-    IOException missing(String figure) {
+    RatioLabel ratio(PictureRow row, List<Score> scores) throws IOException {
+        List<Score> sides = scores.stream().filter(score -> row.needs(score.key())).toList();
+        String variant = row.step().variant();
+        String reference = row.step().reference();
+        return Axes.cases(sides, Criteria.USUAL).stream()
+                .map(one -> one.pair(variant, reference).compare(row.figure()).in(Phase.UNNAMED))
+                .filter(Comparison::hasBothSides).findFirst().map(RatioLabel::new)
+                .orElseThrow(() -> missing(row.label() + ", " + variant + " against " + reference));
+    }
+
+    private List<List<String>> sinks(List<Score> scores) throws IOException {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(row("handlers, burst, sink", Stream.concat(RIVALS.stream(), Stream.of("rounds"))));
+        for (int handlers : List.of(1, 4)) {
+            for (int burst : List.of(1, 64)) {
+                rows.add(sinkRow(scores, handlers, burst, "replies"));
+                rows.add(sinkRow(scores, handlers, burst, "checksum"));
+            }
+        }
+        return rows;
+    }
+
+    private List<String> sinkRow(List<Score> scores, int handlers, int burst, String sink) throws IOException {
+        List<PictureRow> cells =
+                RIVALS.stream().map(rival -> PictureRow.ofAddPath(rival, handlers, burst, sink)).toList();
+        List<RatioLabel> ratios = new ArrayList<>();
+        for (PictureRow cell : cells) {
+            ratios.add(ratio(cell, scores));
+        }
+        int rounds = ratios.stream().mapToInt(label -> label.comparison().ratio().rounds()).min().orElseThrow();
+        return row(cells.get(0).label(), Stream.concat(ratios.stream(), Stream.of(rounds)));
+    }
+
+    private IOException missing(String figure) {
         return new IOException("the table " + this + " lacks a figure: " + figure
                 + "; measure it with 'bench readme --table " + this + "'");
     }

@@ -2,14 +2,9 @@ package gcounter.bench.jmh.readme;
 
 import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.report.Overview;
-import gcounter.bench.jmh.results.Axes;
-import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Score;
-import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.text.Html;
-import gcounter.lab.measurement.Phase;
-import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +25,7 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
     void write(List<Score> scores, Path plots) throws IOException {
         DotPlot plot = Overview.emptyPlot();
         for (PictureRow row : rows) {
-            plot.add(row.step().heading(), ratio(row, scores).row(row.label()));
+            plot.add(row.step().heading(), table.ratio(row, scores).row(row.label()));
         }
         Overview.write(plot, plots, id);
     }
@@ -43,8 +38,8 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
                 <img src="%1$s.svg" alt="%2$s">
                 </picture>
 
-                %3$s Each row has %4$s rounds.
-                """, plots.resolve(id), alternativeText(scores), RatioLabel.CAPTION, rounds(scores).range()).text();
+                A bar is a 95 %% confidence interval. Each row has %3$s rounds.
+                """, plots.resolve(id), alternativeText(scores), rounds(scores).range()).text();
     }
 
     /** Returns the same figures in words, for readers who can't see the picture. */
@@ -55,7 +50,7 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
             if (!sentences.contains(heading)) {
                 sentences.add(heading);
             }
-            sentences.add(ratio(row, scores).after(row.label()) + ".");
+            sentences.add(table.ratio(row, scores).after(row.label()) + ".");
         }
         return String.join(" ", sentences);
     }
@@ -64,18 +59,8 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
     private ForkValues rounds(List<Score> scores) throws IOException {
         double[] rounds = new double[rows.size()];
         for (int i = 0; i < rounds.length; i++) {
-            rounds[i] = ratio(rows.get(i), scores).comparison().ratio().rounds();
+            rounds[i] = table.ratio(rows.get(i), scores).comparison().ratio().rounds();
         }
         return new ForkValues(rounds);
-    }
-
-    private RatioLabel ratio(PictureRow row, List<Score> scores) throws IOException {
-        List<Score> sides = scores.stream().filter(score -> row.needs(score.key())).toList();
-        String variant = row.step().variant();
-        String reference = row.step().reference();
-        return Axes.cases(sides, Criteria.USUAL).stream()
-                .map(one -> one.pair(variant, reference).compare(row.figure()).in(Phase.UNNAMED))
-                .filter(Comparison::hasBothSides).findFirst().map(RatioLabel::new)
-                .orElseThrow(() -> table.missing(row.label() + ", " + variant + " against " + reference));
     }
 }

@@ -1,0 +1,32 @@
+package gcounter.bench.addpath;
+
+import org.jctools.queues.MessagePassingQueue;
+import org.jctools.queues.MpscArrayQueue;
+import org.jctools.queues.MpscChunkedArrayQueue;
+import org.jctools.queues.MpscGrowableArrayQueue;
+import org.jctools.queues.MpscUnboundedArrayQueue;
+import org.jctools.queues.MpscUnboundedXaddArrayQueue;
+import org.jctools.queues.atomic.MpscAtomicArrayQueue;
+
+/** JCTools' array queues for many producers and one consumer, by their names in {@code -p queue}. Stateless. */
+final class MpscQueues {
+    private static final int CHUNK = 1 << 10;
+
+    private MpscQueues() {}
+
+    /** @param capacity the unbounded queues ignore it */
+    static <E> MessagePassingQueue<E> named(String name, int capacity) {
+        int chunk = Math.max(2, Math.min(CHUNK, capacity / 2));
+        int bound = Math.max(2 * chunk, capacity);
+        return switch (name) {
+            case "", "atomic" -> new MpscAtomicArrayQueue<>(capacity);
+            case "array" -> new MpscArrayQueue<>(capacity);
+            case "chunked" -> new MpscChunkedArrayQueue<>(chunk, bound);
+            case "growable" -> new MpscGrowableArrayQueue<>(chunk, bound);
+            case "unbounded" -> new MpscUnboundedArrayQueue<>(chunk);
+            case "xadd" -> new MpscUnboundedXaddArrayQueue<>(chunk, bound / chunk);
+            default -> throw new IllegalArgumentException("-p queue takes atomic, array, chunked, growable, unbounded"
+                    + " or xadd, not \"" + name + '"');
+        };
+    }
+}
