@@ -14,8 +14,14 @@ def send(src, dest, body):
     print(line + ("}\r" if flaw == "odd-lines" else "\n"), end="", flush=True)
 
 
+def outlive_the_loop():
+    threading.main_thread().join()
+    print("still here\n" * 50, file=sys.stderr, flush=True)
+    threading.Event().wait()
+
+
 if flaw == "loop-dies":
-    threading.Thread(target=threading.Event().wait).start()  # keeps the process alive
+    threading.Thread(target=outlive_the_loop).start()
 
 for line in sys.stdin:
     message = json.loads(line)

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cause;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
@@ -15,8 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Evidence that a node died of a second reply to one request. It counts only if that reply was the first thing that
- * was new to the node: it had outlived the type of each earlier message, but no second reply, and had lost no request.
+ * Evidence that a node died of a second reply to one request. All of these must hold:
+ * <ul>
+ * <li>The node still sent a message after the first reply had arrived.
+ * <li>It had never outlived a second reply, and no message of a new type came before this one.
+ * <li>It had lost no request, so no timeout of its own has ended it.
+ * </ul>
  */
 final class Crash {
     private Crash() {
@@ -39,7 +44,8 @@ final class Crash {
             Packet packet = input.get(i).packet();
             Delivery first = packet.request() == null ? null : firstReplies.putIfAbsent(packet.request(), input.get(i));
             if (first != null) {
-                return i > lastOutlived ? Optional.of(cause(first, input.get(i), crash)) : Optional.empty();
+                boolean isFatal = i > lastOutlived && Iterables.getLast(trace.sentBy(node)).sent() > first.time();
+                return isFatal ? Optional.of(cause(first, input.get(i), crash)) : Optional.empty();
             } else if (i <= lastOutlived) {
                 outlivedTypes.add(packet.type());
             } else if (!outlivedTypes.contains(packet.type())) {

@@ -18,7 +18,7 @@ import java.util.Optional;
  * {@link Rules} prove one. Otherwise it suggests another test:
  * <ul>
  * <li>with a longer journal, if the journal ended too soon;
- * <li>with a longer {@code --recovery-time}, if a final read is low and its node was still catching up;
+ * <li>with a longer {@code --recovery-time}, if a final read is low and its node was {@link StillRising};
  * <li>with {@code --deltas large} for any other wrong read, because small deltas fit many explanations.
  * </ul>
  */

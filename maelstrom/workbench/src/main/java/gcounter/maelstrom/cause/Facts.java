@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cause;
 
+import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.cluster.process.Cluster;
@@ -9,14 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What a test recorded about its {@link Symptom}. The facts assume nothing about the program, and blame nothing. */
 final class Facts {
     private static final int SILENT_NODES = 3;
     private static final int STDERR_LINES = 6;
     private static final int STDERR_WIDTH = 160;
-    /** A stack trace of Java or JavaScript would push its own message out of the last lines. */
-    private static final Pattern STACK_FRAMES = Pattern.compile("(\\n\\h+at .*)(?:\\n\\h+at .*){2,}");
+    /** The head of an error, which its stack trace or other threads may have pushed out of the last lines. */
+    private static final Pattern ERROR = Pattern.compile("(?!\\s).*(Error|Exception|panic|fatal).*");
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 
     private final Trace trace;
@@ -59,16 +61,17 @@ final class Facts {
     }
 
     private void addStderr(String node, Map<String, List<String>> stderr) {
-        String text = COLOUR.matcher(String.join("\n", stderr.getOrDefault(node, List.of()))).replaceAll("");
-        List<String> all = STACK_FRAMES.matcher(text).replaceAll("$1 …").lines().filter(line -> !line.isBlank())
-                .toList();
+        List<String> all = stderr.getOrDefault(node, List.of()).stream().filter(line -> !line.isBlank())
+                .map(line -> COLOUR.matcher(line).replaceAll("").replaceAll("\\p{Cc}", " ")).toList();
         if (all.stream().allMatch(line -> line.startsWith(Cluster.RESTART_MARK))) {
             return;
         }
         lines.add("The last lines of node-logs/" + node + ".log when the test ended:");
-        for (String line : all.subList(Math.max(0, all.size() - STDERR_LINES), all.size())) {
-            lines.add("  " + Text.shorten(line.replaceAll("\\p{Cc}", " "), STDERR_WIDTH));
-        }
+        int tail = Math.max(0, all.size() - STDERR_LINES);
+        int error = Lists.transform(all, line -> ERROR.matcher(line).matches()).lastIndexOf(true);
+        Stream<String> earlier = error >= 0 && error < tail ? Stream.of(all.get(error), "…") : Stream.empty();
+        Stream.concat(earlier, all.stream().skip(tail))
+                .forEach(line -> lines.add("  " + Text.shorten(line, STDERR_WIDTH)));
     }
 
     /** Takes the place of the cause in the results if the messages prove none. */

@@ -15,7 +15,8 @@ final class LaggingReads implements History.Visitor {
     private final History history;
     private final int node;
     private long acknowledged;
-    private int lastComplete = -1;
+    /** Beyond all rows if the node never kept up. */
+    private int lastComplete = Integer.MAX_VALUE;
 
     private LaggingReads(History history, int node) {
         this.history = history;
@@ -40,7 +41,7 @@ final class LaggingReads implements History.Visitor {
 
     @Override
     public void begun(int row) {
-        if (isAnsweredRead(row) && history.value(row) >= acknowledged) {
+        if (isAnsweredRead(row) && acknowledged > 0 && history.value(row) >= acknowledged) {
             lastComplete = row;
         }
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * Evidence that a client timed out because its node waited for a reply that the network had lost. It counts only if
- * such operations usually need that request, and if the node had time to retry it, but did not.
+ * such operations usually wait for that reply, and if the node had time to retry it, but did not.
  */
 final class NoTimeout {
     private NoTimeout() {
@@ -24,15 +24,21 @@ final class NoTimeout {
         if (!call.hasTimedOut() || !trace.isRecorded(call.end()) || call.hasReply()) {
             return Optional.empty();
         }
+        Set<RequestShape> awaited = RequestShape.usualIn(trace, call, NoTimeout::isAnsweredDuring);
         // Whatever touches a key of the operation may be its retry. Requests for other keys may come from a timer.
-        Set<StoreLog.Key> keys = RequestShape.usualIn(trace, call).stream().map(RequestShape::key)
-                .collect(Collectors.toSet());
+        Set<StoreLog.Key> keys = awaited.stream().map(RequestShape::key).collect(Collectors.toSet());
         List<Packet> requests = trace.sentDuring(call).stream()
                 .filter(packet -> trace.isRequest(packet) && keys.contains(StoreLog.Key.of(packet))).toList();
         long halfway = (call.begin() + call.end()) / 2;
         return requests.stream().filter(Packet::isExchangeLost).findFirst()
                 .filter(lost -> lost.sent() < halfway && isLastToItsReceiver(lost, requests))
+                .filter(lost -> awaited.contains(RequestShape.of(lost)))
                 .map(lost -> cause(lost, call));
+    }
+
+    /** A node that writes a log, for example, answers its clients without the reply. */
+    private static boolean isAnsweredDuring(Packet request, ClientCall call) {
+        return request.replies().stream().anyMatch(reply -> reply.isDeliveredBy(call.end() - 1));
     }
 
     private static boolean isLastToItsReceiver(Packet request, List<Packet> all) {

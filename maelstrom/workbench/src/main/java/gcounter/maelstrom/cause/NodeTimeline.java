@@ -9,6 +9,7 @@ import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.services.message.Names;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,6 +59,8 @@ final class NodeTimeline {
         // Many messages may arrive between a crash and the moment at which the workbench notices it.
         int begin = symptom.kind() == Symptom.Kind.CRASH ? lastOutput() : request;
         showRange(begin - BEFORE, begin + 1 + AFTER);
+        int news = lastNews();
+        showRange(news, news + 1);
         showLosses(begin);
         if (trace.isRecorded(symptom.end().time())) {
             showRange(messages.size() - BEFORE, messages.size());
@@ -78,6 +81,12 @@ final class NodeTimeline {
 
     private int lastOutput() {
         return Lists.transform(messages, message -> message.packet().src()).lastIndexOf(symptom.node());
+    }
+
+    /** The last message from a peer or a service. */
+    private int lastNews() {
+        return Lists.transform(messages, message -> message.packet().dest().equals(symptom.node())
+                && !Names.isClient(message.packet().src())).lastIndexOf(true);
     }
 
     private void showRange(int from, int to) {

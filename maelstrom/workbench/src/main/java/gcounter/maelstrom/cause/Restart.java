@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /** Evidence that a node lost its state in a kill: the last value before it, and the first write or read after it. */
 final class Restart {
-    private static final String STORE_AND_LOAD = "A kill erases the memory. Store each add before add_ok, and load the "
-            + "stored value in init.";
+    private static final String STORE_AND_LOAD = "A kill erases the memory. Each add has to be stored before add_ok, "
+            + "and a restarted node has to recover the adds of all nodes.";
     private static final String LOAD = "A kill erases the memory. A restarted node gets init again, and has to "
             + "recover the counter's value before it answers a read.";
 

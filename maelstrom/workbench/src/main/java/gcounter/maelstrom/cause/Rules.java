@@ -3,8 +3,10 @@ package gcounter.maelstrom.cause;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.workload.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Searches the journal for proof of a known mistake. A node may have several, so only evidence on the symptom that the
@@ -21,6 +23,7 @@ record Rules(TestResults results, Trace trace) {
             LostGossip::find, EarlyAck::inMemory);
     private static final List<ReadRule> OF_HIGH_READS =
             List.of(ErrorButApplied::find, AppliedTwice::inStore, AppliedTwice::atPeer);
+    private static final int MAX_FAILURES = 20;
 
     @FunctionalInterface
     private interface ReadRule {
@@ -37,7 +40,7 @@ record Rules(TestResults results, Trace trace) {
         return switch (symptom.kind()) {
             case CRASH -> Crash.find(trace, symptom.end());
             case REJECTED_REPLY -> ofRejectedReply(symptom);
-            case FAILED_OPERATION -> ofFailures(Failures.decisiveFor(results, trace).first());
+            case FAILED_OPERATION -> ofFailure(symptom.call());
         };
     }
 
@@ -48,7 +51,7 @@ record Rules(TestResults results, Trace trace) {
         }
         return switch (results.workload().firstBroken().orElseThrow()) {
             case SECOND_REPLIES -> SecondReply.find(trace);
-            case LATE_REPLIES -> ofFailures(List.of(symptom.call()));
+            case LATE_REPLIES -> ofFailure(symptom.call());
             default -> Optional.empty();
         };
     }
@@ -63,10 +66,13 @@ record Rules(TestResults results, Trace trace) {
         return Cause.first(rules.stream().map(rule -> rule.find(trace, read))).map(cause -> cause.about(read.call()));
     }
 
-    /** A key that stops all nodes explains more than a lost request, which stops only its own operation. */
-    private Optional<Cause> ofFailures(List<ClientCall> failures) {
-        List<ClientCall> recorded = failures.stream().filter(call -> call.request() != null).toList();
-        return Cause.first(recorded.stream().map(call -> StuckKey.find(trace, call)))
-                .or(() -> Cause.first(recorded.stream().map(call -> NoTimeout.find(trace, call))));
+    /** A key that stops the nodes explains most. It may show only in later operations, if the first held the lock. */
+    private Optional<Cause> ofFailure(ClientCall first) {
+        if (first.request() == null) {
+            return Optional.empty();
+        }
+        Stream<ClientCall> failures = trace.calls().stream().skip(first.row())
+                .filter(call -> call.outcome() != Outcome.OK).limit(MAX_FAILURES);
+        return Cause.first(failures.map(call -> StuckKey.find(trace, call))).or(() -> NoTimeout.find(trace, first));
     }
 }

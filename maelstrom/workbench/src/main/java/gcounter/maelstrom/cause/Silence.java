@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.console.Text;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ record Silence(String node, long since, int operations) {
     }
 
     String sentence() {
-        return "Since " + Steps.seconds(since) + ", no operation at " + node + " was answered in time ("
-                + operations + " began).";
+        return "Since " + Steps.seconds(since) + ", no client of " + node + " got an answer in time ("
+                + Text.count(operations, "request") + ").";
     }
 }

@@ -9,6 +9,7 @@ import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.report.lamport.MessageLabels;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.maelstrom.workload.Outcome;
 import gcounter.services.message.Names;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -37,6 +38,7 @@ record StuckKey(Packet lastChange, List<Packet> failures) {
         return attempts.stream().map(StoreLog.Key::of).distinct()
                 .flatMap(key -> of(trace, key).stream())
                 .filter(stuck -> stuck.failures.stream().filter(attempts::contains).count() >= MIN_ATTEMPTS)
+                .filter(stuck -> !stuck.isHarmless(trace, call))
                 .findFirst().map(stuck -> stuck.cause(trace, call));
     }
 
@@ -59,6 +61,12 @@ record StuckKey(Packet lastChange, List<Packet> failures) {
         failures.remove(lastChange); // if the network duplicated it, the second copy failed
         boolean isStuck = lastChange != null && failures.size() >= MIN_FAILURES;
         return isStuck ? Optional.of(new StuckKey(lastChange, List.copyOf(failures))) : Optional.empty();
+    }
+
+    /** Whether the node has served a like operation all the same, as when the CAS only creates a missing key. */
+    private boolean isHarmless(Trace trace, ClientCall failed) {
+        return trace.allCalls().filter(call -> call.begin() > lastChange.sent() && call.outcome() == Outcome.OK)
+                .anyMatch(call -> call.node().equals(failed.node()) && call.operation() == failed.operation());
     }
 
     /** Also shows what happened to the writer next: the replies, its first lost request, and its first kill. */

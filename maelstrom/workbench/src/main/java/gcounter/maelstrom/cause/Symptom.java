@@ -2,12 +2,19 @@ package gcounter.maelstrom.cause;
 
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.check.Check;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.Violation;
 import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The first thing that went wrong in a test: a crash, a reply that a check rejected, or an operation that failed.
@@ -26,7 +33,7 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
         }
         return WrongRead.first(trace).map(Symptom::ofRead)
                 .or(() -> results.workload().firstViolation().map(violation -> ofReply(violation, trace)))
-                .or(() -> ofFailure(Failures.decisiveFor(results, trace)));
+                .or(() -> ofFailure(results, trace));
     }
 
     private static Symptom ofCrash(NodesResult.Crash crash, Trace trace) {
@@ -46,15 +53,34 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
     private static Symptom ofReply(Violation violation, Trace trace) {
         String node = violation.node();
         ClientCall call = violation.operation() == null ? null : trace.call(violation.operation());
-        Step rejection = Steps.event(violation.time(), node, "fails a check");
+        Check check = trace.workload().firstBroken().orElseThrow();
+        Step rejection = new Step(violation.time(), null, node, "fails a check", check.toString());
         return new Symptom(Kind.REJECTED_REPLY, node, node + " sent the first reply that a check rejected", call,
                 rejection);
     }
 
-    private static Optional<Symptom> ofFailure(Failures failures) {
-        return failures.first().stream().findFirst().map(call -> {
-            String sentence = "Operation " + call.row() + " at " + call.node() + " is the first " + failures.noun();
-            return new Symptom(Kind.FAILED_OPERATION, call.node(), sentence, call, Steps.ofFailure(call));
-        });
+    /** Considers only the failures that decided the verdict. A correct node may have others, as in a partition. */
+    private static Optional<Symptom> ofFailure(TestResults results, Trace trace) {
+        if (results.stats().valid() == Verdict.INVALID) {
+            return firstFailure(trace, "failed, as did all of its type",
+                    call -> results.stats().byF().get(call.operation().label()).okCount() == 0);
+        }
+        if (results.availability().valid() == Verdict.INVALID) {
+            return firstFailure(trace, "is the first that did not succeed", call -> true);
+        }
+        if (List.of().equals(results.workload().finalReads())) { // a node may have got stuck long before them
+            Map<String, Integer> lastRead = new HashMap<>();
+            trace.allCalls().filter(call -> call.operation() == Operation.READ && call.outcome() == Outcome.OK)
+                    .forEach(read -> lastRead.put(read.node(), read.row()));
+            return firstFailure(trace, "failed, and no later read there succeeded",
+                    call -> call.row() > lastRead.getOrDefault(call.node(), -1));
+        }
+        return firstFailure(trace, "is the first add that did not succeed", call -> call.operation() == Operation.ADD);
+    }
+
+    private static Optional<Symptom> firstFailure(Trace trace, String words, Predicate<ClientCall> isDecisive) {
+        return trace.allCalls().filter(call -> call.outcome() != Outcome.OK).filter(isDecisive).findFirst()
+                .map(call -> new Symptom(Kind.FAILED_OPERATION, call.node(),
+                        "Operation " + call.row() + " at " + call.node() + " " + words, call, Steps.ofFailure(call)));
     }
 }

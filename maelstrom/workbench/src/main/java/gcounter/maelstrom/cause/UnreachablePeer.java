@@ -23,7 +23,7 @@ final class UnreachablePeer {
 
     static Optional<Cause> find(Trace trace, WrongRead read) {
         ClientCall call = read.call();
-        Set<RequestShape> usual = RequestShape.usualIn(trace, call);
+        Set<RequestShape> usual = RequestShape.usualIn(trace, call, (packet, other) -> packet.request() == null);
         List<Packet> unanswered = trace.sentDuring(call).stream()
                 .filter(packet -> usual.contains(RequestShape.of(packet)) && isUnanswered(trace, packet, call))
                 .filter(packet -> !ownersBehind(trace, packet).isEmpty())

@@ -1,10 +1,12 @@
 package gcounter.maelstrom.cause;
 
+import com.google.common.collect.Streams;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.check.Violation;
+import gcounter.maelstrom.check.WorkloadCheck;
 import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
@@ -47,7 +49,12 @@ record WrongRead(ClientCall call, Check check, boolean isLow, long minError, lon
         WorkloadResult workload = trace.workload();
         long firstViolation = workload.firstViolation().map(Violation::time).orElse(Long.MAX_VALUE);
         Stream<WrongRead> finalReads = workload.errors().stream().flatMap(read -> ofFinal(read, trace).stream());
-        return Stream.concat(finalReads, ofFirstViolation(trace).stream())
+        // --checks maelstrom looks only at the final reads, but one that is too high has its forerunners.
+        boolean endsTooHigh = named(trace).stream().anyMatch(read -> read.isFinal() && !read.isLow);
+        Stream<WrongRead> tooHigh = WorkloadCheck.firstTooHigh(trace.history(), trace.nodes()).stream()
+                .filter(violation -> endsTooHigh)
+                .flatMap(violation -> of(Check.READS_ABOVE_ALL_ADDS, violation, trace).stream());
+        return Streams.concat(finalReads, tooHigh, ofFirstViolation(trace).stream())
                 .filter(read -> read.call.end() <= firstViolation)
                 .min(Comparator.comparingLong(read -> read.call.end()));
     }

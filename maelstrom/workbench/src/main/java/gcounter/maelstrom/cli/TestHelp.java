@@ -57,7 +57,7 @@ final class TestHelp {
                         + "no verdict (255).")
                 + item("A service answers a request of an unknown type with error 10. Maelstrom's do not answer.")
                 + item("A line is not a message if it has no body, a raw control character in a string, or a second "
-                        + "JSON value. Maelstrom accepts all three, and so does --checks maelstrom.")
+                        + "JSON value. Maelstrom accepts such flaws, and so does --checks maelstrom.")
                 + item("With --checks maelstrom, a second init_ok always makes the workbench stop listening to a "
                         + "node. In Maelstrom that depends on a race.")
                 + item("A byte-order mark before a message is ignored. Maelstrom rejects that line.")

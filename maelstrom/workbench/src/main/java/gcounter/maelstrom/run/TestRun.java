@@ -135,7 +135,7 @@ public final class TestRun {
             }
             // Before stdin closes, because many programs answer that with an error that would mislead.
             List<String> nodes = options.nodes().names();
-            Map<String, List<String>> stderr = Maps.toMap(nodes, node -> cluster.lastStderr(nodes.indexOf(node)));
+            Map<String, List<String>> stderr = Maps.toMap(nodes, node -> cluster.endOfStderr(nodes.indexOf(node)));
             cluster.stop(recorder.grace(Cluster.GRACE));
             progress.over();
             String missing = recorder.collect(nodes, store.profiles());

@@ -217,11 +217,16 @@ public final class Cluster {
 
     /** The last lines of the node's stderr. */
     public List<String> lastStderr(int node) {
+        List<String> lines = endOfStderr(node);
+        return lines.subList(Math.max(0, lines.size() - STDERR_LINES), lines.size());
+    }
+
+    /** The last 16 KiB of the node's stderr. */
+    public List<String> endOfStderr(int node) {
         Path log = nodes.get(node).program().logFile();
         try (InputStream in = Files.newInputStream(log)) {
             in.skipNBytes(Math.max(0, Files.size(log) - STDERR_BYTES));
-            List<String> lines = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-            return lines.subList(Math.max(0, lines.size() - STDERR_LINES), lines.size());
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         } catch (IOException e) {
             return List.of("(its log can't be read: " + e.getMessage() + ")");
         }
