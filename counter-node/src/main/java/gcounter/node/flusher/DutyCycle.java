@@ -15,6 +15,10 @@ import java.util.function.Consumer;
  * a batch runs the turn on the spot if the flusher is idle ({@link #serve}), because for a few requests a hand-over
  * costs more than the turn. A handler with much input leaves the turn to the flusher's thread ({@link #wake}).
  *
+ * <p><b>No wake-up is lost.</b> A handler publishes and then rings the {@link Doorbell}. The flusher's thread announces
+ * its sleep and then checks for work, so at least one of them sees the other. A handler that has run a turn rings only
+ * if work is left, or if the next turn is due before the flusher's thread would wake up.
+ *
  * <p><b>Guarantees.</b> One thread at a time has the flusher: see {@link TurnLock}. Each published batch is followed by
  * a turn, until the {@link Shutdown}. No turn follows one that has thrown; the flusher's thread ends with that cause.
  */

@@ -19,6 +19,9 @@ import java.util.function.LongSupplier;
  * Commits adds in groups. Adds gather while a commit is in flight, and the next commit carries them all. Once a total
  * is committed, every add that it covers is acknowledged. Every commit starts in {@link #start}.
  *
+ * <p>A commit carries a <em>ticket</em>: the number of adds that were drained before it started. The slot passes the
+ * ticket back to {@link #onCommitted}, which acknowledges the adds up to that number.
+ *
  * <p>With a <em>commit interval</em>, adds also gather for that long after the start of each commit.
  */
 final class GroupCommit implements Slot.Listener, Timer {

@@ -75,7 +75,7 @@ public final class StdinHandler {
                 warnings.warn("skipped a line of " + framer.skippedLength() + " bytes: a line may have "
                         + LineFramer.MAX_LINE);
             }
-            handler.knownShapes(framer);
+            handler.knownShapes(framer); // in a flood, this parses and submits most lines, and bypasses line()
         } while (framer.hasBufferedLine() && framer.next());
     }
 

@@ -9,6 +9,10 @@ import java.util.function.LongSupplier;
  * Submits the requests of one handler to the {@link Intake}. It checks each request, and puts it into the handler's
  * lane, or into the queue if a lane can't carry it. Used by one handler.
  *
+ * <p>At the start of a batch, the handler takes <em>credit</em> from the {@link Gate}: the number of small adds that it
+ * may accept without a further check. It defers a large add to the flusher's {@code Admission}, which checks that the
+ * total can't overflow. While the gate gives no credit, it defers or rejects every add.
+ *
  * <pre>{@code
  * submitter.startBatch();
  * submitter.add(client, messageId, 3);                     // for each request that has arrived

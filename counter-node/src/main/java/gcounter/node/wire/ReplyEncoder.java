@@ -4,7 +4,10 @@ import java.util.Arrays;
 
 /**
  * Encodes a flood of {@code add_ok} and {@code read_ok} a word at a time, to the same bytes as the {@link StreamOutbox}
- * does. A part of a reply may write past its end, because the next part overwrites that. Used by the flusher.
+ * does. Used by the flusher.
+ *
+ * <p>It writes whole words, so a name of five bytes also writes three bytes of padding. The next part overwrites the
+ * padding. After the last part, the padding lies in reserved room beyond the buffer's length, and is never sent.
  */
 final class ReplyEncoder {
     /** Room for all of a reply but its two names, and for what its last part writes past its end. */

@@ -85,7 +85,10 @@ final class Words {
         return at + Long.BYTES - leadingZeros;
     }
 
-    /** Splits a number into groups of four digits, then of two, then of one. A multiplication divides all groups. */
+    /**
+     * Splits a number into groups of four digits, then of two, then of one. A multiplication and a shift divide all
+     * groups at once. The multipliers are 2^40 / 10,000, 2^20 / 100 and 2^10 / 10, rounded up.
+     */
     private static long eightDigits(long number) {
         long firstFour = (number * 109_951_163) >>> 40; // divided by 10,000
         long fours = firstFour | ((number - 10_000 * firstFour) << 32);
