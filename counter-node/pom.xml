@@ -21,14 +21,17 @@
 
   <dependencies>
     <dependency>
+      <!-- Parses the messages that are not on the hot path. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <!-- The MPSC queue from the handlers to the flusher. -->
       <groupId>org.jctools</groupId>
       <artifactId>jctools-core</artifactId>
     </dependency>
     <dependency>
+      <!-- Parses the command line, and prints the help. -->
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
