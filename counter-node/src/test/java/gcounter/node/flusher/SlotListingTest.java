@@ -128,7 +128,9 @@ class SlotListingTest extends ProtocolTest {
     }
 
     private void open(String slots) {
-        reply(call(reply(call(init()), ok())), all(slots));
+        JsonNode claim = call(init());
+        JsonNode listing = call(reply(claim, ok()));
+        reply(listing, all(slots));
     }
 
     private static String all(String members) {
