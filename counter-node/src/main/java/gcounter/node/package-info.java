@@ -1,6 +1,24 @@
 /**
  * The node as a program: its command line and the assembly of its parts. The packages below do not depend on this one.
  *
+ * <h2>Packages</h2>
+ *
+ * <p>Each package uses only those before it in this list.
+ *
+ * <ol>
+ * <li>{@code safeguard}: an annotation for code that tests remove, to show that it is needed
+ * <li>{@code timer}: the interface of the parts that have work at a certain time
+ * <li>{@code wire}: parsing and encoding of messages
+ * <li>{@code intake}: the hand-over from handlers to the flusher, with ring buffers, queue and {@code LongAdder}
+ * <li>{@code crdt}: the counter as a vector of totals, and the gossip that spreads it
+ * <li>{@code store}: calls to seq-kv
+ * <li>{@code reply}: replies, and the requests that wait for one
+ * <li>{@code flusher}: group commit, reads, timers, and the choice of the thread that runs them
+ * <li>{@code handler}: the thread that reads stdin
+ * <li>{@code rehearsal}: the warm-up before {@code init_ok}
+ * <li>{@code keyed}: idempotency keys for the daemon; {@code maelstrom/counter} does not use them
+ * </ol>
+ *
  * <h2>Threads</h2>
  *
  * <p>A <em>handler</em> is a thread that submits requests: the main thread, which reads stdin, or an event loop of the

@@ -22,12 +22,13 @@ import java.util.random.RandomGenerator;
  *
  * <p><b>The relay may have died.</b> So a node keeps its {@link UnconfirmedNews}. If the relay stays silent for two
  * intervals, the node sends that round again, to everyone. News wait for at most one interval before their round, so
- * they spread within three.
+ * they spread within three. If the relay gossips but does not confirm the news, the node waits at most 15 intervals.
  *
- * <p><b>Repetition repairs losses.</b> Each node also repeats its totals, ever more rarely: to a peer whose gossip
- * has shown that it lacks something, or else to a random one. Random choices can miss a node for long, so each node
- * also <em>reports</em> to the first node every 30 intervals, even if it has no totals. The first node then has all
- * totals, and answers all that lack some. An idle cluster is nearly silent.
+ * <p><b>Repetition repairs losses.</b> Each node also repeats its totals, after 5 to 15 intervals without news: to a
+ * peer whose gossip has shown that it lacks something, or else to a random one. That works whichever nodes are down.
+ * Random choices can miss a node for long, so each node also <em>reports</em> to the first node, 30 intervals after its
+ * last gossip to that node, even if it has no totals. The first node then has all totals, and answers all that lack
+ * some. So the nodes agree within a fixed time after a fault. An idle cluster is nearly silent.
  *
  * <p>Lost, duplicate and overtaken messages do no harm. Used by the flusher; times are nanoseconds.
  */

@@ -54,6 +54,7 @@ public final class StdinHandler {
         handler.startBatch();
         batch(framer);
         handler.endBatch();
+        // With one processor, the two threads could only alternate.
         boolean secondThreadPays = framer.lastRead() >= MUCH_INPUT && processors.getAsInt() > 1;
         if (secondThreadPays) {
             dutyCycle.wake();

@@ -13,7 +13,8 @@ import java.util.function.LongSupplier;
 /**
  * Runs a node's code before the first client does. A JVM loads, links, interprets and compiles code when it is first
  * used, and that makes the slowest replies of a fast test. A test starts its clients after {@code init_ok}. So a
- * private instance first serves a {@link Script} in memory. It shares nothing with the real instance but its classes.
+ * private instance first serves a {@link Script} of about 2,500 requests in memory. It shares nothing with the real
+ * instance but its classes. The manual calls this the <em>warm-up</em>.
  *
  * <pre>{@code
  * Rehearsal.run(stdin, Rehearsal.MILLIS, MyNode::serve);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Removes each safeguard from the source, and finds the shortest schedule that then breaks a promise. Adds with keys
+ * Removes each safeguard from the source, and draws the shortest schedule that then breaks a promise. Adds with keys
  * and stores that list their keys are left to the simulations, and so is a slow stdout: the exploration has none.
  */
 @Order(1)

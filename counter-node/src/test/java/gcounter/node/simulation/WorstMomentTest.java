@@ -20,9 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Searches for the worst moment of each guarantee that has a time in it. A seed chooses the cluster, its past and the
- * moment of the fault. Then there is one request, and silence, because further requests would repair what the first one
- * needs. Each test prints the worst time that it has found. {@code -Dsimulation.count} sets the number of seeds.
+ * Searches for the worst moment of each guarantee that has a time in it. A seed chooses the cluster, its commit
+ * interval, its past and the moment of the fault. Then there is one request, and silence, because further requests
+ * would repair what the first one needs. Each test prints the worst time that it has found. {@code -Dsimulation.count}
+ * sets the number of seeds.
  */
 class WorstMomentTest {
     private static final int SEEDS = Integer.getInteger("simulation.count", TestSize.of(100, 1_000));
