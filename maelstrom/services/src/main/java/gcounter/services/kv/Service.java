@@ -3,7 +3,7 @@ package gcounter.services.kv;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.services.message.Staleness;
 
-/** One of Maelstrom's services, such as {@code seq-kv}. Conductor's thread only. */
+/** One of Maelstrom's services, such as {@code seq-kv}. Only the thread of its {@link MemoryServices} calls it. */
 @FunctionalInterface
 interface Service {
     /**

@@ -3,7 +3,7 @@ package gcounter.services.message;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A message that a node or a service sent. Immutable once made, so readers may hand it to the conductor.
+ * A message that a node or a service sent. Immutable once made, so threads may share it.
  *
  * @param type  the body's type; empty when it has none
  * @param body  the body, a JSON object, byte for byte as the sender wrote it
