@@ -18,6 +18,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class KeyLeasesTest {
+    /** A lease outlives these 600 s by a minute, so it is granted for 660 s. */
+    private static final Duration RETENTION = Duration.ofMinutes(10);
+    /** For how long a lease takes keys: that minute, less 5 s for the last transaction. */
+    private static final Duration WINDOW = Duration.ofSeconds(55);
+
     private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
     private final List<Long> taken = new ArrayList<>();
     /** The results of grants, which wait until a test lets them arrive. */
@@ -58,12 +63,12 @@ class KeyLeasesTest {
 
     @Test
     void theNextLeaseIsGrantedBeforeTheTimeIsUp() throws Exception {
-        KeyLeases leases = leases(Duration.ofMinutes(10));
+        KeyLeases leases = leases(RETENTION);
         leases.take(1, taken::add);
         leases.take(1, taken::add);
         assertThat(taken).as("nothing is granted yet").isEmpty();
         arrive();
-        now = Duration.ofSeconds(55).toNanos() - 1;
+        now = WINDOW.toNanos() - 1;
         leases.take(1, taken::add);
         assertThat(taken).containsExactly(1L, 1L, 1L);
         arrive();
@@ -75,10 +80,10 @@ class KeyLeasesTest {
 
     @Test
     void aResendDuringAGrantWaitsForTheNewLease() throws Exception {
-        KeyLeases leases = leases(Duration.ofMinutes(10));
+        KeyLeases leases = leases(RETENTION);
         leases.take(1, taken::add);
         arrive();
-        now = Duration.ofSeconds(656).toNanos();
+        now = Duration.ofSeconds(656).toNanos(); // the first lease still lives, but would keep a key for only 4 s
         leases.take(1, taken::add);
         leases.take(1, taken::add);
         arrive();
@@ -87,7 +92,7 @@ class KeyLeasesTest {
 
     @Test
     void theNextLeaseIsGrantedBeforeThisOneIsFull() throws Exception {
-        KeyLeases leases = leases(Duration.ofSeconds(2));
+        KeyLeases leases = leases(Duration.ofSeconds(2)); // a lease outlives the retention by at least 10 s
         leases.take(100, taken::add);
         arrive();
         arrive();
@@ -99,15 +104,15 @@ class KeyLeasesTest {
 
     @Test
     void aLeaseThatWasGrantedTooSlowlyIsNotUsed() throws Exception {
-        leases(Duration.ofMinutes(10)).take(1, taken::add);
-        now = Duration.ofSeconds(55).toNanos();
+        leases(RETENTION).take(1, taken::add);
+        now = WINDOW.toNanos();
         arrive();
         assertThat(taken).containsExactly(KeyLeases.NONE);
     }
 
     @Test
     void aLeaseThatIsGoneIsNotGivenAgain() throws Exception {
-        KeyLeases leases = leases(Duration.ofMinutes(10));
+        KeyLeases leases = leases(RETENTION);
         leases.take(1, taken::add);
         arrive();
         leases.forget(7);
@@ -121,7 +126,7 @@ class KeyLeasesTest {
     @Test
     void whoWaitsHearsThatNoneIsGranted() throws Exception {
         member.close();
-        KeyLeases leases = leases(Duration.ofMinutes(10));
+        KeyLeases leases = leases(RETENTION);
         leases.take(1, taken::add);
         leases.take(1, taken::add);
         arrive();
