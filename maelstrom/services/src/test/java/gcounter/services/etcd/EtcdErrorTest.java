@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -35,36 +36,71 @@ class EtcdErrorTest {
                 : Status.UNKNOWN.withDescription("etcdserver: " + row.text());
     }
 
-    @TestFactory
-    Stream<DynamicTest> followsTheRowOfEachError() {
-        return EtcdError.ALL.values().stream().map(row -> DynamicTest.dynamicTest(row.text(), () -> check(row)));
+    /** The expected reaction to an error. It gets the calls that the members have received, and the store's log. */
+    private interface Reaction {
+        void verify(Asker asker, EtcdStore store, List<String> asked, List<String> logged) throws InterruptedException;
     }
 
-    private static void check(EtcdError row) throws IOException, InterruptedException {
+    @TestFactory
+    Stream<DynamicTest> givesUp() {
+        return forEachRow(row -> row.then() == Action.GIVE_UP, (asker, store, asked, logged) -> {
+            assertThat(asker.ask(store, "n0", "seq-kv", CAS).path("code").asInt()).isIn(11, 12);
+            assertThat(transactions(asked)).containsExactly("m0 cas");
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> retriesAtTheSameMemberAfterALogin() {
+        return forEachRow(row -> row.then() == Action.LOG_IN, succeedsWith("m0 cas"));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> retriesAtTheNextMemberIfNothingHasHappened() {
+        return forEachRow(row -> row.then() == Action.NEXT_MEMBER && !row.happened(), succeedsWith("m1 cas"));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> leavesTheRetryToTheSenderIfTheOutcomeIsUnknown() {
+        return forEachRow(row -> row.then() == Action.NEXT_MEMBER && row.happened(), isSilentUntilResent("m1 cas"));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> waitsAtTheSameMember() {
+        return forEachRow(row -> row.then() == Action.WAIT, isSilentUntilResent("m0 cas"));
+    }
+
+    private static Reaction succeedsWith(String secondCall) {
+        return (asker, store, asked, logged) -> {
+            JsonNode answer = asker.ask(store, "n0", "seq-kv", CAS);
+            assertThat(answer).hasToString("{\"type\":\"cas_ok\"}");
+            assertThat(transactions(asked)).containsExactly("m0 cas", secondCall);
+        };
+    }
+
+    private static Reaction isSilentUntilResent(String secondCall) {
+        return (asker, store, asked, logged) -> {
+            JsonNode answer = asker.ask(store, "n0", "seq-kv", CAS, Await.DEADLINE_MILLIS, () -> !logged.isEmpty());
+            assertThat(answer).isNull();
+            assertThat(transactions(asked)).containsExactly("m0 cas");
+            succeedsWith(secondCall).verify(asker, store, asked, logged);
+        };
+    }
+
+    private static Stream<DynamicTest> forEachRow(Predicate<EtcdError> selection, Reaction expected) {
+        return EtcdError.ALL.values().stream().filter(selection)
+                .map(row -> DynamicTest.dynamicTest(row.text(), () -> check(row, expected)));
+    }
+
+    private static void check(EtcdError row, Reaction expected) throws IOException, InterruptedException {
         List<String> asked = Collections.synchronizedList(new ArrayList<>());
-        List<String> told = new ArrayList<>();
+        List<String> logged = new ArrayList<>();
         Asker asker = new Asker();
         try (FakeMember first = new FakeMember(0, asked, status(row), DONE);
                 FakeMember second = new FakeMember(1, asked, DONE);
                 EtcdStore store = new EtcdStore(new EtcdOptions(List.of(first.uri(), second.uri()), "p/",
                         Duration.ofMinutes(5), false, EtcdOptions.DEFAULT_RETENTION, Credentials.NONE, "u",
-                        () -> "secret"), asker.waker(), (kind, sentence) -> told.add(sentence))) {
-            boolean silent = row.happened() || row.then() == Action.WAIT;
-            JsonNode answer = asker.ask(store, "n0", "seq-kv", CAS, Await.DEADLINE_MILLIS,
-                    () -> silent && !told.isEmpty());
-            if (row.then() == Action.GIVE_UP) {
-                assertThat(answer.path("code").asInt()).isIn(11, 12);
-                assertThat(transactions(asked)).containsExactly("m0 cas");
-                return;
-            }
-            String next = row.then() == Action.NEXT_MEMBER ? "m1 cas" : "m0 cas";
-            if (silent) {
-                assertThat(answer).isNull();
-                assertThat(transactions(asked)).containsExactly("m0 cas");
-                answer = asker.ask(store, "n0", "seq-kv", CAS);
-            }
-            assertThat(answer).hasToString("{\"type\":\"cas_ok\"}");
-            assertThat(transactions(asked)).containsExactly("m0 cas", next);
+                        () -> "secret"), asker.waker(), (kind, sentence) -> logged.add(sentence))) {
+            expected.verify(asker, store, asked, logged);
         }
     }
 
