@@ -162,7 +162,8 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
                     "the body has to be application/json, not " + excerpt(type));
         }
         if (type == null && message.headers().contains(HttpHeaderNames.ORIGIN)) {
-            // A browser sends a POST without a type to any site, without asking it first.
+            // A browser sends a POST without a type to any site, without asking it first. The type forces a CORS
+            // preflight, so that a foreign page can't add without permission.
             return refused(message, Route.ADD, HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
                     "an add from a web page needs the header Content-Type: application/json");
         }

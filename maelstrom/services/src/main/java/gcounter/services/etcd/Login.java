@@ -14,6 +14,10 @@ import java.util.function.Consumer;
 /**
  * The login of the user at one member, whose token goes with each call. All calls that need a token wait for the same
  * login. While authentication is off in etcd, calls go without one. For the client's thread.
+ *
+ * <p>The daemon logs in at its start, and again whenever etcd asks for a valid token or has been silent for 2.5 s. So
+ * an operator can switch authentication on under load. The first login may take 10 s. Each later one may take twice as
+ * long as the last, but from 1 to 30 s.
  */
 final class Login {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);

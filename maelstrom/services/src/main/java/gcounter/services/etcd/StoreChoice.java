@@ -17,6 +17,9 @@ import java.util.function.Predicate;
  * member has. Etcd's cluster id can't show that, because a restore may change it and a wiped member may keep it. It
  * only tells two copies of the data apart. For the client's thread, except for {@link #ours} and
  * {@link #refusedMembers}. Times are nanoseconds.
+ *
+ * <p>Every transaction compares the id. If no member has one, a starting daemon creates it, preferably at a member that
+ * has the counter's totals. The daemon's {@code doc/cluster.md} has the rules that operators need.
  */
 final class StoreChoice {
     /** For so many timeouts, new connections look for a lost id, because a balancer may lead to a wiped member. */
