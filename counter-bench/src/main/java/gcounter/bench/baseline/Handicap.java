@@ -60,10 +60,11 @@ public final class Handicap implements ClassFileTransformer {
         if (System.nanoTime() - lastCall >= intervalNanos) {
             lastCall = System.nanoTime();
             long useful = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos() - wastedNanos;
-            long start = THREADS.getCurrentThreadCpuTime() - wastedNanos;
+            // The thread's CPU time without earlier waste. All that the loop adds to it is waste too.
+            long usefulInThread = THREADS.getCurrentThreadCpuTime() - wastedNanos;
             while (wastedNanos < share * useful) {
                 waste();
-                wastedNanos = THREADS.getCurrentThreadCpuTime() - start;
+                wastedNanos = THREADS.getCurrentThreadCpuTime() - usefulInThread;
             }
         }
     }

@@ -27,7 +27,10 @@ final class CriteriaFlags {
         return gate.listsAll();
     }
 
-    /** Takes the flags of the run that wrote some results in place of missing ones. */
+    /**
+     * Fills in the flags that the user has left out with those of the run that wrote the results. A run stores its
+     * flags as a command line, so this parses that line again, and skips the arguments that belong to other classes.
+     */
     void inherit(Results results) {
         CriteriaFlags stored = new CriteriaFlags();
         if (results.environment() != null) {

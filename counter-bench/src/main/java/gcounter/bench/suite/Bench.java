@@ -1,6 +1,6 @@
 package gcounter.bench.suite;
 
-/** The name that the main class of the benchmarks had up to the release 20e1b48. */
+/** Forwards to the main class of the benchmarks, which had this name up to version 1.0.0. */
 public final class Bench {
     private Bench() {
     }

@@ -46,7 +46,13 @@ public record Description(String packageName, String name, Kind kind, Baselines 
 
     /**
      * Returns the figures that must not get worse. The first one decides an experiment. An older run may lack it, and
-     * then the next one decides.
+     * then the next one decides. The order is:
+     *
+     * <ol>
+     * <li>The first counter, if there is one. A paced node is judged by nothing else.
+     * <li>JMH's score, except for our own benchmarks in sample mode.
+     * <li>In sample mode, p50 and p99.
+     * </ol>
      */
     public List<String> judgedFigures(boolean isSampled) {
         List<String> figures = new ArrayList<>();

@@ -37,6 +37,7 @@ public record ResultKey(Coordinates coordinates) {
     /** Sets two files apart. */
     public static final Coordinate RUN = new Coordinate("run", Coordinate.Kind.NAME);
 
+    /** A report prints the values of these parameters alone: {@code 25}, and not {@code variant=25}. */
     private static final Set<String> PARAMS_WITH_NAMES = Set.of(VARIANT, BENCH_VARIANT, OPTIONS);
     private static final String SAMPLED = "sample";
 

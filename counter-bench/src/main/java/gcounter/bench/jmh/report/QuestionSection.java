@@ -73,6 +73,7 @@ record QuestionSection(ChartData data) {
                     data.score(variant, caseName).allocation(),
                     comparison.map(ForkPlots::sharedMeans).orElse("")));
         });
+        // A leading # makes DataTable align a column as numbers. It is not printed.
         return new DataTable(List.of("case", "variant", data.subject() + " against it: " + noun(),
                 "#mean " + data.unit(), "#range", "#forks", "#bytes/op", ForkPlots.SHARED_MEANS), rows)
                 .withoutEmptyColumns();

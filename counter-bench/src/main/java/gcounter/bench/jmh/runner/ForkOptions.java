@@ -65,20 +65,26 @@ final class ForkOptions extends OptionsBuilder {
     /**
      * As in JMH, each of the command line's three lists replaces the annotation's list of the same name. A variant's
      * options replace those that they conflict with. Our defaults yield to all others.
+     *
+     * @param variant    the variant's JVM options
+     * @param properties system properties for the benchmark, which go last and replace nothing
      */
     private static ChainedOptionsBuilder withJvmOptions(ChainedOptionsBuilder fork, Options run, Trial first,
             List<String> variant, List<String> properties) {
         BenchmarkListEntry declared = first.declaration();
-        Collection<String> before = run.getJvmArgsPrepend().orElse(declared.getJvmArgsPrepend().orElse(List.of()));
-        Collection<String> main = run.getJvmArgs().orElse(declared.getJvmArgs().orElse(DEFAULTS));
-        Collection<String> after = run.getJvmArgsAppend().orElse(declared.getJvmArgsAppend().orElse(List.of()));
-        List<String> prepended = JvmOptions.compatible(before, variant);
-        List<String> appended = new ArrayList<>(JvmOptions.compatible(after, variant));
+        // The three lists as plain JMH would choose them.
+        Collection<String> givenFirst = run.getJvmArgsPrepend().orElse(declared.getJvmArgsPrepend().orElse(List.of()));
+        Collection<String> givenMiddle = run.getJvmArgs().orElse(declared.getJvmArgs().orElse(DEFAULTS));
+        Collection<String> givenLast = run.getJvmArgsAppend().orElse(declared.getJvmArgsAppend().orElse(List.of()));
+
+        // The same lists without conflicting options, and with the variant's options at the end.
+        List<String> prepended = JvmOptions.compatible(givenFirst, variant);
+        List<String> appended = new ArrayList<>(JvmOptions.compatible(givenLast, variant));
         appended.addAll(variant);
-        List<String> chosen = Stream.concat(prepended.stream(), appended.stream()).toList();
-        List<String> middle = List.copyOf(main).equals(DEFAULTS)
-                ? JvmOptions.remainingDefaults(DEFAULTS, chosen, System.getenv())
-                : JvmOptions.compatible(main, variant);
+        List<String> overridingDefaults = Stream.concat(prepended.stream(), appended.stream()).toList();
+        List<String> middle = List.copyOf(givenMiddle).equals(DEFAULTS)
+                ? JvmOptions.remainingDefaults(DEFAULTS, overridingDefaults, System.getenv())
+                : JvmOptions.compatible(givenMiddle, variant);
         appended.addAll(properties);
         return fork.jvmArgsPrepend(prepended.toArray(String[]::new)).jvmArgs(middle.toArray(String[]::new))
                 .jvmArgsAppend(appended.toArray(String[]::new));

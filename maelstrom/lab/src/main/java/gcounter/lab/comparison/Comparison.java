@@ -12,7 +12,16 @@ import gcounter.lab.stats.Samples;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One figure of a variant and of its reference: round by round, or as two runs if they share no round. Immutable. */
+/**
+ * One figure of a variant and of its reference: round by round, or as two runs if they share no round. Immutable.
+ *
+ * <p>The {@link #ratio} is always the variant divided by the reference. The {@link #gain} is above 1 if the variant is
+ * better, and the cost is its inverse. For example, twice the time and half the rate have the ratios 2 and 0.5, but
+ * both have a gain of 0.5 and a cost of 2.
+ *
+ * <p>{@link #verdict} says whether the sides differ, and {@link #againstThreshold} whether the variant is too slow for
+ * the gate. So a clear loss of 10 % is worse, but passes a threshold of 20 %.
+ */
 public final class Comparison {
     private final Quantity quantity;
     private final String unit;

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Figures with coordinates: the result of a benchmark, or the tests of a sweep's series at one rate. It also says what
- * its figures mean, and which of them matter. Immutable.
+ * The result of one benchmark, or of a sweep's series at one rate. Its coordinates say what was measured, such as the
+ * method {@code get} with {@code size=10}. Its figures are the measured numbers, such as time and allocation.
+ * Immutable.
  */
 public interface Measurement {
     Coordinates coordinates();
@@ -15,10 +16,13 @@ public interface Measurement {
     /** Returns the measured figures, by name. */
     Map<String, Figure> figures();
 
-    /** Returns the figures that must not get worse, the decisive one first. There is at least one. */
+    /**
+     * Returns the names of the figures that a gate judges by default. There is at least one. The first decides when an
+     * experiment ends.
+     */
     List<String> judged();
 
-    /** Returns the figures that are compared too, but count only on request. */
+    /** Returns the names of further figures that reports compare. A gate judges them only with {@code --fail-on}. */
     List<String> watched();
 
     Quantity quantity(String figure);
