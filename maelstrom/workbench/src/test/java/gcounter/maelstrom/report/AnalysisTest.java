@@ -13,12 +13,21 @@ import org.junit.jupiter.api.Test;
 class AnalysisTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
+    /** The width of an interval in these tests, which last for one second. */
+    private static final int INTERVAL_MILLIS = 50;
+    /** Indexes into {@code Latencies.PERCENTILES}. */
+    private static final int P50 = 0;
+    private static final int P99_9 = 2;
 
     private final History history = new History();
 
-    /** An operation that is due, begun and ended at these milliseconds. */
+    /** Begins an operation at the millisecond at which it is due. */
     private int begin(Operation operation, int client, int node, long at, long delta) {
         return history.begin(operation, client, node, at * MILLI, at * MILLI, delta);
+    }
+
+    private static double atMillis(double[] series, int millis) {
+        return series[millis / INTERVAL_MILLIS];
     }
 
     private static double sum(double[] values) {
@@ -42,12 +51,12 @@ class AnalysisTest {
         Analysis analysis = Analysis.of(history, 1, SECOND);
         double[] ok = analysis.throughput().rates(Outcome.OK);
         assertThat(analysis.intervals().seconds()).isEqualTo(0.05);
-        assertThat(ok[18]).isCloseTo(20, within(1e-9));
+        assertThat(atMillis(ok, 900)).isCloseTo(20, within(1e-9));
         assertThat(sum(ok)).isCloseTo(20, within(1e-9));
         double[] available = analysis.throughput().availability();
-        assertThat(available[2]).isEqualTo(100);
-        assertThat(available[3]).isZero();
-        assertThat(available[4]).isNaN();
+        assertThat(atMillis(available, 100)).isEqualTo(100);
+        assertThat(atMillis(available, 150)).isZero();
+        assertThat(atMillis(available, 200)).isNaN();
         assertThat(analysis.throughput().any(Outcome.INFO)).isFalse();
     }
 
@@ -59,13 +68,14 @@ class AnalysisTest {
         history.complete(row, 610 * MILLI, 7);
         Latencies reads = Analysis.of(history, 1, SECOND).reads();
         assertThat(reads.count()).isEqualTo(2);
-        assertThat(reads.percentile(0)[2]).isCloseTo(50, within(0.1));
-        assertThat(reads.percentile(2)[12]).isCloseTo(10, within(0.1));
+        assertThat(atMillis(reads.percentile(P50), 100)).isCloseTo(50, within(0.1));
+        assertThat(atMillis(reads.percentile(P99_9), 600)).isCloseTo(10, within(0.1));
         assertThat(reads.points()[1]).containsExactlyInAnyOrder(50, 10);
-        double[][] distribution = reads.distribution();
-        assertThat(distribution[0][0]).isEqualTo(1);
-        assertThat(distribution[0][distribution[0].length - 1]).isEqualTo(2);
-        assertThat(distribution[1][distribution[1].length - 1]).isCloseTo(50, within(0.1));
+        double[] rarities = reads.distribution()[0];
+        double[] millis = reads.distribution()[1];
+        assertThat(rarities[0]).isEqualTo(1);
+        assertThat(rarities[rarities.length - 1]).isEqualTo(2);
+        assertThat(millis[millis.length - 1]).isCloseTo(50, within(0.1));
     }
 
     @Test
@@ -79,11 +89,11 @@ class AnalysisTest {
         history.complete(begin(Operation.READ, 3, 0, 500, 0), 510 * MILLI, 99);
         Lags lags = Analysis.of(history, 2, SECOND).lags();
         assertThat(lags.acknowledged()).isEqualTo(14);
-        assertThat(lags.at(1)[2]).isZero();
-        assertThat(lags.at(1)[6]).isEqualTo(3);
-        assertThat(lags.at(0)[10]).isZero();
-        assertThat(lags.at(0)[6]).isNaN();
-        assertThat(lags.over(1)[6]).isEqualTo(3);
+        assertThat(atMillis(lags.at(1), 100)).isZero();
+        assertThat(atMillis(lags.at(1), 300)).isEqualTo(3);
+        assertThat(atMillis(lags.at(0), 500)).isZero();
+        assertThat(atMillis(lags.at(0), 300)).isNaN();
+        assertThat(atMillis(lags.over(1), 300)).isEqualTo(3);
     }
 
     @Test
