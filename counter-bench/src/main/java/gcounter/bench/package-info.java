@@ -15,5 +15,26 @@
  * <li>A <em>question</em> is a section of the report on baselines. Its <em>headlines</em> are the cases that get
  *     extra rounds first.
  * </ul>
+ *
+ * <p>These packages run the benchmarks. Each uses only those above it in the list, which names the types to read first:
+ *
+ * <ol>
+ * <li>{@code jmh.catalog}: {@code Catalog}, {@code Questions}, {@code PictureRow}
+ * <li>{@code jmh.results}: {@code Score}, {@code Axes}, {@code ComparedResults}
+ * <li>{@code jmh.report}: {@code BenchReport}
+ * <li>{@code jmh.runner}: {@code BenchmarkRun}, {@code BenchmarkGroup}
+ * <li>{@code jmh.readme}: {@code FigureTable}
+ * <li>{@code cli}: {@code Bench}
+ * </ol>
+ *
+ * <p>A comparison of JMH's results takes four steps:
+ *
+ * <ol>
+ * <li>{@code JmhFile} reads each entry of the file as a {@code Score}.
+ * <li>{@code Axes} chooses what is compared, such as the values of one parameter. Each {@code Pair} then has two scores
+ *     that differ only in that value.
+ * <li>{@code QualityGate} judges each pair, and {@code Findings.outcome()} gives the exit status.
+ * <li>{@code ComparisonReport} and {@code BenchReport} write the report.
+ * </ol>
  */
 package gcounter.bench;

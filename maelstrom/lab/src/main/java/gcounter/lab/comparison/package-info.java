@@ -28,5 +28,20 @@
  * <p>For example, a file has results for {@code impl=old} and {@code impl=new}, each with {@code size=10} and
  * {@code size=1000}. With {@code --by impl=old}, the axis is {@code impl}. Each size is a case with one pair, in which
  * {@code new} is the variant and {@code old} is its reference.
+ *
+ * <p>Each package of the laboratory uses only those above it in this list, which names the types to read first:
+ *
+ * <ol>
+ * <li>{@code document.text}, {@code document.plot} and {@code document}: {@code Page}
+ * <li>{@code program}: {@code Conditions}, {@code Revision}
+ * <li>{@code profile}: {@code Recorder}
+ * <li>{@code stats}: {@code Ratio}, {@code PairedRounds}, {@code Welch}, {@code StoppingRule}
+ * <li>{@code measurement}: {@code Measurement}
+ * <li>{@code comparison}: {@code Axis}, {@code QualityGate}, {@code Findings}
+ * <li>{@code run}: {@code RunDirectory}, {@code Environment}
+ * <li>{@code experiment}: {@code Rounds}, {@code Explanation}, {@code Builds}
+ * <li>{@code report}: {@code ComparisonReport}, {@code Block}
+ * <li>{@code flags}: {@code VariantFlags}
+ * </ol>
  */
 package gcounter.lab.comparison;
