@@ -33,7 +33,7 @@ public record Samples(ForkValues variant, ForkValues reference, boolean isPaired
 
     /**
      * Returns the same for allocation, which often has no noise. If a side has one fork, or is constant and lies
-     * clearly apart from the other, the interval is the range of the ratios between any two forks.
+     * more than 5 % from each fork of the other, the interval is the range of the ratios between any two forks.
      */
     public Estimate estimateOfBytes() {
         Estimate tested = estimate();

@@ -13,7 +13,8 @@ import org.apache.commons.math3.stat.StatUtils;
  * <p>A value that is far off may come from another program, or from the variant's own compiled code. So it has to
  * widen the interval on its own side, but it is no evidence for the other side. Therefore each end ignores how extreme
  * the values at the opposite end are: the outermost count as the next value, which is called winsorizing. Each
- * winsorized value costs a degree of freedom. Immutable.
+ * winsorized value costs a degree of freedom. From five values on, one is winsorized at an end, and from ten on, two.
+ * Immutable.
  *
  * @param lower  for the lower end; the largest values are winsorized
  * @param centre for the ratio; both are winsorized
