@@ -6,7 +6,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs {@code -Detcd.schedules} random schedules of each simulation, from {@code -Detcd.seed} on. */
+/**
+ * Two nodes on a fake clock, against a model of etcd with leases, lost calls and restores. Runs
+ * {@code -Detcd.schedules} random schedules of each simulation, from {@code -Detcd.seed} on.
+ */
 @Timeout(value = 1, unit = TimeUnit.HOURS) // for long searches; on a fake clock, nothing waits
 class EtcdSimulationTest {
     private static final long FIRST_SEED = Long.getLong("etcd.seed", 1);

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The real client on a simulated network, with a call every 100 ms. Times are milliseconds.
+ * Members of etcd hang, die or are replaced.
  *
  * <p>The schedules combine each layout of addresses, kind of security and fault, on a near and on a distant link. The
  * fault starts before the client or later. Calls have to succeed again within 5 s, at the speed of a healthy member.

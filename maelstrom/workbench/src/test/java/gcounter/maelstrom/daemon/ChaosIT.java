@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Three daemons with TLS and three members of etcd under load, to which all that can go wrong happens in turn. Each add
+ * Three daemons with TLS and three members of etcd under load, which are killed, paused and cut off in turn. Each add
  * has a key and is sent again when it is in doubt, so the sum has to be exact. For longer than the few seconds that a
  * build allows: {@code mvn -pl maelstrom -am verify -Dit.test=ChaosIT -Dfailsafe.failIfNoSpecifiedTests=false
  * -Dchaos.seconds=300}, and {@code -Dchaos.seed} for other choices.

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three daemons and three members of etcd under load, while operators do their work on them. The sum has to be exact.
+ * They replace nodes and members, renew certificates, and fill etcd's quota.
  * Etcd requires certificates, and the first operation turns on its users as well.
  * For longer than the few seconds that a build allows: {@code mvn -pl maelstrom -am verify -Dit.test=OperationsIT
  * -Dthorough -Dfailsafe.failIfNoSpecifiedTests=false -Doperations.seconds=300}, and {@code -Doperations.seed} for
