@@ -41,9 +41,9 @@ final class FullCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
     private Path wanted;
 
-    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "42m", converter = TimeSpan.class,
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "46m", converter = TimeSpan.class,
             description = "How long the benchmarks may take; the workbench and the daemon take 15m more. The rows of"
-                + " the pictures get their seven rounds first, then all others six. Default: 42m")
+                + " the pictures get their seven rounds first, then all others six. Default: 46m")
     private Duration budget;
 
     private final BenchContext context;

@@ -146,7 +146,7 @@ class ReadmeCommandTest {
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content()
                 .contains("| The contended add path: 4 handlers | speed 3.00× (no interval), can't tell"
-                        + " | `lock` | 60 | 20 | ops/µs | 1 |")
+                        + " | `lock` | 60 ops/µs | 1 |")
                 .contains("""
                         | adds/µs | 4 handlers | rounds |
                         | --- | ---: | ---: |
@@ -195,8 +195,8 @@ class ReadmeCommandTest {
         Map.of("counter", 6, "mutex", 3).forEach((node, rate) -> add("FloodBenchmark.requests", rate,
                 Map.of("node", node, "mix", "mixed", "cores", "all", "compiler", "c2"), Map.of()));
         assertThat(readme("--from", results())).as(err::toString).isZero();
-        assertThat(file).content().containsPattern("A flood through a whole node.* \\| 1 \\| 1 \\| ops/s")
-                .containsPattern("with the optimising compiler on all sides.* \\| 6 \\| 3 \\| ops/s");
+        assertThat(file).content().containsPattern("A flood through a whole node.* \\| 1 ops/s")
+                .containsPattern("with the optimising compiler on all sides.* \\| 6 ops/s");
     }
 
     private void flood(String node, String mix, String cores) {

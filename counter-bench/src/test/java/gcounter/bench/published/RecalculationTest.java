@@ -38,8 +38,7 @@ class RecalculationTest {
 
     /** A pattern for each question of the tables, and then its benchmark, figure, our variant, and parameters. */
     private static final List<List<String>> QUESTIONS = rows("""
-            The contended add path: (\\d+) handlers?        | handlers$1 mean node burst=1
-            The add path, with 64 .*: (\\d+) handlers?      | handlers$1 mean node burst=64
+            The contended add path: (\\d+) handlers?        | handlers$1 mean node burst=1 sink=
             An add's way to the flusher.*: (.*)            | DelayBenchmark.add $1 node
             A flood through .*, (all|one) cores?           | FloodBenchmark.requests mean counter cores=$1 compiler=
             .* time in a flood: .*, (all|one) cores?       | FloodBenchmark.requests nodeCpu counter cores=$1 compiler=
@@ -65,12 +64,10 @@ class RecalculationTest {
             StoreBenchmark.add mean mutex storeMicros=1000              | no_groups
             ArrivalBenchmark.adds p50 counter storeMicros=20000         | one_slot
             ColdBenchmark.requests cpu counter                          | own_thread
-            handlers4 mean striped burst=1                              | lock
-            handlers4 mean striped burst=64                             | lock
-            handlers1 mean node burst=1                                 | striped
-            handlers1 mean node burst=64                                | striped
-            handlers4 mean node burst=1                                 | striped
-            handlers4 mean node burst=64                                | striped
+            handlers4 mean node burst=1 sink=                           | adder+queue
+            FloodBenchmark.requests mean counter cores=all compiler=    | queue
+            FloodBenchmark.requests mean counter compiler=c2            | queue
+            FloodBenchmark.requests nodeCpu counter cores=all compiler= | queue
             DelayBenchmark.add p99 node                                 | striped
             FloodBenchmark.requests mean counter cores=all compiler=    | locked
             FloodBenchmark.requests mean counter compiler=c2            | locked
@@ -82,7 +79,7 @@ class RecalculationTest {
             """);
 
     /** The rows of {@link #LADDER} that the README's picture repeats. */
-    private static final List<Integer> HEADLINES = List.of(0, 1, 2, 3, 4, 5, 11, 13, 16);
+    private static final List<Integer> HEADLINES = List.of(0, 1, 2, 3, 4, 5, 9, 11, 14);
 
     private final RawResults raw = new RawResults(RESULTS.resolve(Results.FILE));
 
@@ -129,8 +126,19 @@ class RecalculationTest {
             Sides sides = sides(row.get(0).replaceFirst(question.get(0), question.get(1)), row.get(2).replace("`", ""));
             assertLabel(matches(LABEL, row.get(1)).get(0), sides);
             assertRange(row.get(3), sides.ours);
-            assertRange(row.get(4), sides.theirs);
-            assertThat(row.get(6)).isEqualTo("" + Math.min(sides.ours.length, sides.theirs.length));
+            assertThat(row.get(4)).isEqualTo("" + Math.min(sides.ours.length, sides.theirs.length));
+        });
+    }
+
+    @Test
+    void eachSinkHasTheRatiosOfTheRawData() throws IOException {
+        List<String> rivals = List.of("adder+queue", "striped", "lock");
+
+        assertThat(table(FIGURES, "sinks")).hasSize(8).allSatisfy(row -> {
+            String ours = row.get(0).replaceFirst("(.*), (.*), (replies)?", "handlers$1 mean node burst=$2 sink=");
+            for (int column = 0; column < rivals.size(); column++) {
+                assertLabel(row.get(column + 1), sides(ours, rivals.get(column)));
+            }
         });
     }
 
@@ -140,7 +148,7 @@ class RecalculationTest {
 
         assertThat(table(FIGURES, "add-path")).isNotEmpty().allSatisfy(row -> {
             for (int column = 0; column < handlers.size(); column++) {
-                JsonNode entry = raw.entry("handlers" + handlers.get(column), List.of("burst=1"), row.get(0));
+                JsonNode entry = raw.entry("handlers" + handlers.get(column), List.of("burst=1", "sink="), row.get(0));
                 assertRange(row.get(column + 1), RawResults.forks(entry, "mean"));
             }
         });

@@ -1,6 +1,7 @@
 package gcounter.bench.jmh.readme;
 
 import gcounter.bench.jmh.catalog.Baselines;
+import gcounter.bench.jmh.catalog.Catalog;
 import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Questions;
 import gcounter.bench.jmh.catalog.ResultKey;
@@ -208,8 +209,11 @@ public enum FigureTable {
     private static List<List<String>> comparisons(List<Score> scores,
             BiFunction<ChartData, String, Stream<Comparison>> select) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("question", "ours divided by theirs", "against", "ours", "theirs", "unit", "rounds"));
+        rows.add(List.of("question", "ours divided by theirs", "against", "ours", "rounds"));
         for (ChartData chart : ChartData.of(scores)) {
+            if (chart.question().benchmark().equals(Catalog.ADD_PATH) && !chart.question().equals(Questions.ADD_PATH)) {
+                continue; // the table of the sinks has them
+            }
             String ours = chart.question().baselines().ours();
             for (String caseName : chart.mainCases()) {
                 select.apply(chart, caseName).filter(comparison -> comparison.variant().name().equals(ours))
@@ -235,7 +239,7 @@ public enum FigureTable {
         int rounds = Math.min(comparison.variant().values().forks(), comparison.reference().values().forks());
         String ratio = new RatioLabel(comparison).after("");
         return row(question, Stream.of(ratio, "`" + comparison.reference().name() + "`",
-                comparison.variant().values(), comparison.reference().values(), chart.unit(), rounds));
+                comparison.variant().values() + " " + chart.unit(), rounds));
     }
 
     private static List<String> row(String first, Stream<?> others) {

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 /**
  * Evidence that old gossip replaced newer gossip. The last value that the node received for some total must be below
  * an earlier one. Either the read is the sum of the last values, or it lacks exactly the difference.
+ *
+ * <p>For example, n1 sends its totals 7 and 9, and they reach n0 in the other order. A read at n0 then lacks 2.
  */
 final class LateGossip {
     private static final int SAMPLED_READS = 500;
