@@ -18,7 +18,7 @@ final class Facts {
     private static final int STDERR_LINES = 6;
     private static final int STDERR_WIDTH = 160;
     /** The head of an error, which its stack trace or other threads may have pushed out of the last lines. */
-    private static final Pattern ERROR = Pattern.compile("(?!\\s).*(Error|Exception|panic|fatal).*");
+    private static final Pattern ERROR = Pattern.compile("(?!\\s).*(Error|ERROR|error:|Exception|panic|(?i:fatal)).*");
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 
     private final Trace trace;

@@ -167,7 +167,7 @@ class VerdictIT extends WorkbenchTest {
         assertThat(workbench.run("chatters")).isZero();
         assertThat(workbench.results().path("nodes").path("unparsable-lines").intValue()).isGreaterThan(5);
         assertThat(workbench.err.toString().lines().filter(line -> line.contains("by the way"))).hasSize(5);
-        assertThat(workbench.out.toString()).contains("Maelstrom may stop listening to a node that prints a line");
+        assertThat(workbench.out.toString()).contains("Maelstrom would have stopped listening");
     }
 
     @Test
