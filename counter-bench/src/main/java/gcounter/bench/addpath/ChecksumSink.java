@@ -2,7 +2,7 @@ package gcounter.bench.addpath;
 
 import gcounter.node.wire.Client;
 
-/** The least work that reads every column, so that a benchmark shows the hand-over alone. */
+/** The least work that reads every column, so that the flusher does not hide what the handlers pay. */
 final class ChecksumSink implements AddSink {
     /** Keeps the compiler from dropping the loads. */
     long checksum;

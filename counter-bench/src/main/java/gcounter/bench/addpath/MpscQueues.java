@@ -14,7 +14,7 @@ final class MpscQueues {
 
     private MpscQueues() {}
 
-    /** @param capacity the unbounded queues ignore it */
+    /** @param capacity the unbounded queues ignore it, and {@link QueueAddPath} holds them to it only roughly */
     static <E> MessagePassingQueue<E> named(String name, int capacity) {
         int chunk = Math.max(2, Math.min(CHUNK, capacity / 2));
         int bound = Math.max(2 * chunk, capacity);

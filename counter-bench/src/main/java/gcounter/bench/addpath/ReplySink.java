@@ -9,6 +9,8 @@ import java.util.Arrays;
  * Does with an add what the node's flusher does, as if the store answered at once. It copies the add into the columns
  * of waiting requests, and encodes its {@code add_ok} with the node's outbox when the turn ends. The bytes are dropped.
  *
+ * <p>As in a node, the path decides the size of a turn. The double buffer's turns are the largest.
+ *
  * <p>The columns imitate {@code WaitingRequests}, which some revisions of {@code --rev} don't offer.
  */
 final class ReplySink implements AddSink {

@@ -212,7 +212,7 @@ public enum FigureTable {
         rows.add(List.of("question", "ours divided by theirs", "against", "ours", "rounds"));
         for (ChartData chart : ChartData.of(scores)) {
             if (chart.question().benchmark().equals(Catalog.ADD_PATH) && !chart.question().equals(Questions.ADD_PATH)) {
-                continue; // the table of the sinks has them
+                continue; // the table of the sinks covers these cases
             }
             String ours = chart.question().baselines().ours();
             for (String caseName : chart.mainCases()) {
