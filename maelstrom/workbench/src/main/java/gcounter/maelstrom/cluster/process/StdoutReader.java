@@ -95,7 +95,7 @@ public final class StdoutReader implements Runnable {
         List<Message> messages = new ArrayList<>();
         int start = 0;
         for (int i = searched; i < filled; i++) {
-            if (buffer[i] == '\n' || isTolerant && buffer[i] == '\r') {
+            if (endsLine(buffer[i])) {
                 boolean completesCrLf = lastEndedWithReturn && i == start && buffer[i] == '\n';
                 if (!completesCrLf) {
                     line(start, i, messages);
@@ -107,6 +107,11 @@ public final class StdoutReader implements Runnable {
         System.arraycopy(buffer, start, buffer, 0, filled - start);
         filled -= start;
         send(messages);
+    }
+
+    /** The first comparison rules out nearly all bytes. */
+    private boolean endsLine(byte value) {
+        return value <= '\r' && (value == '\n' || isTolerant && value == '\r');
     }
 
     private void line(int from, int to, List<Message> messages) {
