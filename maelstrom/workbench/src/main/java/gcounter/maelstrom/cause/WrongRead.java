@@ -49,14 +49,18 @@ record WrongRead(ClientCall call, Check check, boolean isLow, long minError, lon
         WorkloadResult workload = trace.workload();
         long firstViolation = workload.firstViolation().map(Violation::time).orElse(Long.MAX_VALUE);
         Stream<WrongRead> finalReads = workload.errors().stream().flatMap(read -> ofFinal(read, trace).stream());
-        // --checks maelstrom looks only at the final reads, but one that is too high has its forerunners.
-        boolean endsTooHigh = named(trace).stream().anyMatch(read -> read.isFinal() && !read.isLow);
-        Stream<WrongRead> tooHigh = WorkloadCheck.firstTooHigh(trace.history(), trace.nodes()).stream()
-                .filter(violation -> endsTooHigh)
-                .flatMap(violation -> of(Check.READS_ABOVE_ALL_ADDS, violation, trace).stream());
-        return Streams.concat(finalReads, tooHigh, ofFirstViolation(trace).stream())
+        return Streams.concat(finalReads, firstTooHigh(trace).stream(), ofFirstViolation(trace).stream())
                 .filter(read -> read.call.end() <= firstViolation)
                 .min(Comparator.comparingLong(read -> read.call.end()));
+    }
+
+    /** {@code --checks maelstrom} looks only at the final reads. If one is too high, an earlier read may be too. */
+    private static List<WrongRead> firstTooHigh(Trace trace) {
+        if (named(trace).stream().noneMatch(read -> read.isFinal() && !read.isLow)) {
+            return List.of();
+        }
+        return WorkloadCheck.firstTooHigh(trace.history(), trace.nodes())
+                .map(violation -> of(Check.READS_ABOVE_ALL_ADDS, violation, trace)).orElse(List.of());
     }
 
     /** The first wrong reads of each check. */

@@ -160,8 +160,7 @@ final class MessageRouter {
     }
 
     private boolean isThere(String name) {
-        int client = Names.clientNumber(name);
-        return client == Names.NO_CLIENT ? isServer(name) : registry.isThere(client);
+        return isServer(name) || registry.isThere(Names.clientNumber(name));
     }
 
     private Reason whyUndeliverable(Message message) {
