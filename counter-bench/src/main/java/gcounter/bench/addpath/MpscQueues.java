@@ -19,8 +19,8 @@ final class MpscQueues {
         int chunk = Math.max(2, Math.min(CHUNK, capacity / 2));
         int bound = Math.max(2 * chunk, capacity);
         return switch (name) {
-            case "", "atomic" -> new MpscAtomicArrayQueue<>(capacity);
-            case "array" -> new MpscArrayQueue<>(capacity);
+            case "", "array" -> new MpscArrayQueue<>(capacity);
+            case "atomic" -> new MpscAtomicArrayQueue<>(capacity);
             case "chunked" -> new MpscChunkedArrayQueue<>(chunk, bound);
             case "growable" -> new MpscGrowableArrayQueue<>(chunk, bound);
             case "unbounded" -> new MpscUnboundedArrayQueue<>(chunk);

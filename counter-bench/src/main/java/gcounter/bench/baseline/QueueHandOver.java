@@ -8,7 +8,7 @@ import gcounter.node.wire.Client;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import org.jctools.queues.MessagePassingQueue;
-import org.jctools.queues.atomic.MpscAtomicArrayQueue;
+import org.jctools.queues.MpscArrayQueue;
 
 /**
  * Hands one handler's requests to the flusher with a {@code LongAdder}, and one element of a JCTools queue for each.
@@ -21,8 +21,8 @@ final class QueueHandOver extends HandOver {
     private record Request(Client client, long messageId, long readAt, long delta) {}
 
     private final LongAdder localDelta = new LongAdder();
-    /** Holds requests and events. */
-    private final MessagePassingQueue<Object> queue = new MpscAtomicArrayQueue<>(Lane.CAPACITY);
+    /** Holds requests and events. The variant without {@code Unsafe} would cost type checks for each request. */
+    private final MessagePassingQueue<Object> queue = new MpscArrayQueue<>(Lane.CAPACITY);
     private final Doorbell room = new Doorbell();
     private final BooleanSupplier hasRoom = new BooleanSupplier() { // a lambda would slow down a node's start
         @Override
