@@ -60,7 +60,7 @@ public interface AddPath {
         return switch (name) {
             case "node" -> new NodeAddPath(handlers, capacity);
             case "striped" -> new StripedAddPath(handlers, capacity);
-            case "adder+queue" -> new QueueAddPath(total, queue);
+            case "adder+queue" -> new QueueAddPath(handlers, total, queue);
             case "lock" -> new LockedAddPath(total);
             case "synchronized" -> new SynchronizedAddPath(total);
             default -> throw new IllegalArgumentException("no add path is called \"" + name

@@ -1,9 +1,11 @@
 package gcounter.bench.addpath;
 
+import gcounter.node.intake.Doorbell;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jctools.queues.MessagePassingQueue;
 
 /**
@@ -11,7 +13,6 @@ import org.jctools.queues.MessagePassingQueue;
  * all its places in one atomic step.
  */
 final class QueueAddPath extends DoorbellAddPath {
-    private static final long PAUSE_NANOS = 20_000;
     /** A handler looks at the size of an unbounded queue once in so many adds, because that costs a cache miss. */
     private static final int SIZE_CHECK = 1 << 10;
 
@@ -21,53 +22,63 @@ final class QueueAddPath extends DoorbellAddPath {
     private final MessagePassingQueue<Add> adds;
     private final int capacity;
     private final boolean isUnbounded;
+    /** One for each handler. As with a lane, a handler that finds no room sleeps until half the places are free. */
+    private final List<Doorbell> rooms;
 
-    QueueAddPath(int capacity, String queue) {
+    QueueAddPath(int handlers, int capacity, String queue) {
         this.capacity = capacity;
         adds = MpscQueues.named(queue, capacity);
         isUnbounded = adds.capacity() == MessagePassingQueue.UNBOUNDED_CAPACITY;
+        rooms = Stream.generate(Doorbell::new).limit(handlers).toList();
     }
 
     @Override
     public void put(int handler, Client client, long messageId, long delta, int burst) {
         while (isUnbounded && messageId % SIZE_CHECK < burst && adds.size() >= capacity) {
-            awaitRoom(); // or the benchmark would measure a queue that only grows
+            awaitRoom(handler); // or the benchmark would measure a queue that only grows
         }
         adder.add(delta * burst);
         if (burst == 1) {
-            offer(new Add(client, messageId, 0, delta));
+            offer(handler, new Add(client, messageId, 0, delta));
         } else {
-            fill(client, messageId, delta, burst);
+            fill(handler, client, messageId, delta, burst);
         }
     }
 
-    private void offer(Add add) {
+    private void offer(int handler, Add add) {
         while (!adds.offer(add)) {
-            awaitRoom();
+            awaitRoom(handler);
         }
     }
 
-    private void fill(Client client, long firstId, long delta, int burst) {
+    private void fill(int handler, Client client, long firstId, long delta, int burst) {
         long[] nextId = {firstId};
         MessagePassingQueue.Supplier<Add> next = () -> new Add(client, nextId[0]++, 0, delta);
         int left = burst;
         while (left > 0) {
             int filled = adds.fill(next, left);
             if (filled == 0) {
-                awaitRoom();
+                awaitRoom(handler);
             }
             left -= filled;
         }
     }
 
-    private void awaitRoom() {
+    private void awaitRoom(int handler) {
         doorbell.ring();
-        LockSupport.parkNanos(PAUSE_NANOS);
+        rooms.get(handler).sleep(Long.MAX_VALUE, this::isHalfFree);
+    }
+
+    private boolean isHalfFree() {
+        return adds.size() <= capacity / 2;
     }
 
     @Override
     public long drain(Lane.Sink sink) {
         adds.drain(add -> sink.onRequest(add.client, add.messageId, add.readAt, add.delta), GROUP);
+        if (isHalfFree()) {
+            rooms.forEach(Doorbell::ring);
+        }
         return adder.sum();
     }
 }
