@@ -106,7 +106,7 @@ class ReadmeCommandTest {
                 .contains("src=\"counter-bench/results/plots/overview.svg")
                 .contains("Measured on 2026-01-02 by `counter-bench/bench readme` at commit abc1234:"
                         + " 2 processors, Linux 6, Java 17.")
-                .contains("Each row has 3 rounds.")
+                .contains("Each row has 3 rounds.\n")
                 .contains("20 % of the machine was used by other programs.")
                 .endsWith("\n<!-- end -->\n\nAfter\n").doesNotContain("STALE");
         assertThat(second).content().contains("srcset=\"../counter-bench/results/plots/overview-narrow.svg");
@@ -133,6 +133,18 @@ class ReadmeCommandTest {
         assertThat(home.resolve("counter-bench/results/plots/ideas.svg")).content()
                 .containsSubsequence("one CAS for all", "5.00×", "better", "No lock", "0.13×", "worse");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).doesNotExist();
+    }
+
+    @Test
+    void drawsTheRowsThatAnOlderReleaseHasMeasured() throws Exception {
+        Path file = write("README.md", place("ideas") + place("speed"));
+        speed("counter", "one_slot", "own_thread", "locked", "mutex", "no_groups", "cas_per_add");
+
+        assertThat(readme("--from", results())).as(err::toString).isZero();
+        assertThat(file).content().containsSubsequence("lack 1 of 9 rows.", "lack 3 of 16 rows.");
+        assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
+                .containsSubsequence("Group commit", "5.00×", "itself with a lock", "0.13×")
+                .doesNotContain("queue-node");
     }
 
     @Test
@@ -236,7 +248,7 @@ class ReadmeCommandTest {
     @Test
     void aMissingFigureLeavesEverythingAsItWas() throws Exception {
         Path file = write("README.md", place("speed"));
-        speed("floor", "counter", "mutex");
+        flood("counter", "mixed", "all");
         assertThat(readme("--from", results())).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("bench: the table speed lacks a figure:"
                 + " Store 1 ms away, no_groups against cas_per_add;"

@@ -39,6 +39,7 @@ class RecalculationTest {
     /** A pattern for each question of the tables, and then its benchmark, figure, our variant, and parameters. */
     private static final List<List<String>> QUESTIONS = rows("""
             The contended add path: (\\d+) handlers?        | handlers$1 mean node burst=1 sink=
+            The add path, with 64 .*: (\\d+) handlers?      | handlers$1 mean node burst=64 sink=
             An add's way to the flusher.*: (.*)            | DelayBenchmark.add $1 node
             A flood through .*, (all|one) cores?           | FloodBenchmark.requests mean counter cores=$1 compiler=
             .* time in a flood: .*, (all|one) cores?       | FloodBenchmark.requests nodeCpu counter cores=$1 compiler=

@@ -28,8 +28,8 @@ public final class Questions {
                     .headline(Map.of("threads", "1"))
                     .headline(Map.of("threads", "2"))
                     .headline(Map.of("threads", "16")));
-    static final Question CHECKSUM = new Question("add-path-checksum", "The add path, with the checksum as its sink",
-            "%s, checksum", Catalog.ADD_PATH, SCORE, "ops/us",
+    public static final Question CHECKSUM = new Question("add-path-checksum",
+            "The add path, with the checksum as its sink", "%s, checksum", Catalog.ADD_PATH, SCORE, "ops/us",
             Cases.named("{threads} handlers, {burst} at a time").where("sink", "checksum")
                     .headline(Map.of("threads", "4")).headline(Map.of()));
     static final Question DELAY = new Question("add-path-delay", "An add's way to the flusher, beside busy handlers",

@@ -1,7 +1,6 @@
 package gcounter.bench.jmh.readme;
 
 import gcounter.bench.jmh.catalog.Baselines;
-import gcounter.bench.jmh.catalog.Catalog;
 import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Questions;
 import gcounter.bench.jmh.catalog.ResultKey;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -153,14 +153,14 @@ public enum FigureTable {
         return new DataTable(row(head.get(0), head.stream().skip(1).map(name -> "#" + name)), rows).markdown();
     }
 
-    RatioLabel ratio(PictureRow row, List<Score> scores) throws IOException {
+    /** Returns nothing if a side of the row was not measured. */
+    static Optional<RatioLabel> ratio(PictureRow row, List<Score> scores) {
         List<Score> sides = scores.stream().filter(score -> row.needs(score.key())).toList();
         String variant = row.step().variant();
         String reference = row.step().reference();
         return Axes.cases(sides, Criteria.USUAL).stream()
                 .map(one -> one.pair(variant, reference).compare(row.figure()).in(Phase.UNNAMED))
-                .filter(Comparison::hasBothSides).findFirst().map(RatioLabel::new)
-                .orElseThrow(() -> missing(row.label() + ", " + variant + " against " + reference));
+                .filter(Comparison::hasBothSides).findFirst().map(RatioLabel::new);
     }
 
     private List<List<String>> sinks(List<Score> scores) throws IOException {
@@ -180,10 +180,14 @@ public enum FigureTable {
                 RIVALS.stream().map(rival -> PictureRow.ofAddPath(rival, handlers, burst, sink)).toList();
         List<RatioLabel> ratios = new ArrayList<>();
         for (PictureRow cell : cells) {
-            ratios.add(ratio(cell, scores));
+            ratios.add(ratio(cell, scores).orElseThrow(() -> missing(cell)));
         }
         int rounds = ratios.stream().mapToInt(label -> label.comparison().ratio().rounds()).min().orElseThrow();
         return row(cells.get(0).label(), Stream.concat(ratios.stream(), Stream.of(rounds)));
+    }
+
+    IOException missing(PictureRow row) {
+        return missing(row.label() + ", " + row.step().variant() + " against " + row.step().reference());
     }
 
     private IOException missing(String figure) {
@@ -211,8 +215,8 @@ public enum FigureTable {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("question", "ours divided by theirs", "against", "ours", "rounds"));
         for (ChartData chart : ChartData.of(scores)) {
-            if (chart.question().benchmark().equals(Catalog.ADD_PATH) && !chart.question().equals(Questions.ADD_PATH)) {
-                continue; // the table of the sinks covers these cases
+            if (chart.question().equals(Questions.CHECKSUM)) {
+                continue; // it has only some of the baselines, and the table of the sinks shows them
             }
             String ours = chart.question().baselines().ours();
             for (String caseName : chart.mainCases()) {

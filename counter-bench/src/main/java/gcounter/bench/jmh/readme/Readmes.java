@@ -75,7 +75,7 @@ public final class Readmes {
         return all.stream().filter(table -> names.isEmpty() || names.contains(table.toString())).toList();
     }
 
-    /** Rewrites these tables, and prints the files that changed. Changes nothing if a figure is missing. */
+    /** Rewrites these tables, and prints the files that changed. Changes nothing if one can't be drawn. */
     public void draw(List<FigureTable> tables, List<Results> results, PrintStream out) throws IOException {
         Map<Path, String> texts = new TreeMap<>();
         for (Path file : quoted.keySet()) {

@@ -5,6 +5,7 @@ import gcounter.bench.jmh.report.Overview;
 import gcounter.bench.jmh.results.Score;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.text.Html;
+import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A picture in a page of the manual: one ratio for each row, whether it is a win or a loss. Immutable.
+ * A picture in a page of the manual: one ratio for each row, whether it is a win or a loss. The results of an
+ * older release lack some rows. The picture then has the others, and its caption says so. Immutable.
  *
  * @param table the marker that it stands under
  * @param id    its file name, without the extension
@@ -21,46 +23,59 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
     static final SpeedPicture LARGE = new SpeedPicture(FigureTable.SPEED, Overview.ID, PictureRow.ALL);
     static final SpeedPicture SMALL = new SpeedPicture(FigureTable.IDEAS, "ideas", PictureRow.HEADLINES);
 
-    /** @throws IOException if a row was not measured */
+    private record Measured(PictureRow row, RatioLabel ratio) {}
+
     void write(List<Score> scores, Path plots) throws IOException {
         DotPlot plot = Overview.emptyPlot();
-        for (PictureRow row : rows) {
-            plot.add(row.step().heading(), table.ratio(row, scores).row(row.label()));
+        for (Measured one : measured(scores)) {
+            plot.add(one.row.step().heading(), one.ratio.row(one.row.label()));
         }
         Overview.write(plot, plots, id);
     }
 
     /** Returns the HTML that shows the picture in a page, and its caption. */
     String markdown(List<Score> scores, Path plots) throws IOException {
+        List<Measured> shown = measured(scores);
         return Html.of("""
                 <picture>
                 <source media="(max-width: 700px)" srcset="%1$s-narrow.svg">
                 <img src="%1$s.svg" alt="%2$s">
                 </picture>
 
-                A bar is a 95 %% confidence interval. Each row has %3$s rounds.
-                """, plots.resolve(id), alternativeText(scores), rounds(scores).range()).text();
+                %3$s
+                """, plots.resolve(id), alternativeText(shown), caption(shown)).text();
+    }
+
+    /** @throws IOException if no row was measured */
+    private List<Measured> measured(List<Score> scores) throws IOException {
+        List<Measured> measured = new ArrayList<>();
+        for (PictureRow row : rows) {
+            FigureTable.ratio(row, scores).ifPresent(ratio -> measured.add(new Measured(row, ratio)));
+        }
+        if (measured.isEmpty()) {
+            throw table.missing(rows.get(0));
+        }
+        return measured;
     }
 
     /** Returns the same figures in words, for readers who can't see the picture. */
-    private String alternativeText(List<Score> scores) throws IOException {
+    private static String alternativeText(List<Measured> shown) {
         List<String> sentences = new ArrayList<>();
-        for (PictureRow row : rows) {
-            String heading = row.step().heading() + ".";
+        for (Measured one : shown) {
+            String heading = one.row.step().heading() + ".";
             if (!sentences.contains(heading)) {
                 sentences.add(heading);
             }
-            sentences.add(table.ratio(row, scores).after(row.label()) + ".");
+            sentences.add(one.ratio.after(one.row.label()) + ".");
         }
         return String.join(" ", sentences);
     }
 
-    /** Returns the number of rounds behind each row. */
-    private ForkValues rounds(List<Score> scores) throws IOException {
-        double[] rounds = new double[rows.size()];
-        for (int i = 0; i < rounds.length; i++) {
-            rounds[i] = table.ratio(rows.get(i), scores).comparison().ratio().rounds();
-        }
-        return new ForkValues(rounds);
+    private String caption(List<Measured> shown) {
+        double[] rounds = shown.stream().mapToDouble(one -> one.ratio.comparison().ratio().rounds()).toArray();
+        String caption = "A bar is a 95 %% confidence interval. Each row has %s rounds."
+                .formatted(new ForkValues(rounds).range());
+        int missing = rows.size() - shown.size();
+        return missing == 0 ? caption : caption + " These results lack " + missing + " of " + rows.size() + " rows.";
     }
 }
