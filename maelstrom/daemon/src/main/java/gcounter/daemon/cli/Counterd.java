@@ -37,8 +37,8 @@ import picocli.CommandLine.Spec;
             "Lines are Maelstrom's messages. Replies arrive on the same connection:",
             "  {\"src\":\"me\",\"dest\":\"n0\",\"body\":{\"type\":\"add\",\"delta\":3,\"msg_id\":1}}",
             "An add with a \"key\" can be repeated, at any node, and counts once.", "",
-            "Exit status: 0 after SIGTERM, 1 after a fatal error, 254 bad arguments, 255 it",
-            "could not start."})
+            "Exit status: 0 after SIGTERM, 1 after a fatal error, 3 out of memory, 254 bad",
+            "arguments, 255 it could not start."})
 public final class Counterd implements Callable<Integer> {
     static final List<Section> SECTIONS = List.of(
             Section.of("The node:", "--node-id", "--listen", "--http", "--health", "--peer", "--slots"),
