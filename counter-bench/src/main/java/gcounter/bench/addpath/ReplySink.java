@@ -5,7 +5,6 @@ import gcounter.node.reply.WaitingRequests;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.StreamOutbox;
 import java.io.OutputStream;
-import java.util.function.LongSupplier;
 
 /**
  * Does with an add what the node's flusher does, with the same classes, as if the store answered at once. The add waits
@@ -16,15 +15,14 @@ import java.util.function.LongSupplier;
 final class ReplySink implements AddSink {
     /** Maelstrom's ids are small, and the digits of a larger one would cost time. */
     private static final long ID_MASK = (1 << 16) - 1;
-    /** With this clock no add expires, so none needs an error. */
-    private static final LongSupplier STOPPED_CLOCK = () -> 0;
 
     private final WaitingRequests adds;
 
     ReplySink() {
         StreamOutbox outbox = new StreamOutbox(OutputStream.nullOutputStream());
         outbox.identify("n0");
-        adds = new WaitingRequests(new Replies(outbox, STOPPED_CLOCK), /* code= */ 0, /* text= */ "");
+        Replies replies = new Replies(outbox, () -> 0); // the clock stands still, so no add expires with an error
+        adds = new WaitingRequests(replies, /* code= */ 0, /* text= */ "");
     }
 
     @Override
