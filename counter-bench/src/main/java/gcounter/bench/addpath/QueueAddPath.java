@@ -22,7 +22,7 @@ final class QueueAddPath extends DoorbellAddPath {
     private final MessagePassingQueue<Add> adds;
     private final int capacity;
     private final boolean isUnbounded;
-    /** One for each handler. As with a lane, a handler that finds no room sleeps until half the places are free. */
+    /** One for each handler. If it finds no room, it sleeps until half the queue is free. Others may overtake it. */
     private final List<Doorbell> rooms;
 
     QueueAddPath(int handlers, int capacity, String queue) {

@@ -17,7 +17,6 @@ import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.Ratio;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,13 +39,14 @@ class ReadmeCommandTest {
     private Path home;
 
     private final List<Score> scores = new ArrayList<>();
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     private int readme(String... args) {
         List<String> all = new ArrayList<>(List.of("readme"));
         all.addAll(List.of(args));
         err.reset();
-        return Bench.execute(home, new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8),
+        return Bench.execute(home, new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8), all.toArray(String[]::new));
     }
 
@@ -142,6 +142,8 @@ class ReadmeCommandTest {
 
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content().containsSubsequence("lack 1 of 9 rows.", "lack 3 of 16 rows.");
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .containsPattern("left out of the picture ideas: A flood .*, counter against queue");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
                 .containsSubsequence("Group commit", "5.00×", "itself with a lock", "0.13×")
                 .doesNotContain("queue-node");
@@ -251,7 +253,7 @@ class ReadmeCommandTest {
         flood("counter", "mixed", "all");
         assertThat(readme("--from", results())).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("bench: the table speed lacks a figure:"
-                + " Store 1 ms away, no_groups against cas_per_add;"
+                + " 128 adds in flight, by the store's round trip (Store 1 ms away), no_groups against cas_per_add;"
                 + " measure it with 'bench readme --table speed'\n");
         assertThat(file).content().isEqualTo(place("speed"));
     }

@@ -100,6 +100,11 @@ public record PictureRow(Step step, String label, Question question, String figu
         return new Step("", "node", rival).row(handlers + ", " + burst + ", " + sink, question, params);
     }
 
+    /** Names the row and its sides, for a message. */
+    public String describe() {
+        return question.heading() + " (" + label + "), " + step.variant + " against " + step.reference;
+    }
+
     /** Returns whether a result is a side of any row. */
     public static boolean isSide(ResultKey key) {
         return ALL.stream().anyMatch(row -> row.needs(key));

@@ -180,17 +180,13 @@ public enum FigureTable {
                 RIVALS.stream().map(rival -> PictureRow.ofAddPath(rival, handlers, burst, sink)).toList();
         List<RatioLabel> ratios = new ArrayList<>();
         for (PictureRow cell : cells) {
-            ratios.add(ratio(cell, scores).orElseThrow(() -> missing(cell)));
+            ratios.add(ratio(cell, scores).orElseThrow(() -> missing(cell.describe())));
         }
         int rounds = ratios.stream().mapToInt(label -> label.comparison().ratio().rounds()).min().orElseThrow();
         return row(cells.get(0).label(), Stream.concat(ratios.stream(), Stream.of(rounds)));
     }
 
-    IOException missing(PictureRow row) {
-        return missing(row.label() + ", " + row.step().variant() + " against " + row.step().reference());
-    }
-
-    private IOException missing(String figure) {
+    IOException missing(String figure) {
         return new IOException("the table " + this + " lacks a figure: " + figure
                 + "; measure it with 'bench readme --table " + this + "'");
     }

@@ -1,6 +1,8 @@
 package gcounter.bench.jmh.readme;
 
+import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.results.Score;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -90,7 +92,11 @@ public final class Readmes {
         }
         for (SpeedPicture picture : List.of(SpeedPicture.LARGE, SpeedPicture.SMALL)) {
             if (tables.contains(picture.table())) {
-                picture.write(picture.table().scores(results), plots);
+                List<Score> scores = picture.table().scores(results);
+                picture.write(scores, plots);
+                for (PictureRow row : picture.missingRows(scores)) {
+                    out.println("Not measured, so left out of the picture " + picture.table() + ": " + row.describe());
+                }
             }
         }
         for (Map.Entry<Path, String> text : texts.entrySet()) {

@@ -46,6 +46,10 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
                 """, plots.resolve(id), alternativeText(shown), caption(shown)).text();
     }
 
+    List<PictureRow> missingRows(List<Score> scores) {
+        return rows.stream().filter(row -> FigureTable.ratio(row, scores).isEmpty()).toList();
+    }
+
     /** @throws IOException if no row was measured */
     private List<Measured> measured(List<Score> scores) throws IOException {
         List<Measured> measured = new ArrayList<>();
@@ -53,7 +57,7 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
             FigureTable.ratio(row, scores).ifPresent(ratio -> measured.add(new Measured(row, ratio)));
         }
         if (measured.isEmpty()) {
-            throw table.missing(rows.get(0));
+            throw table.missing(rows.get(0).describe());
         }
         return measured;
     }
