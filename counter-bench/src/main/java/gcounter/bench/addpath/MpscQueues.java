@@ -19,7 +19,8 @@ final class MpscQueues {
         int chunk = Math.max(2, Math.min(CHUNK, capacity / 2));
         int bound = Math.max(2 * chunk, capacity);
         return switch (name) {
-            case "", "array" -> new MpscArrayQueue<>(capacity);
+            case "" -> named(capacity > CHUNK ? "growable" : "array", capacity); // a small queue has no room to grow
+            case "array" -> new MpscArrayQueue<>(capacity);
             case "atomic" -> new MpscAtomicArrayQueue<>(capacity);
             case "chunked" -> new MpscChunkedArrayQueue<>(chunk, bound);
             case "growable" -> new MpscGrowableArrayQueue<>(chunk, bound);
