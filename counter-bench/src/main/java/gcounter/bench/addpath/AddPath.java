@@ -50,7 +50,7 @@ public interface AddPath {
         return named(name, handlers, capacity, "");
     }
 
-    /** @param queue which of JCTools' queues the path {@code adder+queue} has; empty for the fastest bounded one */
+    /** @param queue which of JCTools' queues the path {@code adder+queue} has; empty for the default */
     static AddPath named(String name, int handlers, int capacity, String queue) {
         if (capacity < 2 || Integer.bitCount(capacity) != 1) {
             throw new IllegalArgumentException("the capacity must be a power of two from 2 on, such as " + CAPACITY

@@ -4,6 +4,7 @@ import gcounter.node.intake.Doorbell;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.jctools.queues.MessagePassingQueue;
@@ -22,7 +23,7 @@ final class QueueAddPath extends DoorbellAddPath {
     private final MessagePassingQueue<Add> adds;
     private final int capacity;
     private final boolean isUnbounded;
-    /** One for each handler. If it finds no room, it sleeps until half the queue is free. Others may overtake it. */
+    /** One for each handler. A handler that finds no room sleeps until half the queue is free. */
     private final List<Doorbell> rooms;
 
     QueueAddPath(int handlers, int capacity, String queue) {
@@ -77,8 +78,19 @@ final class QueueAddPath extends DoorbellAddPath {
     public long drain(Lane.Sink sink) {
         adds.drain(add -> sink.onRequest(add.client, add.messageId, add.readAt, add.delta), GROUP);
         if (isHalfFree()) {
-            rooms.forEach(Doorbell::ring);
+            wakeHandlers();
         }
         return adder.sum();
+    }
+
+    /**
+     * Starts at a random handler. On a busy machine, the first that wakes takes all the room, so a fixed order starves
+     * the others. JMH then adds up the rates of handlers that ran one after another, and the score is far too high.
+     */
+    private void wakeHandlers() {
+        int first = ThreadLocalRandom.current().nextInt(rooms.size());
+        for (int i = 0; i < rooms.size(); i++) {
+            rooms.get((first + i) % rooms.size()).ring();
+        }
     }
 }
