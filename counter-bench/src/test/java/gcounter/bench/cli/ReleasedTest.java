@@ -46,7 +46,7 @@ class ReleasedTest {
         "compare --less-is-better failures old.json new.json", "compare --more-is-better hits old.json new.json",
         "report --less-is-better failures results.json", "report --more-is-better hits results.json",
         "report --all results.json", "report --by impl=old results.json", "resume --budget 90s dir",
-        "compare --exclude Map.put old.json new.json", "report --exclude Map.put results.json"})
+        "compare --exclude Map.put old.json new.json", "report --exclude Map.put results.json", "calibrate --controls 1"})
     void takesEachFlag(String line) {
         assertThat(bench(line.replaceFirst(" |$", " --unknown ").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("Unknown option: '--unknown'");
@@ -62,7 +62,8 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2", "e353ec9,2", "e64fc9b,2", "fd948d07,2", "ace35cf0,2"})
+    @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2", "e353ec9,2", "e64fc9b,2", "fd948d07,2", "ace35cf0,2",
+        "31078f5f,2"})
     void comparesResults(String release, int slower) {
         assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
                 directory.toString())).isEqualTo(1);
@@ -71,7 +72,7 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9", "e64fc9b", "fd948d07", "ace35cf0"})
+    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9", "e64fc9b", "fd948d07", "ace35cf0", "31078f5f"})
     void reportsOnResults(String release) {
         assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(text.toString())
                 .isZero();
@@ -84,7 +85,8 @@ class ReleasedTest {
         "e353ec9  | c1 against now: CPU time per request once warm 1.69×",
         "e64fc9b  | c1 against now: CPU time per request once warm 1.65×",
         "fd948d07 | c1 against now: CPU time per request once warm 1.57×",
-        "ace35cf0 | c1 against now: CPU time per request once warm 1.01× (0.97 to 1.05)"})
+        "ace35cf0 | c1 against now: CPU time per request once warm 1.01× (0.97 to 1.05)",
+        "31078f5f | c1 against now: CPU time per request once warm 1.00× (0.94 to 1.07)"})
     void reportsOnAnExperiment(String release, String verdict) {
         int status = bench("report", "--out", directory.toString(), results(release, "experiment"));
 
@@ -96,7 +98,7 @@ class ReleasedTest {
 
     @ParameterizedTest
     @CsvSource({"e64fc9b,before", "e64fc9b,experiment", "fd948d07,before", "fd948d07,experiment",
-        "ace35cf0,before", "ace35cf0,experiment"})
+        "ace35cf0,before", "ace35cf0,experiment", "31078f5f,before", "31078f5f,experiment"})
     void verdictsHaveEachKey(String release, String run) throws IOException {
         String results = results(release, run);
         assertThat(bench("report", "--out", directory.toString(), results)).as(text.toString()).isZero();

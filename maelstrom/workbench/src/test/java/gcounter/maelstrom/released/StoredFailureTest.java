@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @CsvSource({"E353EC9,g-counter/20261225T234511.720Z,load/20261225T234524.436Z,32,c3 at n1,34,7,34,15.5",
     "E64FC9B,g-counter/20261226T051639.294Z,load/20261226T051828.103Z,35,c3 at n1,22,10,22,17",
     "FD948D07,g-counter/20261227T002912.110Z,load/20261227T003235.734Z,8,c2 at n0,5,5,16,14",
-    "ACE35CF0,g-counter/20261228T120001.215Z,load/20261228T120007.598Z,35,c3 at n1,16,3,16,17"})
+    "ACE35CF0,g-counter/20261228T120001.215Z,load/20261228T120007.598Z,35,c3 at n1,16,3,16,17",
+    "R31078F5F,g-counter/20261230T050847.487Z,load/20261230T050903.371Z,9,c3 at n1,3,2,7,15.5"})
 class StoredFailureTest {
     @Parameter(0)
     private Release release;
