@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Each {@link Mutation} fails a short, deterministic test that runs in every build. So a quick build notices a missing
@@ -77,7 +78,7 @@ class DirectTestsTest {
             case LAST_TURN_LEAVES_REQUESTS -> "flusher.DutyCycleTurnsTest#endsAtOnceWithoutInput";
             case CLOCK_STANDS_STILL_IN_A_TURN ->
                     "flusher.BlockedWriteTest#sendsNoReplyAfterAWriteOfTheSameTurnHasBlockedForFiveSeconds";
-            case READS_COUNT_AS_WAITING_ADDS -> "intake.LaneTest#countsRequestsFromSubmissionToRelease";
+            case READS_COUNT_AS_WAITING_ADDS -> "intake.IntakeTest#countsRequestsFromSubmissionToRelease";
         };
     }
 
@@ -94,7 +95,7 @@ class DirectTestsTest {
             }
         }
         try {
-            invoke(type.getDeclaredMethod(names[1]), instance);
+            invoke(ReflectionSupport.findMethod(type, names[1]).orElseThrow(), instance);
             return null;
         } catch (InvocationTargetException e) {
             return e.getCause();

@@ -7,7 +7,6 @@ import gcounter.testkit.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,69 +112,6 @@ class LaneTest {
     }
 
     @Test
-    void publishesABatchAsAWhole() {
-        Intake intake = new Intake(1, 1024);
-        for (int i = 0; i < 1000; i++) {
-            intake.lane(0).add(client, i, 0, 1);
-        }
-        assertThat(intake.isEmpty()).isTrue();
-        intake.lane(0).publish();
-        assertThat(intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 1024)).isEqualTo(1000);
-        assertThat(intake.sum()).isEqualTo(1000);
-    }
-
-    @Test
-    void countsRequestsFromSubmissionToRelease() {
-        Intake intake = new Intake(1, SMALL);
-        Lane lane = intake.lane(0);
-        lane.add(client, 1, 0, 1);
-        lane.put(client, 2, 0, Lane.READ);
-        assertThat(lane.onTheWay()).isEqualTo(2);
-        lane.publish();
-        intake.drain(event -> { }, (from, id, readAt, delta) -> { }, SMALL);
-        assertThat(lane.onTheWay()).isEqualTo(2);
-        assertThat(lane.addsOnTheWay()).isOne();
-        intake.release();
-        assertThat(lane.onTheWay()).isZero();
-        assertThat(lane.addsOnTheWay()).isZero();
-    }
-
-    @Test
-    void wakesTheFlusherWhenALaneIsFull() throws InterruptedException {
-        Intake intake = new Intake(1, SMALL);
-        wakes(intake, () -> {
-            for (int i = 0; i < SMALL + 1; i++) {
-                intake.lane(0).add(client, i, 0, 1);
-            }
-        });
-    }
-
-    @Test
-    void wakesTheFlusherWhenTheQueueIsFull() throws InterruptedException {
-        Intake intake = new Intake(1, SMALL);
-        wakes(intake, () -> {
-            for (int i = 0; i < 1025; i++) {
-                intake.offer(new Event.PeerTotals("n1", null));
-            }
-        });
-    }
-
-    /** The handler waits for room, and gets some once the flusher is awake. */
-    private static void wakes(Intake intake, Runnable work) throws InterruptedException {
-        Thread sleeper = new Thread(() -> intake.doorbell().sleep(TimeUnit.HOURS.toNanos(1), () -> false));
-        sleeper.setDaemon(true);
-        sleeper.start();
-        Await.value("a sleeping thread", sleeper::getState, Thread.State.TIMED_WAITING::equals);
-        Thread handler = new Thread(work);
-        handler.setDaemon(true);
-        handler.start();
-        Await.end(sleeper);
-        intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 1024);
-        intake.release();
-        Await.end(handler);
-    }
-
-    @Test
     void isEmptyOnceEverythingIsDrained() {
         Intake intake = new Intake(2, SMALL);
         intake.offer(new Event.PeerTotals("n1", null));
@@ -185,28 +121,5 @@ class LaneTest {
         intake.lane(1).put(client, 1, 0, Lane.READ);
         intake.lane(1).publish();
         assertThat(intake.isEmpty()).isFalse();
-    }
-
-    @Test
-    void wakesASleepingFlusherForEveryRequest() throws InterruptedException {
-        Intake intake = new Intake(1, 1024);
-        Doorbell doorbell = intake.doorbell();
-        int rounds = 20_000;
-        Thread handler = new Thread(() -> {
-            for (int i = 0; i < rounds; i++) {
-                intake.lane(0).add(client, i, 0, 1);
-                intake.lane(0).publish();
-                doorbell.ring();
-            }
-        });
-        handler.start();
-        int drained = 0;
-        while (drained < rounds) {
-            doorbell.sleep(TimeUnit.HOURS.toNanos(1), () -> !intake.isEmpty()); // a lost wake-up would take that long
-            drained += intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 1024);
-            intake.release();
-        }
-        Await.end(handler);
-        assertThat(intake.sum()).isEqualTo(rounds);
     }
 }
