@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -137,10 +138,10 @@ class EtcdStoreTest {
             assertThat(askInVain(READ)).isNull();
             try (Socket silent = listener.accept()) {
                 Fixtures.beside(() -> passOn(listener, port));
-                JsonNode answer = null;
-                for (int attempt = 0; attempt < 600 && answer == null; attempt++) {
-                    answer = askInVain(READ);
-                }
+                // The log does not repeat a failure, so each read waits for as long as a call can take.
+                long longestCall = 3 * timeout.toMillis();
+                JsonNode answer = Await.value("an answer", () -> asker.ask(store, "n0", "seq-kv", READ, longestCall),
+                        Objects::nonNull);
                 assertThat(answer).hasToString("{\"type\":\"read_ok\",\"value\":1}");
                 assertThat(silent.isClosed()).isFalse();
             }
