@@ -558,7 +558,7 @@
 
   <profiles>
     <profile>
-      <!-- Every build without -Dquick: tests, Error Prone, dependency rules, licences and style. -->
+      <!-- Every build without -Dquick: tests, dependency rules and licences. -->
       <id>full</id>
       <activation>
         <property>
@@ -578,25 +578,6 @@
         </dependency>
       </dependencies>
       <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <!-- DefaultLocale keeps the output the same in every locale. -->
-                <compilerArgument>-Xplugin:ErrorProne -Xep:DefaultLocale:ERROR ${errorprone.checks}</compilerArgument>
-                <testCompilerArgument>-Xplugin:ErrorProne ${errorprone.checks} ${errorprone.tests}</testCompilerArgument>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${errorprone.version}</version>
-                  </path>
-                </annotationProcessorPaths>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
         <plugins>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
@@ -668,13 +649,68 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Error Prone and checkstyle: with -Dthorough, or alone with "mvn -Plint test-compile". -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>thorough</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <!-- DefaultLocale keeps the output the same in every locale. -->
+                <compilerArgument>-Xplugin:ErrorProne -Xep:DefaultLocale:ERROR ${errorprone.checks}</compilerArgument>
+                <testCompilerArgument>-Xplugin:ErrorProne ${errorprone.checks} ${errorprone.tests}</testCompilerArgument>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Error Prone sees only what is compiled. Without its list of files, the compiler takes them all. -->
+                <id>compile-again</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status</directory>
+                      <includes>
+                        <include>**/inputFiles.lst</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-checkstyle-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Style is checked last, so that it does not stop an experiment. -->
                 <id>style</id>
-                <phase>verify</phase>
+                <phase>test-compile</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
