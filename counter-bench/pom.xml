@@ -142,13 +142,15 @@
                   </sequential>
                 </macrodef>
                 <delete dir="${project.build.directory}/class-data"/>
-                <archive launcher="mutex-node" program="MutexNode mutex"/>
-                <archive launcher="no-groups-node" program="MutexNode no-groups"/>
-                <archive launcher="cas-per-add-node" program="MutexNode cas-per-add"/>
-                <archive launcher="locked-node" program="LockedNode"/>
-                <archive launcher="queue-node" program="QueueNode"/>
-                <archive launcher="commit-node" program="CommitNode"/>
-                <archive launcher="floor-node" program="FloorNode"/>
+                <parallel threadsPerProcessor="1">
+                  <archive launcher="mutex-node" program="MutexNode mutex"/>
+                  <archive launcher="no-groups-node" program="MutexNode no-groups"/>
+                  <archive launcher="cas-per-add-node" program="MutexNode cas-per-add"/>
+                  <archive launcher="locked-node" program="LockedNode"/>
+                  <archive launcher="queue-node" program="QueueNode"/>
+                  <archive launcher="commit-node" program="CommitNode"/>
+                  <archive launcher="floor-node" program="FloorNode"/>
+                </parallel>
               </target>
             </configuration>
           </execution>
