@@ -26,42 +26,42 @@ class BadNodeIT extends WorkbenchTest {
 
     @Test
     void itDiesAtStart() {
-        assertThat(workbench.run("dies-at-start")).isEqualTo(255);
+        assertThat(workbench.runOnce("dies-at-start")).isEqualTo(255);
         assertThat(lastLine()).matches("Node n\\d ended with exit status 3 before it answered init\\.");
         assertThat(workbench.err.toString()).contains("no such luck today");
     }
 
     @Test
     void itPrintsSomethingThatIsNoMessage() {
-        assertThat(workbench.run("talks-at-start")).isEqualTo(255);
+        assertThat(workbench.runOnce("talks-at-start")).isEqualTo(255);
         assertThat(lastLine()).contains("not a message", "Hello, I am a node.");
     }
 
     @Test
     @Thorough
     void itNeverAnswersInit() {
-        assertThat(workbench.run("silent")).isEqualTo(255);
+        assertThat(workbench.runOnce("silent")).isEqualTo(255);
         assertThat(lastLine()).matches("Node n\\d did not answer init within 10 s\\. It has printed nothing.*");
         assertThat(workbench.err.toString()).contains("I know better");
     }
 
     @Test
     void itRefusesInit() {
-        assertThat(workbench.run("refuses")).isEqualTo(255);
+        assertThat(workbench.runOnce("refuses")).isEqualTo(255);
         assertThat(lastLine()).contains("answered init with", "not today", "instead of {\"type\":\"init_ok\"");
     }
 
     @Test
     void itCannotBeStarted() throws Exception {
         Files.writeString(workbench.bin, "#!/\n");
-        assertThat(workbench.run("correct")).isEqualTo(255);
+        assertThat(workbench.runOnce("correct")).isEqualTo(255);
         assertThat(lastLine()).startsWith("Node n0 could not be started: ");
     }
 
     @Test
     void theStoreCannotBeWritten() throws Exception {
         Files.writeString(directory.resolve("store"), "in the way");
-        assertThat(workbench.run("correct")).isEqualTo(255);
+        assertThat(workbench.runOnce("correct")).isEqualTo(255);
         assertThat(lastLine()).contains("can't be stored");
     }
 }

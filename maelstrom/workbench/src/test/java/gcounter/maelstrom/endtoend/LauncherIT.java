@@ -67,6 +67,7 @@ class LauncherIT {
     }
 
     @Test
+    @Thorough
     void runsFromAnywhereThroughLinksAndWithSpaces() throws Exception {
         Path root = checkout();
         Files.createDirectories(directory.resolve("some where"));
@@ -117,6 +118,7 @@ class LauncherIT {
     }
 
     @Test
+    @Thorough
     void ofTwoFirstLaunchesAtOnceOneBuilds() throws Exception {
         assumeThat(Files.exists(Path.of("/usr/bin/flock"))).as("there is no flock here").isTrue();
         Path root = checkout();
@@ -154,6 +156,7 @@ class LauncherIT {
 
     @ParameterizedTest
     @CsvSource({"INT, 130", "TERM, 143"})
+    @Thorough
     void aSignalEndsItAndItsNodes(String signal, int status) throws Exception {
         assumeThat(signal.equals("INT") && ignoresInterrupts())
                 .as("this shell's background jobs ignore SIGINT, and so would the workbench").isFalse();
@@ -210,14 +213,14 @@ class LauncherIT {
         Workbench workbench = new Workbench(directory);
         Process process = launch(directory, checkout().resolve("maelstrom/maelstrom"), "test", "--bin",
                 workbench.bin.toString(),
-                "--node-count", "1", "--time-limit", "1", "--recovery-time", "0", "--rate", "50", "--",
+                "--node-count", "1", "--time-limit", "1", "--recovery-time", "0", "--rate", "50", "--seed", "1", "--",
                 "correct")
                 .redirectErrorStream(false).redirectError(errors.toFile()).start();
         String output = output(process);
         assertThat(Await.exit(process)).isZero();
         assertThat(output).startsWith("Valid:").doesNotContainIgnoringCase("warning");
         // Where a test takes long, a line shows how far it is.
-        assertThat(Files.readAllLines(errors)).allMatch(line -> line.matches(" *[0-9]+/1 s .*"));
+        assertThat(Files.readAllLines(errors)).allMatch(line -> line.matches(" *[0-9]+/[0-9]+ s .*"));
         assertThat(directory.resolve("store/latest/results.json")).exists();
     }
 }

@@ -20,6 +20,7 @@ class VerdictIT extends WorkbenchTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
+    @Thorough
     void aNodeThatCountsIsValid() throws Exception {
         assertThat(workbench.run("correct", "--nemesis", "partition", "--nemesis-interval", "0.3", "--latency",
                 "10",
@@ -56,6 +57,7 @@ class VerdictIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void theEndFitsATerminalAndLeadsToTheFirstViolation() throws Exception {
         assertThat(workbench.run("goes-down", "--report")).isEqualTo(1);
         List<String> lines = workbench.out.toString().lines().toList();
@@ -68,12 +70,14 @@ class VerdictIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void allResultsArePrintedWhenAskedFor() {
         assertThat(workbench.run("correct", "--print-results", "--time-limit", "1")).isZero();
         assertThat(workbench.out.toString()).startsWith("{").containsSubsequence("\"valid?\" : true", "\nValid: ");
     }
 
     @Test
+    @Thorough
     void givesTheVerdictWhenNothingCanBeStored() {
         assertThat(workbench.run("moves-store", "--time-limit", "1")).isZero();
         assertThat(workbench.verdict()).startsWith("Valid:");
@@ -81,6 +85,7 @@ class VerdictIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void givesTheVerdictWhenLatestIsADirectory() throws Exception {
         Files.createDirectories(directory.resolve("store/latest/copied"));
         assertThat(workbench.run("correct", "--time-limit", "1")).isZero();
@@ -89,6 +94,7 @@ class VerdictIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void latestLeadsToATestThatFailed() throws Exception {
         assertThat(workbench.run("correct", "--time-limit", "1")).isZero();
         assertThat(workbench.run("dies-at-start")).isEqualTo(255);
@@ -116,6 +122,7 @@ class VerdictIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void anAddThatIsLostIsFound() throws Exception {
         assertThat(workbench.run("loses")).isEqualTo(1);
         assertThat(workbench.results().path("valid?").booleanValue()).isFalse();
@@ -124,6 +131,7 @@ class VerdictIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void anAddThatIsCountedTwiceIsFound() {
         assertThat(workbench.run("doubles")).isEqualTo(1);
         assertThat(workbench.verdict()).startsWith("Not valid:").contains("final reads");
@@ -131,11 +139,12 @@ class VerdictIT extends WorkbenchTest {
 
     @Test
     void nodesThatNeverConvergeAreFound() {
-        assertThat(workbench.run("diverges")).isEqualTo(1);
+        assertThat(workbench.runOnce("diverges")).isEqualTo(1);
         assertThat(workbench.verdict()).startsWith("Not valid:").contains("final reads");
     }
 
     @Test
+    @Thorough
     void anAddThatIsRefusedAndDoneAllTheSameIsFound() throws Exception {
         assertThat(workbench.run("lies")).isEqualTo(1);
         assertThat(workbench.results().path("stats").path("fail-count").intValue()).isPositive();
@@ -143,6 +152,7 @@ class VerdictIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void withoutAFinalReadThereIsNoVerdict() throws Exception {
         assertThat(workbench.run("falls-silent")).isEqualTo(2);
         assertThat(workbench.results().path("valid?").textValue()).isEqualTo("unknown");
@@ -151,18 +161,20 @@ class VerdictIT extends WorkbenchTest {
 
     @Test
     void withoutAnAddThereIsNoVerdict() throws Exception {
-        assertThat(workbench.run("correct", "--rate", "0", "--time-limit", "1")).isEqualTo(2);
+        assertThat(workbench.runOnce("correct", "--rate", "0", "--time-limit", "1")).isEqualTo(2);
         assertThat(workbench.results().path("stats").path("count").intValue()).isEqualTo(2);
         assertThat(workbench.verdict()).startsWith("Can't tell:").contains("No add");
     }
 
     @Test
+    @Thorough
     void tooLittleAvailabilityIsInvalid() {
         assertThat(workbench.run("falls-silent", "--availability", "0.9")).isEqualTo(1);
         assertThat(workbench.verdict()).startsWith("Not valid:").contains("--availability");
     }
 
     @Test
+    @Thorough
     void linesThatAreNoMessagesAreCountedAndForgiven() throws Exception {
         assertThat(workbench.run("chatters")).isZero();
         assertThat(workbench.results().path("nodes").path("unparsable-lines").intValue()).isGreaterThan(5);
@@ -171,6 +183,7 @@ class VerdictIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void aNodeThatDiesInTheMiddleEndsTheTest() throws Exception {
         assertThat(workbench.run("dies-later", "--time-limit", "30")).isEqualTo(1);
         assertThat(workbench.verdict()).startsWith("Not valid:").contains("exit status 7");
@@ -185,6 +198,7 @@ class VerdictIT extends WorkbenchTest {
 
     /** The number of operations depends on the machine, but their sequence does not. */
     @Test
+    @Thorough
     void theSameSeedAsksTheSame() throws Exception {
         assertThat(workbench.run("correct", "--seed", "5", "--time-limit", "1")).isZero();
         List<String> first = asked();
@@ -209,6 +223,7 @@ class VerdictIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void stubbornNodesAndTheirFamiliesGoToo() throws Exception {
         assertThat(workbench.run("stubborn", "--time-limit", "1")).isZero();
         nobodyIsLeft();

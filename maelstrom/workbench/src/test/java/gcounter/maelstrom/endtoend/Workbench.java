@@ -24,7 +24,10 @@ import java.util.stream.Stream;
 final class Workbench {
     private static final int CANT_TELL = 2;
     private static final int FEW = 20;
-    /** The first few operations of this seed have seven adds above 0, so one node gets the third, and misbehaves. */
+    /**
+     * The first operation of this seed adds 2, and even the slowest machine sends that one. The first few have seven
+     * adds above 0, so one node gets the third, and misbehaves.
+     */
     private static final String SEED = "1";
 
     final StringWriter out = new StringWriter();
@@ -48,7 +51,10 @@ final class Workbench {
                 + "' gcounter.maelstrom.endtoend.TestNode \"$@\"\n");
     }
 
-    /** Runs a short test, and returns the exit status. Runs a longer one if the machine was too slow. */
+    /**
+     * Runs a short test, and returns the exit status. Runs a longer one if the machine was too slow. For thorough tests
+     * that need many operations.
+     */
     int run(String mode, String... flags) {
         int status = runOnce(mode, flags);
         if (status <= CANT_TELL && cameToLittle()) {

@@ -43,6 +43,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Daemons on loopback, asked by the workbench's clients. */
 @Execution(ExecutionMode.CONCURRENT)
 class LoadIT {
+    private static final String ADD = "\"add\"";
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
     private final ConcurrentLinkedQueue<String> told = new ConcurrentLinkedQueue<>();
     private final ExecutorService other = Executors.newCachedThreadPool();
 
@@ -67,6 +71,7 @@ class LoadIT {
     }
 
     @Test
+    @Thorough
     void aSoundClusterIsValidWhereverItStandsInTheBeginning() throws Exception {
         try (Daemons daemons = new Daemons(2)) {
             daemons.start("n0");
@@ -81,30 +86,54 @@ class LoadIT {
         }
     }
 
+    /** The load repeats its first add until the wire heals, so it can't end before the test has seen it. */
     @Test
     void itIsSeenWhileItRunsAndWhenItIsOver(@TempDir Path directory) throws Exception {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (Daemons daemons = new Daemons(1);
+                Wire wire = new Wire(daemons.address("n0"));
                 WebServer web = new WebServer(directory.resolve("store"), anyPort, null)) {
             daemons.start("n0");
             web.start();
-            Future<Integer> exit = other.submit(() -> Main.commandLine(directory).setOut(new PrintWriter(out))
-                    .setErr(new PrintWriter(err)).execute("load", "--connect",
-                            "n0=" + daemons.address("n0"), "--time-limit", "3", "--recovery-time", "0.5"));
-            String page = Await.value("live figures", () -> get(web),
-                    seen -> seen.contains("op/s  p50") || exit.isDone());
-            assertThat(page).contains("class=\"card\"").contains("counterd n0=" + daemons.address("n0"));
+            wire.cutAt(ADD);
+            Future<Integer> exit = other.submit(() -> command(directory, wire.address(), "0.5"));
+            Await.until("an add on the wire", () -> wire.isCut() || exit.isDone(), err::toString);
+
+            String page = Await.value("live figures", () -> get(web), seen -> seen.contains(" op/s  ok "));
+            assertThat(page).contains("class=\"card\"", "counterd n0=" + wire.address());
+            wire.heal();
+
             assertThat(exit.get()).as(out::toString).isZero();
             assertThat(err.toString()).containsSubsequence("adds of this load are permanent", "The counter stands");
             assertThat(get(web)).doesNotContain("class=\"card\"").contains("<td class=\"state\">valid</td>");
-            try (Stream<Path> loads = Files.list(directory.resolve("store/load"))) {
-                Path load = loads.findFirst().orElseThrow();
-                JsonNode results = new ObjectMapper().readTree(load.resolve("results.json").toFile());
-                assertThat(results.path("latency").path("add").path("p99").asDouble()).isPositive();
-                assertThat(Files.readAllLines(load.resolve("live.jsonl"))).last().isEqualTo("{\"end\":\"\"}");
-            }
+            JsonNode results = new ObjectMapper().readTree(stored(directory, "results.json").toFile());
+            assertThat(results.at("/latency/add/p99").asDouble()).isPositive();
+            assertThat(Files.readAllLines(stored(directory, "live.jsonl"))).last().isEqualTo("{\"end\":\"\"}");
+        }
+    }
+
+    @Test
+    @Thorough
+    void itsLiveFiguresHaveTheLatency(@TempDir Path directory) throws Exception {
+        try (Daemons daemons = new Daemons(1)) {
+            daemons.start("n0");
+
+            assertThat(command(directory, daemons.address("n0"), "3")).as(out::toString).isZero();
+
+            assertThat(stored(directory, "live.jsonl")).content().contains("op/s  p50");
+        }
+    }
+
+    /** Runs {@code maelstrom load}, and returns its exit status. The first operation of its seed is an add. */
+    private int command(Path directory, HostAndPort node, String timeLimit) {
+        return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute("load",
+                "--connect", "n0=" + node, "--time-limit", timeLimit, "--recovery-time", "0", "--retry", "--seed", "1");
+    }
+
+    /** Returns a file of the only load in the store. */
+    private static Path stored(Path directory, String name) throws IOException {
+        try (Stream<Path> loads = Files.list(directory.resolve("store/load"))) {
+            return loads.findFirst().orElseThrow().resolve(name);
         }
     }
 
@@ -115,13 +144,14 @@ class LoadIT {
     }
 
     @Test
+    @Thorough
     void addsWhoseConnectionsAreLostCountOnce() throws Exception {
         try (Daemons daemons = new Daemons(1); Wire wire = new Wire(daemons.address("n0"))) {
             daemons.start("n0");
             Future<LoadResults> finding = other.submit(
                     () -> load(Map.of("n0", wire.address()), null, 2, 3, true).run());
             for (int i = 0; i < 3; i++) {
-                wire.cutAt("\"add\"");
+                wire.cutAt(ADD);
                 Await.until("an add on the wire", () -> wire.isCut() || finding.isDone(), () -> told);
                 wire.heal();
             }
@@ -170,6 +200,7 @@ class LoadIT {
     }
 
     @Test
+    @Thorough
     void saysForWhomItWaits() throws Exception {
         try (Daemons daemons = new Daemons(1)) {
             Future<LoadResults> finding = other.submit(() -> load(daemons, 1, 2, null, 0.5).run());
@@ -183,6 +214,7 @@ class LoadIT {
     }
 
     @Test
+    @Thorough
     void whatNobodyAskedForIsFound() throws Exception {
         try (Daemons daemons = new Daemons(1)) {
             daemons.start("n0");

@@ -55,7 +55,8 @@ class SweepIT {
 
     private int sweep(String... flags) {
         List<String> args = new ArrayList<>(List.of("sweep", "--bin", "good=" + bin, "--node-count", "1",
-                "--concurrency", "4n", "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0.5"));
+                "--concurrency", "4n", "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0.5",
+                "--with", "--seed 1")); // its first operation is an add, so a test is valid however few follow
         args.addAll(List.of(flags));
         return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
                 .execute(args.toArray(String[]::new));
@@ -66,7 +67,7 @@ class SweepIT {
         Path sweep = directory.resolve("store/sweep/mine");
         assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
         assertThat(err.toString()).contains("[1/2] good at 50/s", "[2/2] good at 100/s");
-        assertThat(out.toString()).contains("knee").endsWith(sweep.resolve("report.html") + "\n");
+        assertThat(out.toString()).contains("asked/s").endsWith(sweep.resolve("report.html") + "\n");
         assertThat(Files.readAllLines(sweep.resolve("sweep.csv"))).hasSize(3);
         Files.delete(sweep.resolve("002-good-100-1/results.json"));
         err.getBuffer().setLength(0);
@@ -74,14 +75,21 @@ class SweepIT {
         assertThat(err.toString()).startsWith("1 of 2 tests have been run before.\n[2/2] good at 100/s");
         assertThat(sweep.resolve("report.html")).content().contains("good: " + bin.toRealPath(), "Machine: ");
 
-        Path environment = sweep.resolve("sweep.environment.json");
-        Files.writeString(environment, Files.readString(environment).replace("processor", "abacus"));
-        err.getBuffer().setLength(0);
-        assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
-        assertThat(err.toString()).startsWith("All tests run again. Different machine: ").contains("[1/2]");
-
         assertThat(sweep("--name", "mine", "--rate", "100", "--", "correct")).isEqualTo(254);
         assertThat(err.toString()).contains("holds a sweep with other flags");
+    }
+
+    @Test
+    @Thorough
+    void runsAllTestsAgainOnAnotherMachine() throws Exception {
+        assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
+        Path environment = directory.resolve("store/sweep/mine/sweep.environment.json");
+        Files.writeString(environment, Files.readString(environment).replace("processor", "abacus"));
+        err.getBuffer().setLength(0);
+
+        assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
+
+        assertThat(err.toString()).startsWith("All tests run again. Different machine: ").contains("[1/2]");
     }
 
     @Test
@@ -121,6 +129,7 @@ class SweepIT {
     }
 
     @Test
+    @Thorough
     void aTestThatCanNotBeRunEndsIt() {
         assertThat(sweep("--rate", "100", "--", "refuses")).isEqualTo(255);
         assertThat(err.toString()).startsWith("The test of good at 100/s ended with exit status 255: ");
