@@ -2,7 +2,7 @@ package gcounter.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.testkit.TestSize;
+import gcounter.testkit.Thorough;
 import java.util.Collection;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -23,10 +23,8 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * other benchmarks, each round trip waits for a core.
  */
 @Isolated
+@Thorough
 class SmokeIT {
-    /** With a small window, each node first gets a hundred thousand adds, one at a time. */
-    private static final String WINDOW = TestSize.of("1024", "64");
-
     /** JMH refuses to run beside another benchmark on the machine. That protects figures, and this test has none. */
     @BeforeAll
     static void ignoreJmhLock() {
@@ -43,7 +41,7 @@ class SmokeIT {
                 .param("mix", "mixed")
                 .param("burst", "64")
                 .param("storeMicros", "100")
-                .param("window", question.endsWith("Flood") ? "1024" : WINDOW)
+                .param("window", question.endsWith("Flood") ? "1024" : "64")
                 .param("cores", "all")
                 .param("rate", "200")
                 .param("requests", "90")

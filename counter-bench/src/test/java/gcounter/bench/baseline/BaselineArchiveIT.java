@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.Home;
 import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A baseline that did not rehearse, or loaded its classes from the jar, would start with a handicap. */
+@Thorough
 class BaselineArchiveIT {
     private static final String INIT = "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
             + "\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}\n";

@@ -64,6 +64,7 @@ class RunIT {
     }
 
     @Test
+    @Thorough
     void resumeAddsRoundsWithAFurtherBudget() throws Exception {
         assertThat(run("--by", "path=node")).as(err::toString).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8))
@@ -76,6 +77,7 @@ class RunIT {
     }
 
     @Test
+    @Thorough
     void measuresEachOfSeveralBenchmarksByItself() throws Exception {
         assertThat(bench("run", "AddPathBenchmark.handlers[12]$", "-p", "path=lock,node", "-p", "burst=64", "-f", "0",
                 "-wi", "0", "-i", "1", "-r", "10ms", "--out", directory.toString())).as(err::toString).isZero();
@@ -148,6 +150,7 @@ class RunIT {
     }
 
     @Test
+    @Thorough
     void refusesToResumeWithOtherSources() throws Exception {
         Path source = Files.writeString(directory.resolve("Node.java"), "first");
         git("init -q");
@@ -170,6 +173,7 @@ class RunIT {
     }
 
     @Test
+    @Thorough
     void aRunThatFailsLeavesTheEarlierOne() throws Exception {
         assertThat(run()).as(err::toString).isZero();
         String results = Files.readString(directory.resolve("results.json"));
@@ -186,6 +190,7 @@ class RunIT {
     }
 
     @Test
+    @Thorough
     void theNumberOfForksOverrulesTheBudget() throws Exception {
         assertThat(bench("run", "AddPathBenchmark.handlers1$", "-p", "path=lock", "-p", "burst=64", "-p", "typo=1",
                 "-f", "2", "-wi", "0", "-i", "1", "-r", "600ms", "--budget", "1s", "--out", directory.toString()))
@@ -211,6 +216,7 @@ class RunIT {
     }
 
     @Test
+    @Thorough
     void saysWhereAProfilersOutputIsOrWhyThereIsNone() {
         assertThat(run("-prof", "stack")).as(err::toString).isZero();
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-prof is in " + directory.resolve("profiles"));
@@ -221,6 +227,7 @@ class RunIT {
     }
 
     @Test
+    @Thorough
     void namesWhatIsWrong() {
         assertThat(run("-wm", "BULK")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-wm BULK");

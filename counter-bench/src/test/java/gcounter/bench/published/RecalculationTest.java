@@ -11,6 +11,7 @@ import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
 import gcounter.testkit.Repository;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holds the figures in the pages and in the committed report to a second calculation from the raw data. */
+@Thorough
 class RecalculationTest {
     private static final Path RESULTS = Repository.path(Readmes.RESULTS);
     private static final String FIGURES = "counter-bench/doc/figures.md";

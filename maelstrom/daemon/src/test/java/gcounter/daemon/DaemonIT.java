@@ -9,6 +9,8 @@ import gcounter.daemon.server.MemoryStore;
 import gcounter.services.Fixtures;
 import gcounter.services.kv.Backend;
 import gcounter.testkit.Await;
+import gcounter.testkit.TestSize;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.Socket;
@@ -81,6 +83,7 @@ class DaemonIT {
     }
 
     @Test
+    @Thorough
     void hostileClientsHarmNobody() throws Exception {
         daemons.start("n0");
         try (Talker good = talker(); Talker halfALine = talker(); Talker endless = talker()) {
@@ -109,7 +112,8 @@ class DaemonIT {
         Random random = new Random(seed);
         daemons.start("n0");
         try (Talker good = talker()) {
-            for (int i = 1; i <= 1000; i++) {
+            int lines = TestSize.of(100, 1000);
+            for (int i = 1; i <= lines; i++) {
                 try (Talker bad = talker()) {
                     bad.send(Fixtures.damaged(READ.strip(), 0x3ff, random) + "\n" + READ);
                     bad.line();
@@ -119,7 +123,7 @@ class DaemonIT {
                 assertThat(good.add("good", 1).path("type").asText()).as("-Dgarbage.seed=" + seed)
                         .isEqualTo("add_ok");
             }
-            assertThat(good.read("good")).as("-Dgarbage.seed=" + seed).isEqualTo(1000);
+            assertThat(good.read("good")).as("-Dgarbage.seed=" + seed).isEqualTo(lines);
         }
     }
 
@@ -147,6 +151,7 @@ class DaemonIT {
     }
 
     @Test
+    @Thorough
     void whoNeverReadsIsNotListenedTo() throws Exception {
         daemons.start("n0");
         Talker notReading = talker();
@@ -172,6 +177,7 @@ class DaemonIT {
     }
 
     @Test
+    @Thorough
     void idleClientsAreLetGo() throws Exception {
         daemons.idle(1);
         daemons.start("n0");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
 import gcounter.services.tls.TestAuthority;
+import gcounter.testkit.Thorough;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
 import java.net.Socket;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A client that closes its sending side gets all its answers, and then the daemon closes the connection. */
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
+@Thorough
 class HalfClosedIT {
     private static final String ADD = "POST /v1/counter/add HTTP/1.1\r\nHost: x\r\nContent-Length: 11\r\n\r\n"
             + "{\"delta\":1}";

@@ -8,7 +8,7 @@ import gcounter.services.Fixtures;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
 import gcounter.testkit.Await;
-import gcounter.testkit.TestSize;
+import gcounter.testkit.Thorough;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufAllocator;
@@ -40,7 +40,7 @@ import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * As many clients as a daemon admits make it hold all the memory they can, and read nothing. The daemon has to keep
@@ -53,10 +53,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  *     -Dthorough -Dmaven.test.redirectTestOutputToFile=false -Dworst.clients=1000 -Dworst.heap=512 -Dworst.seconds=10
  * </pre>
  */
+@Thorough
 class WorstClientsIT {
     private static final int CLIENTS = Integer.getInteger("worst.clients", 100);
     private static final int HEAP_MIB = Integer.getInteger("worst.heap", 64);
-    private static final int SECONDS = Integer.getInteger("worst.seconds", TestSize.of(1, 2));
+    private static final int SECONDS = Integer.getInteger("worst.seconds", 2);
     private static final String GET = "GET /openapi.json HTTP/1.1\r\nHost: a\r\n";
     private static final String READ = "\"type\":\"read\"";
     private static final int HEADERS = 1;
@@ -135,13 +136,8 @@ class WorstClientsIT {
         }
     }
 
-    private static List<Behaviour> behaviours() {
-        return TestSize.of(List.of(Behaviour.LINES_UNREAD_REPLIES, Behaviour.HTTP1_PIPELINED),
-                List.of(Behaviour.values()));
-    }
-
     @ParameterizedTest
-    @MethodSource("behaviours")
+    @EnumSource
     void theDaemonKeepsServing(Behaviour behaviour) throws Exception {
         List<String> flags = new ArrayList<>(List.of("--listen", lines.toString(), "--http", http.toString(),
                 "--health", health.toString(), "--max-clients", Integer.toString(CLIENTS + 1)));

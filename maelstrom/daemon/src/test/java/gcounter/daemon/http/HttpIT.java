@@ -12,6 +12,7 @@ import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
 import gcounter.testkit.Await;
 import gcounter.testkit.TestSize;
+import gcounter.testkit.Thorough;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.ssl.JdkSslContext;
@@ -113,6 +114,7 @@ class HttpIT {
 
     @ParameterizedTest
     @EnumSource(Version.class)
+    @Thorough
     void manyAddsAtOnceAreAllCounted(Version version) throws Exception {
         HttpClient client = client(version);
         get(client, "/v1/counter"); // and the version is known
@@ -142,6 +144,7 @@ class HttpIT {
     }
 
     @Test
+    @Thorough
     void aStreamThatWaitsForTheStoreGetsItsResponseBeforeTheEnd() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             List<URI> members = List.of(URI.create("http://127.0.0.1:" + silent.getLocalPort()));
@@ -200,6 +203,7 @@ class HttpIT {
      * must not be much larger: the daemon resets the stream after 5 s, and JDK 17's client then never returns.
      */
     @Test
+    @Thorough
     void theJdksClientSeesThe413OfALargeBodyInVersionTwo() throws Exception {
         HttpClient client = client(Version.HTTP_2);
         HttpResponse<String> refusal = client.send(HttpRequest.newBuilder(uri("/v1/counter/add"))
@@ -212,6 +216,7 @@ class HttpIT {
     /** A charge without its refund would disconnect a client that stays for long. */
     @ParameterizedTest
     @EnumSource(Version.class)
+    @Thorough
     void answeredRequestsHoldNoMemory(Version version) throws Exception {
         HttpClient client = client(version);
         for (int i = 0; i < 100; i++) {

@@ -6,6 +6,7 @@ import gcounter.node.wire.ByteBuilder;
 import gcounter.services.kv.Backend;
 import gcounter.services.kv.ImmediateBackend;
 import gcounter.services.message.Message;
+import gcounter.testkit.Thorough;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,6 +63,7 @@ class LostAddsTest {
     }
 
     @Test
+    @Thorough
     void givesItsTotalsIfTheStoreRefusesToList() {
         store = link(new RefusingStore());
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.services.kv.MemoryServices;
 import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -176,6 +177,7 @@ class EtcdIT {
 
     /** Counts by compare-and-swap, with retries. After a lost reply, it reads the value. */
     @Test
+    @Thorough
     void nothingIsLostOrDoneTwiceWhenMembersAreKilled() throws Exception {
         try (EtcdMembers members = new EtcdMembers(3, directory);
                 EtcdStore store = store(members, "c/", false, Duration.ofSeconds(1))) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
 import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthUserAddRequest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Certificates and passwords, between the store and real etcd members. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 class EtcdSecurityIT {
     private static final String WRITE = "{\"type\":\"write\",\"key\":1,\"value\":1";
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gcounter.maelstrom.check.SubsetSums.Answer;
 import gcounter.testkit.Await;
 import gcounter.testkit.TestSize;
+import gcounter.testkit.Thorough;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,7 @@ class AcceptableSumsTest {
     }
 
     @Test
+    @Thorough
     void theWorstCaseIsBoundedAndOwnsUpToIt() {
         Map<Long, Integer> uncertain = new HashMap<>();
         long all = 0;

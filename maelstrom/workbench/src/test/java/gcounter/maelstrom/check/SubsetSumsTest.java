@@ -3,6 +3,7 @@ package gcounter.maelstrom.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.TreeSet;
@@ -82,6 +83,7 @@ class SubsetSumsTest {
 
     /** Such a sum can only come from counting one amount twice. */
     @Test
+    @Thorough
     void whereChanceFindsNothingNothingIsKnown() {
         long[] amounts = Arrays.stream(amounts(60, 20)).map(amount -> 1000 * amount).toArray();
         amounts[59] = 1;

@@ -9,6 +9,7 @@ import gcounter.services.Fixtures;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -28,11 +29,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /**
  * Three daemons with TLS and three members of etcd under load, which are killed, paused and cut off in turn. Each add
  * has a key and is sent again when it is in doubt, so the sum has to be exact. For longer than the few seconds that a
- * build allows: {@code mvn -pl maelstrom -am verify -Dit.test=ChaosIT -Dfailsafe.failIfNoSpecifiedTests=false
- * -Dchaos.seconds=300}, and {@code -Dchaos.seed} for other choices.
+ * build allows, set {@code -Dchaos.seconds=300}, and {@code -Dchaos.seed} for other choices.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Thorough
 class ChaosIT {
     private static final int NODES = 3;
     private static final int SECONDS = Integer.getInteger("chaos.seconds", 10);

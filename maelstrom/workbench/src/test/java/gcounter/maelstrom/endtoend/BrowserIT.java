@@ -25,6 +25,7 @@ import org.openqa.selenium.WebElement;
 
 /** Tests the pages of {@code serve} in a real browser, while tests are running. */
 @Order(2)
+@Thorough
 class BrowserIT extends WorkbenchTest {
     /** A progress line of the live file. */
     private static final String SNAPSHOT = """
@@ -133,7 +134,6 @@ class BrowserIT extends WorkbenchTest {
     }
 
     @Test
-    @Thorough
     void twoThatAreTickedAreCompared() throws Exception {
         assertThat(workbench.run("correct", "--time-limit", "1")).isZero();
         Path first = workbench.store().toRealPath().getFileName();
@@ -151,7 +151,6 @@ class BrowserIT extends WorkbenchTest {
     }
 
     @Test
-    @Thorough
     void aRunningTestMovesAndTurnsIntoItsReport() throws Exception {
         Thread test = new Thread(() -> workbench.run("correct", "--time-limit", "8", "--nemesis", "partition",
                 "--nemesis-interval", "1", "--report"));
@@ -177,7 +176,6 @@ class BrowserIT extends WorkbenchTest {
 
     /** Browsers open six connections to a server. */
     @Test
-    @Thorough
     void showsRunningTestsInAnyNumberOfTabs() throws Exception {
         Path live = Files.createDirectories(directory.resolve("store/g-counter/20260101T000000.000Z"))
                 .resolve("live.jsonl");
@@ -204,7 +202,6 @@ class BrowserIT extends WorkbenchTest {
     }
 
     @Test
-    @Thorough
     void aTestIsStartedAnotherWaitsAndBothAreCancelled() {
         browser.open(url + "run");
         assertThat(browser.one("input[id='test--rate']").getAttribute("value")).isEqualTo("5");

@@ -59,6 +59,7 @@ class CauseIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void withoutAJournalItGivesTheFlagThatKeepsOne() throws IOException {
         assertThat(run(Mistake.ANSWERS_INIT_TWICE, "--no-report")).isEqualTo(1);
         assertThat(workbench.out.toString()).contains("kept no messages", "--seed 1 --keep-messages 50000\n")
@@ -70,6 +71,7 @@ class CauseIT extends WorkbenchTest {
 
     /** The crash ends the test long before its time limit. */
     @Test
+    @Thorough
     void aCrashShowsTheDuplicateAndTheException() throws IOException {
         assertThat(run(Mistake.CRASHES_ON_SECOND_REPLY, "--nemesis", "duplicate", "--nemesis-interval", "0.2",
                 "--duplicate", "1", "--time-limit", "300")).isEqualTo(1);

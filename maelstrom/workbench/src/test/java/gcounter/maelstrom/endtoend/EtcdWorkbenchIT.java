@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
 import gcounter.services.etcd.EtcdMembers;
+import gcounter.testkit.Thorough;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ class EtcdWorkbenchIT {
     }
 
     @Test
+    @Thorough
     void theNodeCountsOnEtcdThroughEveryFault() throws Exception {
         try (EtcdMembers members = new EtcdMembers(3, directory)) {
             assertThat(run(members.flag())).as(() -> out + "\n" + err).isZero();

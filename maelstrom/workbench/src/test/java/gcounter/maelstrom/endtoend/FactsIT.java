@@ -3,6 +3,7 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The summary of a node whose mistake no rule knows. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 class FactsIT extends WorkbenchTest {
     @Test
     void aNodeWhoseLoopDiedShowsSinceWhenAndItsTraceback() throws IOException {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the faults on real processes. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 class FaultIT extends WorkbenchTest {
     private List<JsonNode> faults(String name) throws Exception {
         List<JsonNode> faults = new ArrayList<>();
@@ -54,7 +55,6 @@ class FaultIT extends WorkbenchTest {
     }
 
     @Test
-    @Thorough
     void aNodeThatDoesNotAnswerInitWhenRestartedHasCrashed() {
         assertThat(workbench.runOnce("silent-again", "--nemesis", "kill", "--nemesis-interval", "0.4", "--time-limit",
                 "30")).isEqualTo(1);
@@ -88,7 +88,6 @@ class FaultIT extends WorkbenchTest {
     }
 
     @Test
-    @Thorough
     void aReplyThatIsLateBecauseOfAPauseIsExcused() throws Exception {
         // With this seed both nodes are paused after 0.7 s, for 9.6 s. Clients give up after 5 s: a slow machine may
         // take seconds to stop the nodes.

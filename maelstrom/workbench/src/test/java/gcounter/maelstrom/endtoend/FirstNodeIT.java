@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
-import gcounter.testkit.TestSize;
+import gcounter.testkit.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * output alone has to name the reason.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 class FirstNodeIT {
     private static final Path NODES = Path.of("..", "src", "test", "nodes", "first");
 
@@ -51,7 +52,7 @@ class FirstNodeIT {
     }
 
     private static List<Mistake> mistakes() {
-        return TestSize.sample(8, List.of(
+        return List.of(
                 new Mistake("doesn't flush", "pl", "$| = 1;", "", "did not answer init within 2 s\\. It has "
                         + "printed nothing.* raise --init-timeout.* flush stdout", "--init-timeout", "2"),
                 new Mistake("forgets the line feed", "js", " + '\\n'", "", "without a line feed at its end, and "
@@ -103,7 +104,7 @@ class FirstNodeIT {
                         + "-1, but the counter starts at 0 and only grows"),
                 new Mistake("counts twice", "c", "total += ", "total += 2 * ", "but the adds come to only"),
                 new Mistake("keeps its adds to itself", "js", "'\\n'", "'\\n'", "The nodes had .* s to agree "
-                        + "\\(--recovery-time", "--node-count", "2")));
+                        + "\\(--recovery-time", "--node-count", "2"));
     }
 
     @ParameterizedTest

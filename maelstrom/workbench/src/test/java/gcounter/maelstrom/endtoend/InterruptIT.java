@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a workbench which gets a signal still reports what it has measured. */
+@Thorough
 class InterruptIT extends WorkbenchTest {
     private static final int SIGTERM = 15;
 
@@ -54,7 +55,6 @@ class InterruptIT extends WorkbenchTest {
     }
 
     @Test
-    @Thorough
     void whatWasMeasuredIsReportedAsPartial() throws Exception {
         Process process = start("--profile", "cpu", "--", "correct");
         awaitAnswers(process);

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts real JVMs to test that the user's options replace the defaults, in the launchers and in JMH's forks. */
+@Thorough
 class JvmOptionsIT {
     private static final String JDK = System.getProperty("java.home");
     private static final List<String> DEFAULTS = List.of("-XX:+UseSerialGC", "-Xms16m", "-Xmx128m", "-XX:-UsePerfData");
@@ -50,7 +51,6 @@ class JvmOptionsIT {
         "-XX:InitialRAMPercentage=1,    -Xms16m -Xmx128m",
         "-Dnote=-Xmx8m,                 ''",
     })
-    @Thorough
     void launchersAndForksDropTheSameDefaults(String option, String replaced) throws Exception {
         List<String> remaining = new ArrayList<>(DEFAULTS);
         remaining.removeAll(List.of(replaced.split(" ")));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Runs nodes in other languages through partitions. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 class LanguagesIT {
     private static final Path NODES = Path.of("..", "src", "test", "nodes");
 
@@ -74,7 +75,6 @@ class LanguagesIT {
     }
 
     @Test
-    @Thorough
     void theyGetTheSameVerdictByMaelstromsRules() throws Exception {
         needs("python3");
         counts(NODES.resolve("counter.py"), "--checks", "maelstrom");

@@ -34,6 +34,7 @@ class MaelstromRulesIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void theHelpNamesTheFilesThatOnlyMaelstromLeaves() {
         assertThat(workbench.run("correct", "--time-limit", "1", "--report")).isZero();
         String help = test().getUsageMessage().replaceAll("\\s+", " ");
@@ -56,32 +57,36 @@ class MaelstromRulesIT extends WorkbenchTest {
     }
 
     @Test
-    void everyErrorLeavesItOpenWhetherAnAddHappened() throws Exception {
+    @Thorough
+    void countsEveryErrorAsInDoubt() throws Exception {
         assertThat(judge("lies")).isZero();
         assertThat(workbench.results().path("stats").path("fail-count").intValue()).isZero();
         assertThat(workbench.results().path("stats").path("info-count").intValue()).isPositive();
     }
 
     @Test
-    void withoutAFinalReadItIsValid() throws Exception {
+    @Thorough
+    void passesATestWithoutAFinalRead() throws Exception {
         assertThat(judge("falls-silent")).isZero();
         assertThat(workbench.results().path("workload").path("final-reads")).isEmpty();
     }
 
     @Test
-    void withoutAnAddItIsValid() {
+    @Thorough
+    void passesATestWithoutAnAdd() {
         assertThat(judge("correct", "--rate", "0", "--time-limit", "1")).isZero();
     }
 
     @Test
-    void onlyTheFinalReadsAreLookedAt() throws Exception {
+    @Thorough
+    void checksOnlyTheFinalReads() throws Exception {
         assertThat(judge("goes-down", "--time-limit", "1")).isZero();
         assertThat(workbench.results().path("workload").has("reads-going-down")).isFalse();
     }
 
     @Test
     @Thorough
-    void aNodeThatPrintsALineThatIsNoMessageIsHeardNoMore() throws Exception {
+    void ignoresANodeAfterAnUnparsableLine() throws Exception {
         assertThat(judge("chatters", "--time-limit", "1")).isEqualTo(1);
         assertThat(workbench.verdict()).matches("Not valid: Not one (add|read) succeeded\\. Like Maelstrom, the "
                 + "workbench stopped listening to n. when it printed a line that is not a message\\. .* 2 nodes .*");
@@ -92,12 +97,13 @@ class MaelstromRulesIT extends WorkbenchTest {
 
     @Test
     @Thorough
-    void aNodeThatAnswersAClientThatThereNeverWasIsHeardNoMore() throws Exception {
+    void ignoresANodeAfterAReplyToAnUnknownClient() throws Exception {
         assertThat(judge("answers-strangers", "--time-limit", "1", "--availability", "total")).isEqualTo(1);
         assertThat(protocolErrors("nodes-no-longer-heard")).isEqualTo(2);
     }
 
     @Test
+    @Thorough
     void aValidTestWarnsOfAnUnknownDestination() {
         assertThat(workbench.run("misaddresses", "--time-limit", "1")).isZero();
         assertThat(workbench.out.toString().replace('\n', ' '))
@@ -105,7 +111,8 @@ class MaelstromRulesIT extends WorkbenchTest {
     }
 
     @Test
-    void aReplyWithAFieldTooManyIsNoReplyThereNorHere() throws Exception {
+    @Thorough
+    void bothRuleSetsRejectAReplyWithAnExtraField() throws Exception {
         assertThat(judge("embellishes", "--time-limit", "1")).isEqualTo(1);
         assertThat(workbench.verdict()).isEqualTo("Not valid: Not one add succeeded.");
         assertThat(workbench.run("embellishes", "--time-limit", "1")).isEqualTo(1);
@@ -113,7 +120,8 @@ class MaelstromRulesIT extends WorkbenchTest {
     }
 
     @Test
-    void aMessageInTheNameOfAnotherNodeIsCarriedThereAndHere() throws Exception {
+    @Thorough
+    void bothRuleSetsDeliverAMessageWithAFalseSource() throws Exception {
         assertThat(judge("borrows-names", "--time-limit", "1", "--availability", "total")).isEqualTo(1);
         assertThat(workbench.results().path("availability").path("ok-fraction").doubleValue()).isEqualTo(1);
         assertThat(workbench.run("borrows-names", "--time-limit", "1", "--availability", "total")).isEqualTo(1);
@@ -124,6 +132,7 @@ class MaelstromRulesIT extends WorkbenchTest {
     /** With this latency, a request that took the nodes' network would time out. */
     @ParameterizedTest
     @ValueSource(strings = {"all", "maelstrom"})
+    @Thorough
     void aNodeMayPassARequestOn(String checks) throws Exception {
         assertThat(workbench.runFlawed("forwards", "n0,n1,n2", "--checks", checks, "--latency", "6000",
                 "--availability", "total")).isZero();
@@ -132,7 +141,8 @@ class MaelstromRulesIT extends WorkbenchTest {
     }
 
     @Test
-    void flawedLinesThatMaelstromToleratesAreMessages() {
+    @Thorough
+    void acceptsTheFlawedLinesThatMaelstromAccepts() {
         assertThat(workbench.runFlawed("odd-lines", "n0", "--checks", "maelstrom", "--availability", "total"))
                 .isZero();
     }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the flame graphs, flight recordings and conditions that a test stores. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 class ProfileIT extends WorkbenchTest {
     @Test
     void drawsAFlameGraphForEachNodeAndLinksIt() throws Exception {
@@ -45,7 +46,6 @@ class ProfileIT extends WorkbenchTest {
     }
 
     @Test
-    @Thorough
     void keepsAFlightRecordingOfEachNode() {
         assertThat(workbench.run("correct", "--init-timeout", "120",
                 "--java-opts=-XX:StartFlightRecording=filename=all.jfr"))

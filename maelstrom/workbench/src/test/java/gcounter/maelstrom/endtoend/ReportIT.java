@@ -2,6 +2,7 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class ReportIT extends WorkbenchTest {
     @Test
+    @Thorough
     void aRunLeavesAReportWithItsViolationsDrawn() throws IOException {
         assertThat(workbench.run("goes-down", "--report")).isEqualTo(1);
         assertThat(workbench.verdict()).startsWith("Not valid: ");
@@ -22,6 +24,7 @@ class ReportIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void lamportDrawsAnOperationOfAStoredRun() throws IOException {
         workbench.run("correct", "--report");
         Path drawing = directory.resolve("drawing.svg");
@@ -33,6 +36,7 @@ class ReportIT extends WorkbenchTest {
     }
 
     @Test
+    @Thorough
     void aFastRunHasAReportAndKeepsNoMessages() throws IOException {
         workbench.run("correct", "--report", "--rate", "20000", "--time-limit", "1", "--recovery-time", "0");
         assertThat(workbench.store().resolve("messages.jsonl")).doesNotExist();

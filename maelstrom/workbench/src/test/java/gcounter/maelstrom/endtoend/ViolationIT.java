@@ -3,6 +3,7 @@ package gcounter.maelstrom.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.testkit.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests each check with a node that violates it and still ends with the right sum. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 class ViolationIT extends WorkbenchTest {
     @ParameterizedTest
     @CsvSource({

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.load.FlakyNodes.Harm;
 import gcounter.maelstrom.results.LoadResults;
+import gcounter.testkit.Thorough;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Loads with {@code --retry} on nodes that lose, refuse and forget. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 class RetryIT {
     private static final List<Harm> BEARABLE = List.of(Harm.LOST_BEFORE, Harm.LOST_AFTER, Harm.CRASHED_BEFORE,
             Harm.CRASHED_AFTER, Harm.REFUSED);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.endtoend.ClassPathNode;
 import gcounter.testkit.Release;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** People's scripts read results.json: a test leaves each field that the released version left. */
+@Thorough
 class ResultsIT {
     @TempDir
     private Path directory;
