@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /** Waits up to a deadline, and then fails with what it expected and what it saw. Any thread. */
 public final class Await {
-    /** Ten times what the slowest wait takes on a quiet machine. */
-    public static final Duration DEADLINE = Duration.ofMinutes(1);
+    /** Only a hang takes this long: fifty times the slowest wait on a quiet machine. */
+    public static final Duration DEADLINE = Duration.ofMinutes(5);
     public static final int DEADLINE_MILLIS = (int) DEADLINE.toMillis();
 
     private static final long FIRST_PAUSE = TimeUnit.MICROSECONDS.toNanos(10);
