@@ -46,10 +46,10 @@ class EtcdWorkbenchIT {
         }
     }
 
+    /** On a slow machine the reason is a timeout. {@code EtcdStoreTest} asserts the usual one. */
     @Test
     void withoutEtcdThereIsNoTest() {
         assertThat(run("etcd=127.0.0.1:1")).isEqualTo(255);
-        assertThat(err.toString())
-                .contains("No member of etcd answers: http://127.0.0.1:1 says: nothing listens there.");
+        assertThat(err.toString()).contains("No member of etcd answers: http://127.0.0.1:1 says: ");
     }
 }
