@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Marks a test that runs only with {@code -Dthorough}. It waits or computes for many seconds, and has no size that
- * could be reduced. Another test has to run the same program in every build. Prefer {@link TestSize}.
+ * Marks a test that runs only with {@code -Dthorough}: it takes many seconds, needs a machine that keeps up, or tries a
+ * variation of a command. Another test has to run the same program in every build. Prefer {@link TestSize}.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -15,6 +15,7 @@ import gcounter.lab.measurement.Figure;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.RatioVerdict;
+import gcounter.testkit.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ class TwoRunsTest {
     }
 
     @Test
+    @Thorough
     void beginsWithWhatIsDecidedAndFoldsTheRest() throws Exception {
         List<Score> before = new ArrayList<>(rates("Clear", 100, 101, 102).scores());
         List<Score> now = new ArrayList<>(rates("Clear", 200, 202, 204).scores());

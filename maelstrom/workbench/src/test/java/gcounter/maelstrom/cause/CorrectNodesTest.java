@@ -6,6 +6,7 @@ import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.testkit.TestSize;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ class CorrectNodesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PLAIN_READS", "POLLED_KEYS"})
+    @Thorough
     void aNodeThatFallsOutOfTheRingIsExcused(Design design) throws IOException {
         long excused = 0;
         for (int seed = 0; excused == 0 && seed < 300; seed++) {

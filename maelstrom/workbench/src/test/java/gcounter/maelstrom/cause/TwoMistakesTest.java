@@ -7,6 +7,7 @@ import com.google.common.collect.Sets;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node with two mistakes gets a cause that it really has, and that can produce the symptom in the verdict. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 class TwoMistakesTest {
     private static final int MOST_SEEDS = 30;
     private static final Pattern NAMED_READ = Pattern.compile("Read (\\d+) at ");
