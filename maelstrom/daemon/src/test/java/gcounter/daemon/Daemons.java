@@ -7,6 +7,7 @@ import gcounter.daemon.server.MemoryStore;
 import gcounter.services.Fixtures;
 import gcounter.services.kv.Backend;
 import gcounter.services.tls.Credentials;
+import gcounter.testkit.Await;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -84,6 +85,11 @@ public final class Daemons implements Closeable {
         daemon.start();
         daemons.put(node, daemon);
         return daemon;
+    }
+
+    /** Waits until the daemon with this HTTP address has claimed its slot. Until then, an add may time out. */
+    static void awaitReady(HostAndPort http) {
+        Await.value("a ready daemon", () -> Fixtures.metric(http, "ready"), ready -> ready == 1);
     }
 
     public void stop(String node) {

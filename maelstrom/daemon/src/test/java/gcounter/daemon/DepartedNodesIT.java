@@ -33,6 +33,7 @@ class DepartedNodesIT {
                 waker -> new EtcdStore(etcd, waker, (kind, sentence) -> { }), "seq-kv", new Log(line -> { }, node),
                 reason -> { });
         daemon.start();
+        Daemons.awaitReady(HostAndPort.fromParts("127.0.0.1", daemon.addresses().get(1).getPort()));
         return daemon;
     }
 

@@ -45,6 +45,8 @@ class PeersIT {
                 Daemons daemons = new Daemons(2)) {
             daemons.store(on(one)).start("n0");
             daemons.store(on(other)).start("n1");
+            Daemons.awaitReady(daemons.http("n0"));
+            Daemons.awaitReady(daemons.http("n1"));
             try (Talker zero = new Talker(daemons.address("n0"), "n0");
                     Talker first = new Talker(daemons.address("n1"), "n1");
                     Talker earlier = new Talker(daemons.address("n0"), "n0")) {
@@ -66,6 +68,7 @@ class PeersIT {
         try (EtcdMembers members = new EtcdMembers(1, directory); Daemons daemons = new Daemons(2)) {
             AtomicReference<Backend> store = new AtomicReference<>();
             daemons.store(waker -> store.updateAndGet(none -> on(members).apply(waker))).start("n0");
+            Daemons.awaitReady(daemons.http("n0"));
             try (Talker client = new Talker(daemons.address("n0"), "n0")) {
                 client.add("me", 1);
             }

@@ -50,7 +50,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A daemon on loopback, and clients that speak HTTP to it, well and badly. */
+/**
+ * A daemon on loopback, and clients that speak HTTP to it, well and badly. Requests over TLS are thorough, because a
+ * slow machine misses the daemon's five seconds for the handshake and the first request.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class HttpIT {
     private static final Queue<String> LEAKS = new ConcurrentLinkedQueue<>();
@@ -98,6 +101,7 @@ class HttpIT {
 
     @ParameterizedTest
     @EnumSource(Version.class)
+    @Thorough
     void counts(Version version) throws Exception {
         HttpClient client = client(version);
         HttpResponse<String> added = client.send(add(3, "x"), BodyHandlers.ofString());
@@ -129,6 +133,7 @@ class HttpIT {
     }
 
     @Test
+    @Thorough
     void streamsOfVersionTwoAreAnsweredEachByItselfAndToldOfTheEnd() throws Exception {
         Credentials me = withTls();
         try (Http2Client client = new Http2Client(address(), me)) {
