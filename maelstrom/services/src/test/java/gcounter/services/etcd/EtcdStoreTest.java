@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import gcounter.services.Fixtures;
 import gcounter.services.tls.Credentials;
 import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
@@ -121,6 +122,7 @@ class EtcdStoreTest {
     }
 
     @Test
+    @Thorough
     void anAnswerThatTakesTooLongIsNotWaitedFor() throws Exception {
         member(FakeMember.NEVER);
         timeout = Duration.ofSeconds(1);
