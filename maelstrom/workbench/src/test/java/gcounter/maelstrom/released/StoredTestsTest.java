@@ -9,12 +9,12 @@ import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.store.StoredResults;
 import gcounter.maelstrom.web.WebServer;
+import gcounter.testkit.Await;
 import gcounter.testkit.Release;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -105,21 +105,30 @@ class StoredTestsTest {
     }
 
     @Test
-    void serveShowsThem() throws IOException {
-        try (WebServer server = new WebServer(directory.resolve("store"), new InetSocketAddress("localhost", 0),
-                null)) {
-            server.start();
-            assertThat(page(server, ""))
-                    .contains(release.test, "2 of 2 done", "ours: 100/s", "AddPathBenchmark.handlers1");
-            assertThat(page(server, "test/" + release.test))
+    void serveShowsThem() throws IOException, InterruptedException {
+        Thread serve = new Thread(() -> run("serve", "--port", "0"));
+        serve.start();
+        try {
+            String announcement = Await.value("the server's address", out::toString, text -> text.endsWith("\n"));
+            String url = announcement.strip().replaceFirst(".* at ", "");
+
+            assertThat(get(url)).contains(release.test, "2 of 2 done", "ours: 100/s", "AddPathBenchmark.handlers1");
+            assertThat(get(url + "test/" + release.test))
                     .contains("<strong>valid</strong>", testRate + " of 20 operations/s");
-            assertThat(page(server, "stream/" + release.test)).contains("data: {", "event: end");
-            assertThat(page(server, "store/" + release.test + "/results.json")).contains("\"valid?\"");
+            assertThat(get(url + "stream/" + release.test)).contains("data: {", "event: end");
+            assertThat(get(url + "store/" + release.test + "/results.json")).contains("\"valid?\"");
+        } finally {
+            serve.interrupt();
+            Await.end(serve);
         }
     }
 
     static String page(WebServer server, String path) throws IOException {
-        try (InputStream in = URI.create(server.url() + path).toURL().openStream()) {
+        return get(server.url() + path);
+    }
+
+    private static String get(String url) throws IOException {
+        try (InputStream in = URI.create(url).toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
