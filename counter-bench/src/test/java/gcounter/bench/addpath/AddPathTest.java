@@ -5,6 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import gcounter.node.wire.Client;
 import gcounter.testkit.Await;
+import gcounter.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,8 @@ import org.openjdk.jmh.annotations.Param;
 /** The contract that every add path keeps: no add is lost, and a drain's total covers all adds drained so far. */
 class AddPathTest {
     private static final int HANDLERS = 3;
-    private static final int ADDS = 100_000;
+    /** The flusher spins, so on a busy machine each full buffer costs a time slice. */
+    private static final int ADDS = TestSize.of(10_000, 100_000);
     private static final int BURST = 25;
     private static final int SMALL_CAPACITY = 64;
     private static final int DELTAS = 4;

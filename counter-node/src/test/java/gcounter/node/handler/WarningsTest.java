@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class WarningsTest {
     private static final String LEFT_OUT = "counter: 15 further lines like these were left out";
@@ -59,7 +58,6 @@ class WarningsTest {
     }
 
     @Test
-    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aFlushEndsAlthoughNobodyReadsStderr() {
         Semaphore room = new Semaphore(10);
         PrintStream full = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.wire.Client;
 import gcounter.testkit.Await;
+import gcounter.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Handlers on real threads against one flusher: each request comes out once, whole and in order, and is summed. */
 class LaneTest {
-    private static final int REQUESTS = 100_000;
+    /** The flusher spins, so on a busy machine each full lane costs a time slice. */
+    private static final int REQUESTS = TestSize.of(5_000, 100_000);
     private static final int SMALL = 16;
 
     private final Client client = new Client("c1");
