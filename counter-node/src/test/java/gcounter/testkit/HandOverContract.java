@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * test's thread is the flusher. Each hand-over has a subclass.
  */
 public abstract class HandOverContract {
-    /** A lost wake-up takes this long, so the test times out. */
+    /** Longer than {@link Await} waits, so that a lost wake-up fails the test. */
     private static final long SLEEP_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final int TOO_MANY = Lane.CAPACITY + 1;
     private static final List<Long> KINDS = List.of(0L, 3L, Lane.READ, 1L << 40, Lane.DONE, Lane.FRESH_READ);
@@ -87,7 +87,8 @@ public abstract class HandOverContract {
 
     @Test
     protected void includesDeferredAddsInTheSum() {
-        handOver.addToSum(40);
+        handOver.addToSum(30);
+        handOver.addToSum(10);
         add(2);
         writer.publish();
         turn(2);
@@ -97,7 +98,7 @@ public abstract class HandOverContract {
 
     @Test
     protected void countsRequestsFromSubmissionToRelease() {
-        add(1);
+        writer.add(CLIENTS.get(0), 1, 0, 0);
         writer.put(CLIENTS.get(0), 2, 0, Lane.READ);
         assertThat(writer.onTheWay()).isEqualTo(2);
 
@@ -112,11 +113,21 @@ public abstract class HandOverContract {
     }
 
     @Test
-    protected void wakesTheFlusherWhenARequestHasNoRoom() throws InterruptedException {
+    protected void wakesTheFlusherWhenAnAddHasNoRoom() throws InterruptedException {
         assertWakesTheFlusher(() -> {
             add(TOO_MANY);
             writer.publish();
         });
+    }
+
+    @Test
+    protected void wakesTheFlusherWhenAReadHasNoRoom() throws InterruptedException {
+        List<Request> sent = LongStream.range(0, TOO_MANY)
+                .mapToObj(id -> new Request(CLIENTS.get(0), id, 0, Lane.READ)).toList();
+
+        assertWakesTheFlusher(() -> sendInBatches(sent, TOO_MANY));
+
+        assertThat(requests).isEqualTo(sent);
     }
 
     @Test
