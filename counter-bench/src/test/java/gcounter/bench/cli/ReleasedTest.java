@@ -55,7 +55,8 @@ class ReleasedTest {
     /** {@code run} leaves the flags that it does not know to JMH, which names the first. */
     @ParameterizedTest
     @ValueSource(strings = {"--by impl", "--threshold 5", "--fail-on alloc,parts", "--by impl=old", "--all",
-        "--less-is-better failures", "--more-is-better hits", "--exclude Map.put"})
+        "--less-is-better failures", "--more-is-better hits", "--exclude Map.put", "--out dir", "--budget 90s",
+        "--rev HEAD", "--jdk dir", "--jvm-opts=-Xint", "--java-opts=-Xint", "--profile cpu", "--bisect"})
     void runTakesEachFlag(String flag) {
         assertThat(bench(("run " + flag + " --unknown").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("unknown is not a recognized option");

@@ -184,7 +184,8 @@ class EtcdStoreTest {
         assertThat(askInVain(CAS)).isNull();
         assertThat(told).containsExactly("etcd can't be reached at http://127.0.0.1:" + members.get(0).getPort()
                 + ": nothing listens there.");
-        assertThat(EtcdStore.problem(options())).startsWith(EtcdOptions.label(members.get(0)) + " says: ");
+        assertThat(EtcdStore.problem(options()))
+                .isEqualTo(EtcdOptions.label(members.get(0)) + " says: nothing listens there");
     }
 
     @ParameterizedTest
