@@ -685,7 +685,7 @@
             <artifactId>maven-clean-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Error Prone sees only what is compiled. Without its list of files, the compiler takes them all. -->
+                <!-- Error Prone sees only what is compiled. Deleting this list makes Maven compile every file. -->
                 <id>compile-again</id>
                 <phase>initialize</phase>
                 <goals>

@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * uncollected garbage included. The figure under "Memory" in {@code doc/limits.md} comes from this command:
  *
  * <pre>
- * mvn -pl maelstrom/daemon -am verify -Dit.test=WorstClientsIT -Dfailsafe.failIfNoSpecifiedTests=false \
+ * mvn -pl maelstrom/daemon -am verify -P-lint -Dit.test=WorstClientsIT -Dfailsafe.failIfNoSpecifiedTests=false \
  *     -Dthorough -Dmaven.test.redirectTestOutputToFile=false -Dworst.clients=1000 -Dworst.heap=512 -Dworst.seconds=10
  * </pre>
  */

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /**
  * Three daemons with TLS and three members of etcd under load, which are killed, paused and cut off in turn. Each add
  * has a key and is sent again when it is in doubt, so the sum has to be exact. For longer than the few seconds that a
- * build allows, set {@code -Dchaos.seconds=300}, and {@code -Dchaos.seed} for other choices.
+ * thorough build allows, add {@code -Dchaos.seconds=300}, and {@code -Dchaos.seed} for other choices.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)

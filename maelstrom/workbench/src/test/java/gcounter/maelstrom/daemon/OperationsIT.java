@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * They replace nodes and members, renew certificates, and fill etcd's quota.
  * Etcd requires certificates, and the first operation turns on its users as well.
  * For longer than the few seconds that a build allows: {@code mvn -pl maelstrom -am verify -Dit.test=OperationsIT
- * -Dthorough -Dfailsafe.failIfNoSpecifiedTests=false -Doperations.seconds=300}, and {@code -Doperations.seed} for
- * another order.
+ * -Dthorough -P-lint -Dfailsafe.failIfNoSpecifiedTests=false -Doperations.seconds=300}, and {@code -Doperations.seed}
+ * for another order.
  * {@code -Doperations.released} takes the {@code counterd-app.jar} of another release, for upgrades and rollbacks.
  * Releases before 1.1.0 have the daemon in {@code maelstrom-app.jar}.
  */

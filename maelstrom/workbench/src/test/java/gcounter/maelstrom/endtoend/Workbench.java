@@ -52,8 +52,8 @@ final class Workbench {
     }
 
     /**
-     * Runs a short test, and returns the exit status. Runs a longer one if the machine was too slow. For thorough tests
-     * that need many operations.
+     * Runs a short test, and returns the exit status. Runs a longer one if the machine was too slow. Only thorough
+     * tests may call this.
      */
     int run(String mode, String... flags) {
         int status = runOnce(mode, flags);

@@ -86,7 +86,7 @@ class LoadIT {
         }
     }
 
-    /** The load repeats its first add until the wire heals, so it can't end before the test has seen it. */
+    /** The cut wire holds the load, because that repeats its first add for up to a minute. */
     @Test
     void itIsSeenWhileItRunsAndWhenItIsOver(@TempDir Path directory) throws Exception {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -99,7 +99,8 @@ class LoadIT {
             Future<Integer> exit = other.submit(() -> command(directory, wire.address(), "0.5"));
             Await.until("an add on the wire", () -> wire.isCut() || exit.isDone(), err::toString);
 
-            String page = Await.value("live figures", () -> get(web), seen -> seen.contains(" op/s  ok "));
+            String page = Await.value("live figures", () -> get(web),
+                    seen -> seen.contains(" op/s  ok ") || exit.isDone());
             assertThat(page).contains("class=\"card\"", "counterd n0=" + wire.address());
             wire.heal();
 
