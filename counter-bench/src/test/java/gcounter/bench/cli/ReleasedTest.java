@@ -46,7 +46,8 @@ class ReleasedTest {
         "compare --less-is-better failures old.json new.json", "compare --more-is-better hits old.json new.json",
         "report --less-is-better failures results.json", "report --more-is-better hits results.json",
         "report --all results.json", "report --by impl=old results.json", "resume --budget 90s dir",
-        "compare --exclude Map.put old.json new.json", "report --exclude Map.put results.json", "calibrate --controls 1"})
+        "compare --exclude Map.put old.json new.json", "report --exclude Map.put results.json",
+        "calibrate --controls 1"})
     void takesEachFlag(String line) {
         assertThat(bench(line.replaceFirst(" |$", " --unknown ").split(" "))).isEqualTo(254);
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("Unknown option: '--unknown'");
