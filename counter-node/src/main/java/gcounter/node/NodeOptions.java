@@ -43,7 +43,7 @@ final class NodeOptions {
 
     @Option(names = "--flusher", paramLabel = "combining|thread", description = {
         "Which thread runs the flusher. combining: the handler that has published a batch, if the flusher is idle"
-            + " and the batch is below 16 KiB or there is only one processor, and otherwise the flusher's own thread."
+            + " and the batch is below 16 KiB, and otherwise the flusher's own thread."
             + " thread: only its own thread, at the cost of a hand-over for each batch."})
     Turns flusher = Turns.combining;
 

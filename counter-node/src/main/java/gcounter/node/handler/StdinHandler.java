@@ -6,7 +6,6 @@ import gcounter.node.wire.LineFramer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,7 +15,10 @@ import java.util.function.LongSupplier;
 public final class StdinHandler {
     /** Polling is bounded, because only {@code read()} detects the end of the stream. */
     private static final long LONGEST_POLL = TimeUnit.MILLISECONDS.toNanos(10);
-    /** After a read of so many bytes, more is waiting. The handler parses on, and the flusher's thread takes over. */
+    /**
+     * After a read of so many bytes, more is waiting. The handler parses on, and the flusher's thread takes over. That
+     * holds on one processor too: a handler that blocks on stdout would deadlock with a client that is still writing.
+     */
     private static final int MUCH_INPUT = 1 << 14;
 
     private final RequestHandler handler;
@@ -24,21 +26,14 @@ public final class StdinHandler {
     private final IdleStrategy idle;
     private final LongSupplier clock;
     private final Warnings warnings;
-    private final IntSupplier processors;
 
     public StdinHandler(RequestHandler handler, DutyCycle dutyCycle, IdleStrategy idle, LongSupplier clock,
             Warnings warnings) {
-        this(handler, dutyCycle, idle, clock, warnings, new ProcessorCount(clock));
-    }
-
-    StdinHandler(RequestHandler handler, DutyCycle dutyCycle, IdleStrategy idle, LongSupplier clock, Warnings warnings,
-            IntSupplier processors) {
         this.handler = handler;
         this.dutyCycle = dutyCycle;
         this.idle = idle;
         this.clock = clock;
         this.warnings = warnings;
-        this.processors = processors;
     }
 
     /** Reads to the end of the stream. */
@@ -54,9 +49,7 @@ public final class StdinHandler {
         handler.startBatch();
         batch(framer);
         handler.endBatch();
-        // With one processor, the two threads could only alternate.
-        boolean secondThreadPays = framer.lastRead() >= MUCH_INPUT && processors.getAsInt() > 1;
-        if (secondThreadPays) {
+        if (framer.lastRead() >= MUCH_INPUT) {
             dutyCycle.wake();
         } else {
             dutyCycle.serve();

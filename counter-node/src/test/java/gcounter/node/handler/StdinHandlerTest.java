@@ -47,9 +47,9 @@ class StdinHandlerTest {
 
     /** Nothing runs the flusher's thread here, so only turns of the handler write replies. */
     @ParameterizedTest
-    @CsvSource({"16383, 2, true, 1", "16384, 2, true, 0", "16384, 1, true, 1", "16384, 1, false, 0"})
-    void leavesTheTurnToTheFlushersThreadAfterALargeRead(int secondRead, int processors, boolean combining,
-            int replies) throws IOException {
+    @CsvSource({"16383, true, 1", "16384, true, 0", "16383, false, 0"})
+    void leavesTheTurnToTheFlushersThreadAfterALargeRead(int secondRead, boolean combining, int replies)
+            throws IOException {
         FakeClock clock = new FakeClock();
         NodeRig node = new NodeRig(clock, 1, NodeRig.DURABLE);
         StatsLine silent = new StatsLine(System.err, 0, System::nanoTime);
@@ -57,8 +57,8 @@ class StdinHandlerTest {
         String request = NodeRig.line("c1", "{\"type\":\"read\",\"msg_id\":1}") + "\n";
         int firstRead = 8192;
         byte[] input = ByteBuilder.utf8(" ".repeat(firstRead + secondRead - request.length()) + request);
-        new StdinHandler(new RequestHandler(node.submitter(0), null), dutyCycle, IdleStrategy.park, clock, null,
-                () -> processors).run(new ByteArrayInputStream(input));
+        new StdinHandler(new RequestHandler(node.submitter(0), null), dutyCycle, IdleStrategy.park, clock, null)
+                .run(new ByteArrayInputStream(input));
         assertThat(node.takeOutput()).hasSize(replies);
         assertThat(node.turn()).hasSize(1 - replies);
     }
