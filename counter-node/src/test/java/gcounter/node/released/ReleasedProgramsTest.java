@@ -86,6 +86,31 @@ class ReleasedProgramsTest {
         kv.read(Integer.toString(key), answer -> scan((key + 1) % keys, keys));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1", "3"})
+    void aSearchForAFreeKeyDoesNotSlowDown(int attemptsForEachKey) throws IOException {
+        takeFirstFreeKey(0, attemptsForEachKey);
+
+        assertThat(serve(1_000, ErrorCode.PRECONDITION_FAILED)).isEqualTo(1_000);
+        assertThat(kv.stuck()).isZero();
+    }
+
+    private void takeFirstFreeKey(int attempt, int attemptsForEachKey) {
+        String key = Integer.toString(attempt / attemptsForEachKey);
+        kv.call(SeqKv.cas(key, "null", "1", true), answer -> takeFirstFreeKey(attempt + 1, attemptsForEachKey));
+    }
+
+    @Test
+    void aLoopOnOneKeySlowsDownAlthoughItsValuesChange() throws IOException {
+        raise(0);
+
+        assertThat(serve(1_000, ErrorCode.PRECONDITION_FAILED)).isBetween(10, 20);
+    }
+
+    private void raise(int value) {
+        kv.call(SeqKv.cas(KEY, Integer.toString(value), "1000", false), answer -> raise(value + 1));
+    }
+
     @Test
     void aStuckLoopDelaysNoCallFromOutside() throws IOException {
         incrementForEver();
