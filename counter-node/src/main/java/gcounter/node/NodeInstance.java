@@ -12,6 +12,7 @@ import gcounter.node.wire.StreamOutbox;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -35,11 +36,11 @@ final class NodeInstance {
      * @param lane      the handler's end of the hand-over
      * @param onFailure is called with the reason when the node can't go on
      */
-    NodeInstance(NodeOptions options, HandOver intake, HandOver.Writer lane, OutputStream out, LongSupplier clock,
-            StatsLine statsLine, Consumer<String> onFailure) {
+    NodeInstance(NodeOptions options, HandOver intake, HandOver.Writer lane, OutputStream out, PrintStream err,
+            LongSupplier clock, StatsLine statsLine, Consumer<String> onFailure) {
         boolean combining = options.flusher == NodeOptions.Turns.combining;
         Random random = new Random(CounterNode.seed());
-        warnings = new Warnings(System.err, clock);
+        warnings = new Warnings(err, clock);
         outbox = new StreamOutbox(out);
         submitter = new Submitter(intake, lane, clock, options.maxWaiting);
         Flusher flusher = new Flusher(intake, outbox, clock, random, options.flusherSettings(), null);

@@ -10,6 +10,7 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -22,15 +23,17 @@ final class StdioNode {
 
     private final Stdin stdin = new Stdin(new FileInputStream(FileDescriptor.in));
     private final Failure failure = new Failure();
+    private final PrintStream err;
     private final NodeInstance node;
     private final int rehearsalMillis;
     private volatile boolean terminated;
 
-    StdioNode(NodeOptions options, HandOver intake, HandOver.Writer lane) {
+    StdioNode(NodeOptions options, HandOver intake, HandOver.Writer lane, PrintStream err) {
+        this.err = err;
         LongSupplier clock = new SystemClock();
-        StatsLine statsLine = new StatsLine(System.err, options.statsSeconds, clock);
+        StatsLine statsLine = new StatsLine(err, options.statsSeconds, clock);
         OutputStream stdout = new FileOutputStream(FileDescriptor.out);
-        node = new NodeInstance(options, intake, lane, stdout, clock, statsLine, failure);
+        node = new NodeInstance(options, intake, lane, stdout, err, clock, statsLine, failure);
         rehearsalMillis = options.rehearsalMillis;
     }
 
@@ -42,7 +45,7 @@ final class StdioNode {
         node.start();
         Runtime.getRuntime().addShutdownHook(new Termination());
         try {
-            Rehearsal.run(stdin, rehearsalMillis, understudy);
+            Rehearsal.run(stdin, rehearsalMillis, understudy, err);
             node.serve(stdin);
         } catch (IOException e) {
             if (!stdin.isClosed()) {
@@ -52,7 +55,7 @@ final class StdioNode {
         if (terminated) {
             node.dutyCycle.end(DutyCycle.End.NO_INPUT); // the shutdown hook reports the end, with SIGTERM's status
         } else if (!end(DutyCycle.End.NO_INPUT)) {
-            halt(EXIT_FAILED);
+            halt();
         }
     }
 
@@ -82,7 +85,7 @@ final class StdioNode {
         public void run() {
             terminated = true;
             end(DutyCycle.End.FINISH);
-            System.err.flush();
+            err.flush();
         }
     }
 
@@ -92,28 +95,24 @@ final class StdioNode {
         public void accept(String reason) {
             stdin.close();
             node.warnings.flush();
-            fail(EXIT_FAILED, node.unanswered() == 0 ? reason : reason + "; up to " + lost());
+            say(node.unanswered() == 0 ? reason : reason + "; up to " + lost());
+            halt();
         }
 
         @Override
         public void uncaughtException(Thread thread, Throwable bug) {
-            bug.printStackTrace();
+            bug.printStackTrace(err);
             accept("the " + thread.getName() + " failed: " + bug);
         }
     }
 
-    static void fail(int status, String reason) {
-        say(reason);
-        halt(status);
-    }
-
     /** Halts the JVM without its shutdown hooks, which would wait for the orderly end that has just failed. */
-    private static void halt(int status) {
-        System.err.flush();
-        Runtime.getRuntime().halt(status);
+    private void halt() {
+        err.flush();
+        Runtime.getRuntime().halt(EXIT_FAILED);
     }
 
-    static void say(String text) {
-        System.err.println("counter: " + text);
+    private void say(String text) {
+        err.println("counter: " + text);
     }
 }

@@ -24,8 +24,8 @@ class NodeInstanceTest {
     @CsvSource({"0, 2", "5, 1"})
     void theCommitIntervalReachesTheFlusher(String interval, int commits) throws IOException {
         Intake intake = new Intake(1, Lane.CAPACITY);
-        node = new NodeInstance(PlainArguments.read("--commit-interval", interval), intake, intake.lane(0), out, clock,
-                new StatsLine(System.err, 0, clock), Assertions::fail);
+        node = new NodeInstance(PlainArguments.read("--commit-interval", interval), intake, intake.lane(0), out,
+                System.err, clock, new StatsLine(System.err, 0, clock), Assertions::fail);
         send("c0", "'type':'init','msg_id':1,'node_id':'n0','node_ids':['n0']");
         confirmLastCall();
         out.reset();

@@ -73,7 +73,8 @@ class RehearsedNodeTest {
     private void serve(InputStream in, OutputStream out, LongSupplier clock) throws IOException {
         Intake intake = new Intake(1, Lane.CAPACITY);
         StatsLine silent = new StatsLine(System.err, 0, clock);
-        node = new NodeInstance(options, intake, intake.lane(0), recording(out), clock, silent, failures::add);
+        node = new NodeInstance(options, intake, intake.lane(0), recording(out), System.err, clock, silent,
+                failures::add);
         node.start();
         node.serve(recording(in));
         hasEnded = node.end(DutyCycle.End.NO_INPUT);

@@ -6,6 +6,7 @@ import gcounter.node.handler.Stdin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -51,6 +52,11 @@ public final class Rehearsal {
      * @param millis the time limit; 0 for no rehearsal
      */
     public static void run(Stdin stdin, int millis, Node node) throws IOException {
+        run(stdin, millis, node, System.err);
+    }
+
+    /** Does the same, and reports a failure to this stream. */
+    public static void run(Stdin stdin, int millis, Node node, PrintStream err) throws IOException {
         if (millis == 0) {
             return;
         }
@@ -61,7 +67,7 @@ public final class Rehearsal {
             return;
         }
         Script script = new Script();
-        Thread thread = new Thread(new Threads(script), () -> play(script, node), "rehearsal");
+        Thread thread = new Thread(new Threads(script, err), () -> play(script, node), "rehearsal");
         thread.setDaemon(true);
         thread.start();
         try {
@@ -102,15 +108,17 @@ public final class Rehearsal {
     /** The private instance's threads inherit this group, which keeps their exceptions from the process's handler. */
     private static final class Threads extends ThreadGroup {
         private final Script script;
+        private final PrintStream err;
 
-        Threads(Script script) {
+        Threads(Script script, PrintStream err) {
             super("rehearsal");
             this.script = script;
+            this.err = err;
         }
 
         @Override
         public void uncaughtException(Thread thread, Throwable bug) {
-            System.err.println("counter: the rehearsal has failed, so the node warms up under load: " + bug);
+            err.println("counter: the rehearsal has failed, so the node warms up under load: " + bug);
             script.close();
         }
     }
