@@ -42,6 +42,24 @@ class SpreadingTest extends ProtocolTest {
         assertThat(gossip(reply(lookup, found("x", 30)))).containsExactly("{\"n1\":30}");
     }
 
+    /** The peer's own gossip will bring no news any more, and the peer relies on this node to pass the total on. */
+    @Test
+    void gossipsNewsFromAFreshRead() {
+        claim();
+        clock.advanceMillis(300);
+        List<JsonNode> reads = reply(call(freshRead(1)), ok());
+        assertThat(gossip(reply(call("g-counter/n1", reads), found("x", 30)))).containsExactly("{\"n1\":30}");
+    }
+
+    /** Its gossip would make the peers wait for a relay that lacks their earlier news. */
+    @Test
+    void gossipsOnlyOnceItIsReady() {
+        JsonNode claim = call(init());
+        assertThat(gossip(node.exchange(GOSSIP + "{\"n1\":7}}}"))).isEmpty();
+        assertThat(gossip(400)).isEmpty();
+        assertThat(gossip(reply(claim, ok()))).containsExactly("{\"n1\":7}");
+    }
+
     @Test
     void ignoresAnswersOfOtherServices() {
         claim();
