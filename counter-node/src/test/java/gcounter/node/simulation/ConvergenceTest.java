@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.NodeRig;
 import gcounter.testkit.TestSize;
-import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,19 +75,14 @@ class ConvergenceTest {
 
     /** The slowest spread of an acknowledged add to all nodes, in milliseconds. */
     private long load(Random random) {
-        List<Long> acknowledgedAt = cluster.acknowledgedAt;
-        long slowest = 0;
-        int seen = acknowledgedAt.size();
-        for (int ms = 0; ms < SECONDS * 1000 + 2000; ms++) {
-            if (ms < SECONDS * 1000 && random.nextInt(30) == 0) {
-                cluster.add(random.nextInt(cluster.size()));
-            }
-            cluster.pass(1);
-            for (; seen < Math.min(acknowledgedAt.size(), cluster.lowestValue()); seen++) {
-                slowest = Math.max(slowest, (cluster.agenda.getAsLong() - acknowledgedAt.get(seen)) / Agenda.MILLI);
+        for (int ms = 0; ms < SECONDS * 1000; ms++) {
+            if (random.nextInt(30) == 0) {
+                int node = random.nextInt(cluster.size());
+                cluster.agenda.in(ms, () -> cluster.add(node));
             }
         }
-        assertThat(seen).as("adds that have reached every node").isEqualTo(acknowledgedAt.size());
+        long slowest = cluster.slowestSpread(SECONDS * 1000 + 2000);
+        assertThat(cluster.lowestValue()).as("the load has reached every node").isPositive();
         return slowest;
     }
 }

@@ -27,16 +27,15 @@ final class ScriptedCluster {
 
     final Random random;
     final Agenda agenda = new Agenda();
-    /** When each add was acknowledged. Each has the delta 1. */
-    final List<Long> acknowledgedAt = new ArrayList<>();
     /** Whether a message from the first to the second is lost. */
     BiPredicate<Integer, Integer> loses;
     /** The milliseconds that a message between servers takes. */
     DoubleSupplier latency = () -> 1;
     /** How many messages the servers have sent to each other. */
     long messages;
-    private final FlusherSettings settings;
-    private final long commitNanos;
+    /** Each has the delta 1. */
+    private final List<Add> acknowledged = new ArrayList<>();
+    private final Options[] options;
     private final StaleStore store;
     private final List<String> ids;
     /** Null for a node that is down. */
@@ -45,16 +44,20 @@ final class ScriptedCluster {
     private final Map<Long, JsonNode> replies = new HashMap<>();
     private long lastRequest;
 
+    private record Options(FlusherSettings settings, long commitNanos) {}
+
+    /** @param total the node's total when its process acknowledged the add */
+    private record Add(int node, NodeRig process, long total, long acknowledgedAt) {}
+
     ScriptedCluster(int size, FlusherSettings settings, long commitNanos, Random random) {
         this.random = random;
-        this.settings = settings;
-        this.commitNanos = commitNanos;
+        this.options = new Options[size];
         this.store = new StaleStore(random);
         this.ids = IntStream.range(0, size).mapToObj(node -> "n" + node).toList();
         this.nodes = new NodeRig[size];
         this.turns = new long[size];
         heal();
-        IntStream.range(0, size).forEach(this::start);
+        IntStream.range(0, size).forEach(node -> start(node, settings, commitNanos));
     }
 
     int size() {
@@ -62,9 +65,15 @@ final class ScriptedCluster {
     }
 
     /** Starts a process of the node, in place of any earlier one. */
+    void start(int node, FlusherSettings settings, long commitNanos) {
+        options[node] = new Options(settings, commitNanos);
+        start(node);
+    }
+
+    /** Does the same with the options of the last process. */
     void start(int node) {
-        nodes[node] = new NodeRig(agenda, random.nextLong(), settings);
-        nodes[node].flusher().commitInterval(commitNanos);
+        nodes[node] = new NodeRig(agenda, random.nextLong(), options[node].settings());
+        nodes[node].flusher().commitInterval(options[node].commitNanos());
         String all = String.join("\",\"", ids);
         request(node, "\"type\":\"init\",\"node_id\":\"" + ids.get(node) + "\",\"node_ids\":[\"" + all + "\"]");
     }
@@ -113,7 +122,35 @@ final class ScriptedCluster {
     }
 
     long millisUntilAllSeeEveryAdd() {
-        return millisUntil(() -> lowestValue() >= acknowledgedAt.size());
+        return millisUntil(() -> lowestValue() >= acknowledged.size());
+    }
+
+    /**
+     * Lets so much time pass, and returns the most milliseconds for which a running node lacked an add that was
+     * acknowledged meanwhile. An add stops counting when the process that acknowledged it dies.
+     */
+    long slowestSpread(long millis) {
+        long slowest = 0;
+        int oldest = acknowledged.size();
+        for (long passed = 0; passed < millis; passed++) {
+            pass(1);
+            while (oldest < acknowledged.size() && !isSpreading(acknowledged.get(oldest))) {
+                oldest++;
+            }
+            if (oldest < acknowledged.size()) {
+                slowest = Math.max(slowest, agenda.getAsLong() - acknowledged.get(oldest).acknowledgedAt());
+            }
+        }
+        return slowest / Agenda.MILLI;
+    }
+
+    private boolean isSpreading(Add add) {
+        return nodes[add.node()] == add.process() && Arrays.stream(nodes).filter(Objects::nonNull)
+                .anyMatch(process -> total(process, add.node()) < add.total());
+    }
+
+    private long total(NodeRig process, int node) {
+        return process.flusher().totals().get(ids.get(node));
     }
 
     private long millisUntil(BooleanSupplier condition) {
@@ -151,7 +188,7 @@ final class ScriptedCluster {
         } else {
             replies.put(body.get("in_reply_to").longValue(), body);
             if (body.get("type").textValue().equals("add_ok")) {
-                acknowledgedAt.add(agenda.getAsLong());
+                acknowledged.add(new Add(from, nodes[from], total(nodes[from], from), agenda.getAsLong()));
             }
         }
     }

@@ -21,13 +21,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Searches for the worst moment of each guarantee that has a time in it. A seed chooses the cluster, its commit
- * interval, its past and the moment of the fault. Then there is one request, and silence, because further requests
- * would repair what the first one needs. Each test prints the worst time that it has found. {@code -Dsimulation.count}
- * sets the number of seeds.
+ * interval, its past and the moment of the fault. Most tests then send one request and nothing more, because further
+ * requests would repair what the first one needs. Each test prints the worst time that it has found.
+ * {@code -Dsimulation.count} sets the number of seeds.
  */
 class WorstMomentTest {
     private static final int SEEDS = Integer.getInteger("simulation.count", TestSize.of(100, 1_000));
     private static final int[] SIZES = {1, 2, 3, 3, 3, 4, 5, 5, 8, 25};
+    private static final int LOAD_MILLIS = 3_000;
 
     private String test;
     private Random random;
@@ -84,6 +85,41 @@ class WorstMomentTest {
             cluster.agenda.in(upTo(1_000), () -> cluster.start(0));
             return cluster.millisUntilAllSeeEveryAdd();
         }));
+    }
+
+    /** Under load, a node has several unconfirmed news at once, and reads bring totals before gossip does. */
+    @ParameterizedTest(name = "under load, with mixed options, when the relay {0}")
+    @CsvSource({"stays, false, false", "dies, true, false", "restarts, true, true"})
+    void allSeeEveryAddWithinASecondUnderLoad(String fate, boolean dies, boolean restarts) {
+        assertWorst(1_000, search(NodeRig.DURABLE, reader -> {
+            mixOptions();
+            repeat(20 + upTo(400), () -> cluster.add(random.nextInt(cluster.size())));
+            repeat(50 + upTo(2_000), () -> cluster.read(0));
+            repeat(50 + upTo(2_000), () -> cluster.read(reader));
+            double killedAt = 900 + 600 * random.nextDouble();
+            if (dies) {
+                cluster.agenda.in(killedAt, () -> cluster.kill(0));
+            }
+            if (restarts) {
+                cluster.agenda.in(killedAt + 700 * random.nextDouble(), () -> cluster.start(0));
+            }
+            return cluster.slowestSpread(LOAD_MILLIS + 2_000);
+        }));
+    }
+
+    /** Restarts each node with options of its own. */
+    private void mixOptions() {
+        for (int node = 0; node < cluster.size(); node++) {
+            cluster.start(node, random.nextBoolean() ? NodeRig.DURABLE : NodeRig.FRESH, Scenario.commitNanos(random));
+        }
+        cluster.pass(100 + upTo(2_000));
+    }
+
+    /** Schedules a request at random times, so many milliseconds apart on average. */
+    private void repeat(long meanGap, Runnable request) {
+        for (double at = 0; at < LOAD_MILLIS; at += meanGap * random.nextExponential()) {
+            cluster.agenda.in(at, request);
+        }
     }
 
     @Test
