@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests when commits start with an interval of 5 ms. */
 class CommitIntervalTest extends ProtocolTest {
     private static final long MILLI = 1_000_000;
+
+    private final Map<String, JsonNode> stored = new HashMap<>();
 
     /** Starts a node, and returns the commit of its first add. */
     private JsonNode firstCommit(FlusherSettings settings) {
@@ -34,6 +40,49 @@ class CommitIntervalTest extends ProtocolTest {
 
         assertThat(total(second)).isEqualTo(111);
         assertThat(acknowledged(reply(second, ok()))).containsExactly(3L, 4L);
+    }
+
+    /** With this round trip and so many adds, further slots would pay. */
+    @Test
+    void holdsBackManyAddsOnASlowStore() {
+        node.flusher().commitInterval(5 * MILLI);
+        JsonNode claim = call(init());
+        clock.advanceMillis(2);
+        reply(claim, ok());
+        JsonNode first = call(add(2, 1));
+        clock.advanceMillis(2);
+        reply(first, ok());
+
+        for (int messageId = 3; messageId < 100; messageId++) {
+            assertThat(add(messageId, 1)).isEmpty();
+        }
+        clock.advanceMillis(3);
+        assertThat(type(call(node.turn()))).isEqualTo("cas");
+    }
+
+    /** Without the interval, the node would start a commit every 3 ms. */
+    @Test
+    void spacesTheCommitsOfFurtherSlotsToo() {
+        node.flusher().commitInterval(5 * MILLI);
+        Map<Integer, List<JsonNode>> answerAt = new HashMap<>(Map.of(0, allTo("seq-kv", init())));
+        for (int millis = 0; millis < 400; millis++) {
+            List<JsonNode> output = new ArrayList<>(add(millis, 1));
+            answerAt.getOrDefault(millis, List.of()).forEach(call -> output.addAll(execute(call)));
+            answerAt.put(millis + 20, allTo("seq-kv", output));
+            clock.advanceMillis(1);
+        }
+
+        assertThat(stored).containsKey("g-counter/n0/3");
+        assertThat(node.flusher().stats().commits()).isBetween(50L, 400L / 5);
+    }
+
+    private List<JsonNode> execute(JsonNode call) {
+        String key = call.get("key").textValue();
+        if (type(call).equals("read")) {
+            return reply(call, found(stored.get(key)));
+        }
+        stored.put(key, call.get("to"));
+        return reply(call, ok());
     }
 
     @Test
