@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.testkit.Await;
 import gcounter.testkit.Repository;
+import gcounter.testkit.Thorough;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a node's memory stays bounded if nobody reads its output, or if the store is silent. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -53,6 +58,28 @@ class BackPressureIT {
             replies++;
         }
         Await.end(writer);
+    }
+
+    /**
+     * The replies do not fit into their pipe, so the write ends only if the handler goes on reading. It is thorough
+     * because it needs the requests to arrive in large batches.
+     */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    @Thorough
+    void takesALargeWriteBeforeItsOutputIsRead(int processors) throws Exception {
+        start("-XX:ActiveProcessorCount=" + processors);
+        String read = "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"read\",\"msg_id\":2}}";
+        send(read);
+        awaitLine("\"type\":\"read_ok\"");
+        FutureTask<Void> write = new FutureTask<>(() -> {
+            send(String.join("\n", Collections.nCopies(5_000, read)));
+            return null;
+        });
+
+        new Thread(write).start();
+
+        assertThat(write).succeedsWithin(Await.DEADLINE);
     }
 
     /** The error replies together are larger than the heap, and all fall due while nobody reads the output. */
