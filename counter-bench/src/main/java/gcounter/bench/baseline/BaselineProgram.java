@@ -1,69 +1,73 @@
 package gcounter.bench.baseline;
 
+import gcounter.node.CounterNode;
+import gcounter.node.ProgramVersion;
 import gcounter.node.SystemClock;
 import gcounter.node.handler.Stdin;
+import gcounter.node.intake.HandOver;
 import gcounter.node.rehearsal.Rehearsal;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import picocli.CommandLine;
-import picocli.CommandLine.Option;
 
-/** Runs a baseline on stdin and stdout, after the node's rehearsal. It ignores the options that only the node has. */
-final class BaselineProgram {
-    private static final int EXIT_BAD_ARGUMENTS = 2;
-    private static final String REHEARSAL = "--rehearsal";
-    private static final String PLAIN = REHEARSAL + "[= ](\\d{1,9})( |$)";
+/**
+ * Runs a baseline on stdin and stdout, after the node's rehearsal, or answers {@code --version} or {@code --help}.
+ *
+ * @param summary what the baseline does, as the rest of a sentence that starts with its name
+ */
+record BaselineProgram(String name, String summary) {
+    private static final String USAGE = """
+            Usage: %1$s [--help] [--version] [--rehearsal=MILLIS]
+            %1$s %2$s
 
-    private BaselineProgram() {}
+                  --rehearsal=MILLIS   The longest time for which it warms up before it
+                                         answers init; 0 for none. Default: %3$d
+              -h, --help               Show this help message and exit.
+                  --version            Print version information and exit.
 
-    static void run(String name, String[] args, Rehearsal.Node node) throws IOException {
-        if (VersionFlag.answer(name, args, System.out)) {
+            It ignores all other options, and names them on stderr.
+            """;
+
+    /** Runs a baseline that has none of the node's options but {@code --rehearsal}. */
+    void run(List<String> args, Rehearsal.Node node) throws IOException {
+        if (args.contains("--version")) {
+            printVersion();
+        } else if (asksForHelp(args)) {
+            System.out.print(USAGE.formatted(name, summary, Rehearsal.MILLIS));
+        } else {
+            serve(BaselineOptions.read(name, args), node);
+        }
+    }
+
+    /** Runs the node with another hand-over. It has all of the node's options, so the node's help follows its own. */
+    void run(String[] args, HandOver intake, HandOver.Writer lane, HandOver spare, HandOver.Writer spareLane) {
+        if (List.of(args).contains("--version")) {
+            printVersion();
             return;
         }
-        int rehearsalMillis = rehearsalMillis(name, List.of(args));
+        if (asksForHelp(List.of(args))) {
+            System.out.println(name + " " + summary + "\nIt has the options of counter:\n");
+        }
+        CounterNode.run(args, intake, lane, spare, spareLane);
+    }
+
+    private void serve(BaselineOptions options, Rehearsal.Node node) throws IOException {
+        if (!options.ignored().isEmpty()) {
+            // A sweep looks for these words in a node's log.
+            System.err.println(name + ": ignores the options " + String.join(" ", options.ignored()));
+        }
         Stdin stdin = new Stdin(new FileInputStream(FileDescriptor.in));
-        Rehearsal.run(stdin, rehearsalMillis, node);
+        Rehearsal.run(stdin, options.rehearsalMillis(), node);
         node.serve(stdin, new FileOutputStream(FileDescriptor.out), new SystemClock());
     }
 
-    /** Reads the plain spellings without picocli, as the node does. */
-    private static int rehearsalMillis(String name, List<String> args) {
-        List<String> mentions = args.stream().filter(arg -> arg.startsWith(REHEARSAL)).toList();
-        if (mentions.isEmpty()) {
-            return Rehearsal.MILLIS;
-        }
-        Matcher plain = Pattern.compile(PLAIN).matcher(String.join(" ", args));
-        if (mentions.size() == 1 && !args.contains("--") && plain.find()) {
-            return Integer.parseInt(plain.group(1));
-        }
-        return new Arguments().rehearsalMillis(name, args.toArray(String[]::new));
+    private void printVersion() {
+        System.out.println(name + " " + ProgramVersion.number());
     }
 
-    /** Loaded only if it is needed, because loading picocli would double the time to start. */
-    private static final class Arguments {
-        @Option(names = REHEARSAL)
-        private int millis = Rehearsal.MILLIS;
-
-        int rehearsalMillis(String name, String[] args) {
-            try {
-                new CommandLine(this).setUnmatchedArgumentsAllowed(true).parseArgs(args);
-            } catch (CommandLine.ParameterException e) {
-                reject(name, e.getMessage());
-            }
-            if (millis < 0) {
-                reject(name, REHEARSAL + " must be 0 or more, not " + millis);
-            }
-            return millis;
-        }
-
-        private static void reject(String name, String reason) {
-            System.err.println(name + ": " + reason);
-            Runtime.getRuntime().halt(EXIT_BAD_ARGUMENTS);
-        }
+    private static boolean asksForHelp(List<String> args) {
+        return args.contains("--help") || args.contains("-h");
     }
 }

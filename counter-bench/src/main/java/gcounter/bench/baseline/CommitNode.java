@@ -12,6 +12,7 @@ import gcounter.node.wire.StreamOutbox;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 
 /**
  * A minimal node that stores each add in seq-kv before it acknowledges the add. The node commits in groups, on one
@@ -39,7 +40,8 @@ public final class CommitNode implements RequestLines.Sink {
     }
 
     public static void main(String[] args) throws IOException {
-        BaselineProgram.run("commit-node", args, (in, out, clock) -> new CommitNode(out).serve(in));
+        new BaselineProgram("commit-node", "only stores each add, and then acknowledges it.")
+                .run(List.of(args), (in, out, clock) -> new CommitNode(out).serve(in));
     }
 
     private void serve(InputStream in) throws IOException {

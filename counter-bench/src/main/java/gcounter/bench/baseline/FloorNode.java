@@ -7,6 +7,7 @@ import gcounter.node.wire.StreamOutbox;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 
 /**
  * The floor: the cost of reading requests and writing replies, which every node has. It answers from memory on one
@@ -21,7 +22,8 @@ public final class FloorNode implements RequestLines.Sink {
     }
 
     public static void main(String[] args) throws IOException {
-        BaselineProgram.run("floor-node", args, (in, out, clock) -> new FloorNode(out).serve(in));
+        new BaselineProgram("floor-node", "answers from memory, and stores nothing.")
+                .run(List.of(args), (in, out, clock) -> new FloorNode(out).serve(in));
     }
 
     private void serve(InputStream in) throws IOException {

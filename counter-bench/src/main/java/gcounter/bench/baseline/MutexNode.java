@@ -4,6 +4,7 @@ import gcounter.node.wire.Outbox;
 import gcounter.node.wire.StreamOutbox;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -32,7 +33,12 @@ public final class MutexNode implements Runnable {
     /** @param args {@code mutex}, {@code no-groups} or {@code cas-per-add}, and then the user's options */
     public static void main(String[] args) throws IOException {
         String name = args[0] + "-node";
-        BaselineProgram.run(name, args, (in, out, clock) -> {
+        String summary = switch (args[0]) {
+            case "mutex" -> "commits adds in groups, under one mutex.";
+            case "cas-per-add" -> "reads one shared number and sends a CAS for each add.";
+            default -> "is mutex-node with a commit for each add.";
+        };
+        new BaselineProgram(name, summary).run(List.of(args).subList(1, args.length), (in, out, clock) -> {
             Outbox outbox = new StreamOutbox(out);
             GuardedCounter counter = args[0].equals("cas-per-add") ? new CasPerAddCounter(outbox)
                     : new MutexCounter(outbox, args[0].equals("mutex"));
