@@ -68,6 +68,7 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
     BenchReport answer(RunDirectory directory, Experiment experiment, boolean listsAll)
             throws IOException, InterruptedException {
         BenchReport report = new BenchmarkRun(experiment, home, directory, err).measure(extraBudget);
+        experiment.ignoredOptions().ifPresent(err::println);
         printAnswer(directory.path(), report, listsAll);
         if (report.findings().counted(RatioVerdict.UNDECIDED).stream().anyMatch(Finding::needsForks)) {
             err.println("To add rounds: counter-bench/bench resume " + CommandText.quoted(directory.path().toString())

@@ -85,11 +85,46 @@ class BaselineNodeIT {
     @ParameterizedTest
     @MethodSource("baselines")
     void saysItsVersion(String node) throws Exception {
-        Process process = new ProcessBuilder(HOME.resolve("counter-bench").resolve(node).toString(), "--version")
-                .redirectErrorStream(true).start();
-        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .matches(node + " 1\\..*\n");
+        assertThat(output(node, "--version")).matches(node + " 1\\..*\n");
+    }
+
+    @ParameterizedTest
+    @MethodSource("baselines")
+    void hasAHelp(String node) throws Exception {
+        assertThat(output(node, "--help")).contains(node + " ", "Usage: ", "--rehearsal");
+    }
+
+    @Test
+    void namesTheOptionsThatItIgnores() throws Exception {
+        assertThat(output("mutex-node", "--commit-interval", "5", "--rehearsal", "0", "--nonsense"))
+                .isEqualTo("mutex-node: ignores the options --commit-interval 5 --nonsense\n");
+        assertThat(output("mutex-node", "--rehearsal", "0")).isEmpty();
+    }
+
+    @Test
+    void aSweepRepeatsThatWarning() throws Exception {
+        Path log = directory.resolve("log");
+        ProcessBuilder sweep = new ProcessBuilder(java(), "-jar", WORKBENCH.toString(), "sweep", "--name", "s", "--bin",
+                HOME.resolve("counter-bench/floor-node").toString(), "--node-count", "1", "--rate", "200",
+                "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0", "--repeat", "1", "--", "--slots", "1");
+        sweep.directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+
+        Await.exit(sweep.start());
+
+        String warning = "floor-node: ignores the options --slots 1";
+        assertThat(log).content().endsWith(warning + "\n");
+        assertThat(directory.resolve("store/sweep/s/report.html")).content().contains(warning);
+    }
+
+    /** Runs a baseline without input, and returns its stdout and stderr. */
+    private static String output(String node, String... options) throws Exception {
+        List<String> command = new ArrayList<>(List.of(HOME.resolve("counter-bench").resolve(node).toString()));
+        command.addAll(List.of(options));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(Await.exit(process)).isZero();
+        return output;
     }
 
     private static String java() {

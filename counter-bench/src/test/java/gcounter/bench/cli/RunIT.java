@@ -93,6 +93,7 @@ class RunIT {
                 "-rf", "csv", "-rff", directory.resolve("r.csv").toString())).as(err::toString).isZero();
         List<Score> scores = Results.read(directory).scores();
         assertThat(scores).extracting(score -> score.param("options")).containsExactly("--slots 1", "");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("mutex ran without --slots 1");
         assertThat(directory.resolve("r.csv")).content()
                 .contains(String.format(Locale.ROOT, ",%f,", scores.get(0).values("nodeCpu").mean()));
         assertThat(directory.resolve("jmh.log")).content().containsOnlyOnce("# Fork: 1 of 1")

@@ -17,8 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
@@ -82,6 +84,18 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
                 console.accept("-p " + param + " has no effect: none of these benchmarks has such a parameter");
             }
         }
+    }
+
+    /** Returns a warning if {@code -p options} was given, and some of the nodes do not get them. */
+    public Optional<String> ignoredOptions() throws ExperimentException {
+        String options = jmh().getParameter(ResultKey.OPTIONS).orElse(List.of()).stream()
+                .filter(value -> !value.isBlank()).collect(Collectors.joining(", "));
+        String nodes = trials().stream().filter(one -> one.resultKey().isBaselineNode())
+                .map(one -> one.params().get(ResultKey.NODE)).distinct().collect(Collectors.joining(", "));
+        if (options.isEmpty() || nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("Only node=counter gets -p options, so " + nodes + " ran without " + options + ".");
     }
 
     /** Returns whether its parameters alone give variants to compare: node options, or the values of {@code --by}. */

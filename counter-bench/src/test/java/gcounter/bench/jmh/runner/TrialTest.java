@@ -12,6 +12,7 @@ import java.io.ObjectOutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,18 @@ class TrialTest {
         int annotated = NodeBenchmark.class.getAnnotation(Measurement.class).iterations();
         assertThat(options.getMeasurementIterations().get()).isEqualTo(2 * annotated);
         assertThat(options.getJvmArgsAppend().get()).singleElement().asString().contains("counter", "mutex");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "node=counter,mutex,queue | options=,--slots=1 | mutex, queue ran without --slots=1.",
+        "node=counter             | options=,--slots=1 |",
+        "node=counter,mutex       | window=64          |"})
+    void anExperimentNamesTheNodesThatLackItsOptions(String nodes, String param, String warning) throws Exception {
+        Options jmh = new CommandLineOptions("NodeBenchmark", "-p", nodes, "-p", param);
+
+        assertThat(new Experiment(List.of(), List.of(jmh), null).ignoredOptions())
+                .isEqualTo(Optional.ofNullable(warning).map("Only node=counter gets -p options, so "::concat));
     }
 
     private static Trial node(Map<String, String> params) {

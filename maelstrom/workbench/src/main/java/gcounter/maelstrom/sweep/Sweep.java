@@ -115,7 +115,9 @@ public final class Sweep {
 
     /** Returns the report on the tests that have finished so far, or null if none has. */
     public SweepReport report() {
-        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations);
+        List<String> ignoredOptions = finished.keySet().stream()
+                .flatMap(point -> tests.store().ignoredOptions(point).stream()).distinct().toList();
+        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, ignoredOptions);
     }
 
     /** All series at one rate. */

@@ -10,9 +10,12 @@ import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.NotATestException;
 import gcounter.maelstrom.store.StoredResults;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,6 +29,8 @@ import java.util.stream.Stream;
 public record SweepDirectory(Path directory) {
     /** The directories of tests, as {@link Point#id} names them. */
     private static final Pattern TEST = Pattern.compile("\\d{3,}-.+-\\d+");
+    /** A baseline warns within so many bytes of its log. */
+    private static final int LOG_START = 1 << 13;
 
     /** Returns what the directory has in common with that of benchmarks. A sweep always goes on where it stopped. */
     public RunDirectory run() {
@@ -111,6 +116,16 @@ public record SweepDirectory(Path directory) {
     /** Marks a test as not finished, so that it runs again. */
     void forget(Point point) throws IOException {
         Files.deleteIfExists(finished(point));
+    }
+
+    /** Returns the line in which a baseline has named the options that it ignored in a test. */
+    Optional<String> ignoredOptions(Point point) {
+        try (InputStream log = Files.newInputStream(latest(point).resolve("node-logs/n0.log"))) {
+            return new String(log.readNBytes(LOG_START), StandardCharsets.UTF_8).lines()
+                    .filter(line -> line.contains("-node: ignores the options ")).findFirst();
+        } catch (IOException e) {
+            return Optional.empty(); // a sweep goes on without its logs
+        }
     }
 
     /** Returns the figures of a test, or null if it has not finished. */

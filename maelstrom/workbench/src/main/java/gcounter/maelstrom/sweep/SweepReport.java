@@ -43,8 +43,11 @@ public final class SweepReport {
     /** The figures that some test measured. */
     private final List<SweepFigure> columns;
     private final int repetitions;
+    private final List<String> ignoredOptions;
 
-    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations) {
+    /** @param ignoredOptions the warnings of baselines that have ignored options */
+    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<String> ignoredOptions) {
+        this.ignoredOptions = ignoredOptions;
         this.grid = grid;
         this.tests = tests;
         this.curves = Curve.of(grid, tests);
@@ -148,12 +151,18 @@ public final class SweepReport {
         return comparisons.isEmpty() ? "" : "\n" + ratioTable().text();
     }
 
-    /** Returns the sentences and explanations, or an empty string if nothing was compared. */
+    /** Returns the warnings, the sentences and the explanations, or an empty string if there are none. */
     public String answer() {
-        if (comparisons.isEmpty()) {
-            return "";
+        List<String> lines = new ArrayList<>(ignoredOptions);
+        if (!comparisons.isEmpty()) {
+            coldWarning().ifPresent(lines::add);
+            lines.add(answers.answer());
         }
-        return "\n" + coldWarning().map(warning -> warning + "\n").orElse("") + answers.answer() + "\n";
+        return lines.isEmpty() ? "" : "\n" + String.join("\n", lines) + "\n";
+    }
+
+    List<String> ignoredOptions() {
+        return ignoredOptions;
     }
 
     /** One round gives no interval, so the comparisons that have only one share a sentence. */

@@ -31,6 +31,6 @@ final class SampleSweep {
                     """.formatted(isFirst ? 1 : 2.69, isFirst ? 10 : 61 + point.repetition()));
             tests.put(point, store.end(point));
         }
-        new SweepReport(grid, tests, List.of()).write(directory, "maelstrom/maelstrom sweep");
+        new SweepReport(grid, tests, List.of(), List.of()).write(directory, "maelstrom/maelstrom sweep");
     }
 }

@@ -43,7 +43,7 @@ class SeriesComparisonTest {
     }
 
     private List<String> answer() {
-        SweepReport report = new SweepReport(grid(), tests, List.of());
+        SweepReport report = new SweepReport(grid(), tests, List.of(), List.of());
         return (report.ratios() + report.answer()).replaceAll(" {2,}", " | ").strip().lines().toList();
     }
 
@@ -106,7 +106,7 @@ class SeriesComparisonTest {
     void allComparisonsOfOneRoundShareASentence() {
         Grid grid = new Grid(SERIES, List.of(100.0, 200.0, 400.0), 1, Double.NaN, List.of());
         grid.points().forEach(point -> tests.put(point, cpu(100, 1)));
-        assertThat(new SweepReport(grid, tests, List.of()).answers().sentences()).hasSize(1);
+        assertThat(new SweepReport(grid, tests, List.of(), List.of()).answers().sentences()).hasSize(1);
     }
 
     @Test
@@ -116,7 +116,7 @@ class SeriesComparisonTest {
         Random noise = new Random(1);
         grid.points().forEach(point -> tests.put(point,
                 FakeFigures.of(Verdict.VALID, 0, 1, Map.of("us-per-op", 100 * Math.exp(0.2 * noise.nextGaussian())))));
-        SweepReport report = new SweepReport(grid, tests, List.of());
+        SweepReport report = new SweepReport(grid, tests, List.of(), List.of());
         assertThat(report.comparisons()).as("each judged alone")
                 .anyMatch(comparison -> comparison.cpu().verdict() != RatioVerdict.UNDECIDED);
         assertThat(report.answers().sentences()).hasSameSizeAs(rates).allMatch(line -> line.endsWith("can't tell"));

@@ -134,7 +134,7 @@ class SweepDirectoryTest {
             boolean tooMuch = point.series().equals(TWO) && point.rate() == 2000;
             finish(point, "true", tooMuch ? 1500 : point.rate(), latencies[point.place()]);
         }
-        SweepReport report = new SweepReport(grid, finished(grid), List.of());
+        SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
         assertThat(report.valid()).isEqualTo(Verdict.VALID);
         assertThat(report.table().replaceAll(" {2,}", " | ")).isEqualTo("""
             series | asked/s | achieved/s | p50 ms | p99 ms | p99 range | node CPU µs/op | messages/op | limit | verdict
@@ -157,7 +157,7 @@ class SweepDirectoryTest {
         store.open(grid);
         finish(grid.points().get(0), "true", 1000, 4);
         finish(grid.points().get(1), "\"unknown\"", 2000, 0, 0);
-        SweepReport report = new SweepReport(grid, finished(grid), List.of());
+        SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
         assertThat(report.table().lines().toList().get(2)).startsWith("one ").contains("–")
                 .endsWith("no verdict, no latencies");
         assertThat(report.csv().lines().toList().get(0)).endsWith(",valid,remark");
@@ -176,14 +176,14 @@ class SweepDirectoryTest {
         store.open(grid);
         finish(grid.points().get(0), "true", 1000, 1);
         finish(grid.points().get(1), "\"unknown\"", 1000, 1);
-        SweepReport report = new SweepReport(grid, finished(grid), List.of());
+        SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
         assertThat(report.valid()).isEqualTo(Verdict.UNKNOWN);
         report.write(directory.resolve("s"), "maelstrom sweep");
         assertThat(directory.resolve("s/table.txt")).content().contains("no verdict");
         assertThat(directory.resolve("s/report.html")).content().contains("no verdict");
         assertThat(directory.resolve("s/sweep.json")).content().contains("\"valid\" : \"unknown\"");
         finish(grid.points().get(2), "false", 1000, 1);
-        report = new SweepReport(grid, finished(grid), List.of());
+        report = new SweepReport(grid, finished(grid), List.of(), List.of());
         assertThat(report.valid()).isEqualTo(Verdict.INVALID);
         assertThat(report.table()).contains("not valid");
     }
