@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Waits up to a deadline, and then fails with what it expected and what it saw. Any thread. */
 public final class Await {
-    /** Only a hang takes this long: fifty times the slowest wait on a quiet machine. */
+    /** Only a hang takes this long, even on a busy machine. */
     public static final Duration DEADLINE = Duration.ofMinutes(5);
     public static final int DEADLINE_MILLIS = (int) DEADLINE.toMillis();
 

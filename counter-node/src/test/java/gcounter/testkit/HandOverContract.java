@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks what the flusher and one handler expect of a {@link HandOver} that holds {@link Lane#CAPACITY} requests. The
@@ -37,11 +39,13 @@ public abstract class HandOverContract {
         this.writer = writerOf.apply(handOver);
     }
 
-    @Test
-    protected void drainsEachRequestOnceWholeAndInOrder() throws InterruptedException {
+    /** With batches of one, the flusher has to be woken for every request. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7})
+    protected void drainsEachRequestOnceWholeAndInOrder(int batchSize) throws InterruptedException {
         List<Request> sent = LongStream.range(0, 3 * Lane.CAPACITY).mapToObj(HandOverContract::mixedRequest).toList();
 
-        Thread handler = start(() -> sendInBatches(sent, 7));
+        Thread handler = start(() -> sendInBatches(sent, batchSize));
         flushUntil(sent.size());
         Await.end(handler);
 
@@ -137,17 +141,6 @@ public abstract class HandOverContract {
                 handOver.offer(gossip("n1"));
             }
         });
-    }
-
-    @Test
-    protected void wakesASleepingFlusherForEveryRequest() throws InterruptedException {
-        List<Request> sent = LongStream.range(0, 20_000).mapToObj(HandOverContract::mixedRequest).toList();
-
-        Thread handler = start(() -> sendInBatches(sent, 1));
-        flushUntil(sent.size());
-        Await.end(handler);
-
-        assertThat(handOver.sum()).isEqualTo(drainedSum);
     }
 
     /** The handler rings only after its last message, so until then the hand-over has to ring. */
