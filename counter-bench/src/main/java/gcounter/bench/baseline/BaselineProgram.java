@@ -10,32 +10,23 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Runs a baseline on stdin and stdout, after the node's rehearsal, or answers {@code --version} or {@code --help}.
  *
  * @param summary what the baseline does, as the rest of a sentence that starts with its name
+ * @param out     takes the version and the help
  */
-record BaselineProgram(String name, String summary) {
-    private static final String USAGE = """
-            Usage: %1$s [--help] [--version] [--rehearsal=MILLIS]
-            %1$s %2$s
-
-                  --rehearsal=MILLIS   The longest time for which it warms up before it
-                                         answers init; 0 for none. Default: %3$d
-              -h, --help               Show this help message and exit.
-                  --version            Print version information and exit.
-
-            It ignores all other options, and names them on stderr.
-            """;
-
+record BaselineProgram(String name, String summary, PrintStream out) {
     /** Runs a baseline that has none of the node's options but {@code --rehearsal}. */
     void run(List<String> args, Rehearsal.Node node) throws IOException {
         if (args.contains("--version")) {
             printVersion();
         } else if (asksForHelp(args)) {
-            System.out.print(USAGE.formatted(name, summary, Rehearsal.MILLIS));
+            printHelp();
         } else {
             serve(BaselineOptions.read(name, args), node);
         }
@@ -48,7 +39,7 @@ record BaselineProgram(String name, String summary) {
             return;
         }
         if (asksForHelp(List.of(args))) {
-            System.out.println(name + " " + summary + "\nIt has the options of counter:\n");
+            out.println(name + " " + summary + "\nIt has the options of counter:\n");
         }
         CounterNode.run(args, intake, lane, spare, spareLane);
     }
@@ -63,8 +54,22 @@ record BaselineProgram(String name, String summary) {
         node.serve(stdin, new FileOutputStream(FileDescriptor.out), new SystemClock());
     }
 
+    private void printHelp() {
+        out.printf(Locale.ROOT, """
+                Usage: %1$s [--help] [--version] [--rehearsal=MILLIS]
+                %1$s %2$s
+
+                      --rehearsal=MILLIS   The longest time for which it warms up before it
+                                             answers init; 0 for none. Default: %3$d
+                  -h, --help               Show this help message and exit.
+                      --version            Print version information and exit.
+
+                It ignores all other options, and names them on stderr.
+                """, name, summary, Rehearsal.MILLIS);
+    }
+
     private void printVersion() {
-        System.out.println(name + " " + ProgramVersion.number());
+        out.println(name + " " + ProgramVersion.number());
     }
 
     private static boolean asksForHelp(List<String> args) {

@@ -40,7 +40,7 @@ public final class CommitNode implements RequestLines.Sink {
     }
 
     public static void main(String[] args) throws IOException {
-        new BaselineProgram("commit-node", "only stores each add, and then acknowledges it.")
+        new BaselineProgram("commit-node", "only stores each add, and then acknowledges it.", System.out)
                 .run(List.of(args), (in, out, clock) -> new CommitNode(out).serve(in));
     }
 

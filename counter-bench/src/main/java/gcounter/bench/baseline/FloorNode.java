@@ -22,7 +22,7 @@ public final class FloorNode implements RequestLines.Sink {
     }
 
     public static void main(String[] args) throws IOException {
-        new BaselineProgram("floor-node", "answers from memory, and stores nothing.")
+        new BaselineProgram("floor-node", "answers from memory, and stores nothing.", System.out)
                 .run(List.of(args), (in, out, clock) -> new FloorNode(out).serve(in));
     }
 

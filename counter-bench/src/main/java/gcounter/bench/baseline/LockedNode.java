@@ -7,7 +7,7 @@ public final class LockedNode {
     public static void main(String[] args) {
         LockedHandOver handOver = new LockedHandOver();
         LockedHandOver spare = new LockedHandOver();
-        new BaselineProgram("locked-node", "is the node with a lock for each handler's buffer.")
+        new BaselineProgram("locked-node", "is the node with a lock for each handler's buffer.", System.out)
                 .run(args, handOver, handOver.lane, spare, spare.lane);
     }
 }

@@ -38,7 +38,7 @@ public final class MutexNode implements Runnable {
             case "cas-per-add" -> "reads one shared number and sends a CAS for each add.";
             default -> "is mutex-node with a commit for each add.";
         };
-        new BaselineProgram(name, summary).run(List.of(args).subList(1, args.length), (in, out, clock) -> {
+        new BaselineProgram(name, summary, System.out).run(List.of(args).subList(1, args.length), (in, out, clock) -> {
             Outbox outbox = new StreamOutbox(out);
             GuardedCounter counter = args[0].equals("cas-per-add") ? new CasPerAddCounter(outbox)
                     : new MutexCounter(outbox, args[0].equals("mutex"));

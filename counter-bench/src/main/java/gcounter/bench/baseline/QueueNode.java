@@ -7,7 +7,7 @@ public final class QueueNode {
     public static void main(String[] args) {
         QueueHandOver handOver = new QueueHandOver();
         QueueHandOver spare = new QueueHandOver();
-        new BaselineProgram("queue-node", "is the node with one queue element for each request.")
+        new BaselineProgram("queue-node", "is the node with one queue element for each request.", System.out)
                 .run(args, handOver, handOver.writer, spare, spare.writer);
     }
 }
