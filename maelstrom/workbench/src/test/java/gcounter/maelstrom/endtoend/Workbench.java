@@ -3,6 +3,7 @@ package gcounter.maelstrom.endtoend;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
+import gcounter.services.flags.ExitStatus;
 import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
 import java.io.IOException;
@@ -113,7 +114,12 @@ final class Workbench {
 
     /** Runs any command, and returns the exit status. */
     int execute(String... args) {
-        return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(args);
+        int status = Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
+                .execute(args);
+        if (status == ExitStatus.COULD_NOT_RUN) {
+            System.err.print(err); // for the test's report, because an assertion on the status does not show why
+        }
+        return status;
     }
 
     Path store() {
