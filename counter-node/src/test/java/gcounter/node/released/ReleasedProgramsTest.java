@@ -86,29 +86,33 @@ class ReleasedProgramsTest {
         kv.read(Integer.toString(key), answer -> scan((key + 1) % keys, keys));
     }
 
+    /** Each # stands for the number of the attempt. The store refuses every CAS. */
     @ParameterizedTest
-    @CsvSource({"1", "3"})
-    void aSearchForAFreeKeyDoesNotSlowDown(int attemptsForEachKey) throws IOException {
-        takeFirstFreeKey(0, attemptsForEachKey);
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+        "{'type':'cas','key':#,'from':null,'to':1              | 1000",
+        "{'type':'cas','from':null,'to':1,'key':{'from':#}     | 1000",
+        "{'type':'cas','key':'k','from':#,'to':1               | 15",
+        "{'to': #, 'from': #, 'key': 'k', 'type': 'cas'        | 15"})
+    void onlyCallsForTheSameKeySlowDown(String bodyStart, int calls) throws IOException {
+        attempt(bodyStart.replace('\'', '"'), 0);
 
-        assertThat(serve(1_000, ErrorCode.PRECONDITION_FAILED)).isEqualTo(1_000);
-        assertThat(kv.stuck()).isZero();
+        assertThat(serve(1_000, ErrorCode.PRECONDITION_FAILED)).isEqualTo(calls);
     }
 
-    private void takeFirstFreeKey(int attempt, int attemptsForEachKey) {
-        String key = Integer.toString(attempt / attemptsForEachKey);
-        kv.call(SeqKv.cas(key, "null", "1", true), answer -> takeFirstFreeKey(attempt + 1, attemptsForEachKey));
+    private void attempt(String bodyStart, int number) {
+        kv.call(bodyStart.replace("#", Integer.toString(number)), answer -> attempt(bodyStart, number + 1));
     }
 
     @Test
-    void aLoopOnOneKeySlowsDownAlthoughItsValuesChange() throws IOException {
-        raise(0);
+    void aLoopSlowsDownAlthoughEachRoundMissesANewKey() throws IOException {
+        errorOfRead = ErrorCode.KEY_DOES_NOT_EXIST;
+        missAndRetry(0);
 
-        assertThat(serve(1_000, ErrorCode.PRECONDITION_FAILED)).isBetween(10, 20);
+        assertThat(serve(1_000, ErrorCode.PRECONDITION_FAILED)).isLessThan(40);
     }
 
-    private void raise(int value) {
-        kv.call(SeqKv.cas(KEY, Integer.toString(value), "1000", false), answer -> raise(value + 1));
+    private void missAndRetry(int key) {
+        kv.read(Integer.toString(key), missing -> kv.call(CAS, answer -> missAndRetry(key + 1)));
     }
 
     @Test
