@@ -27,6 +27,7 @@ final class StdioNode {
     private final NodeInstance node;
     private final int rehearsalMillis;
     private volatile boolean terminated;
+    private volatile boolean hasEnded;
 
     StdioNode(NodeOptions options, HandOver intake, HandOver.Writer lane, PrintStream err) {
         this.err = err;
@@ -54,7 +55,10 @@ final class StdioNode {
         }
         if (terminated) {
             node.dutyCycle.end(DutyCycle.End.NO_INPUT); // the shutdown hook reports the end, with SIGTERM's status
-        } else if (!end(DutyCycle.End.NO_INPUT)) {
+        } else if (end(DutyCycle.End.NO_INPUT)) {
+            err.flush(); // the caller may print lines of its own, or halt
+            hasEnded = true;
+        } else {
             halt();
         }
     }
@@ -84,8 +88,10 @@ final class StdioNode {
         @Override
         public void run() {
             terminated = true;
-            end(DutyCycle.End.FINISH);
-            err.flush();
+            if (!hasEnded) {
+                end(DutyCycle.End.FINISH);
+                err.flush();
+            }
         }
     }
 

@@ -29,14 +29,16 @@ class EmbeddedNodeIT {
     }
 
     @Test
-    void leavesSystemErrAlone() throws Exception {
+    void printsItsWarningsBeforeItReturnsAndLeavesSystemErrAlone() throws Exception {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         List<String> rows = IntStream.range(0, ROWS).mapToObj(row -> "row " + row).toList();
         try (LaunchedNode node = new LaunchedNode(LaunchedNode.command(dir, java,
                 "-cp", System.getProperty("java.class.path"), Embedder.class.getName()))) {
+            node.send("nonsense");
             node.closeStdin();
 
-            assertThat(node.stderr().lines().toList()).endsWith(rows.toArray(String[]::new));
+            assertThat(node.stderr().lines().toList()).anyMatch(line -> line.startsWith("counter: "))
+                    .endsWith(rows.toArray(String[]::new));
             assertThat(Await.exit(node.process)).isZero();
         }
     }
