@@ -46,7 +46,7 @@ record BaselineOptions(int rehearsalMillis, List<String> ignored) {
             CommandLine commandLine = new CommandLine(this).setUnmatchedArgumentsAllowed(true);
             try {
                 commandLine.parseArgs(args.toArray(String[]::new));
-            } catch (CommandLine.ParameterException e) {
+            } catch (CommandLine.PicocliException e) {
                 reject(program, e.getMessage());
             }
             if (millis < 0) {
