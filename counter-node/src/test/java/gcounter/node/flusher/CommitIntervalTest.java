@@ -42,7 +42,7 @@ class CommitIntervalTest extends ProtocolTest {
         assertThat(acknowledged(reply(second, ok()))).containsExactly(3L, 4L);
     }
 
-    /** With this round trip and so many adds, further slots would pay. */
+    /** With this round trip and so many adds, extra slots would pay. */
     @Test
     void holdsBackManyAddsOnASlowStore() {
         node.flusher().commitInterval(5 * MILLI);
@@ -62,7 +62,7 @@ class CommitIntervalTest extends ProtocolTest {
 
     /** Without the interval, the node would start a commit every 3 ms. */
     @Test
-    void spacesTheCommitsOfFurtherSlotsToo() {
+    void spacesTheCommitsOfExtraSlotsToo() {
         node.flusher().commitInterval(5 * MILLI);
         Map<Integer, List<JsonNode>> answerAt = new HashMap<>(Map.of(0, allTo("seq-kv", init())));
         for (int millis = 0; millis < 400; millis++) {

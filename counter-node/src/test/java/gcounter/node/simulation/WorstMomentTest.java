@@ -87,7 +87,7 @@ class WorstMomentTest {
         }));
     }
 
-    /** Under load, a node has several unconfirmed news at once, and reads bring totals before gossip does. */
+    /** Under load, several rounds are unconfirmed at once, and reads bring totals before gossip does. */
     @ParameterizedTest(name = "under load, with mixed options, when the relay {0}")
     @CsvSource({"stays, false, false", "dies, true, false", "restarts, true, true"})
     void allSeeEveryAddWithinASecondUnderLoad(String fate, boolean dies, boolean restarts) {
