@@ -4,7 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * Marks a test that runs only with {@code -Dthorough}: it takes many seconds, needs a machine that keeps up, or tries a
@@ -12,6 +12,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@EnabledIfSystemProperty(named = "thorough", matches = "true", disabledReason = "it runs with -Dthorough")
+@EnabledIf(value = "gcounter.testkit.TestSize#runsThoroughTests", disabledReason = "it runs with -Dthorough")
 public @interface Thorough {
 }
