@@ -47,7 +47,7 @@ class StdinHandlerTest {
 
     /** Nothing runs the flusher's thread here, so only turns of the handler write replies. */
     @ParameterizedTest
-    @CsvSource({"16383, true, 1", "16384, true, 0", "16383, false, 0"})
+    @CsvSource({"16383, true, 1", "16384, true, 0", "16383, false, 0", "16384, false, 0"})
     void leavesTheTurnToTheFlushersThreadAfterALargeRead(int secondRead, boolean combining, int replies)
             throws IOException {
         FakeClock clock = new FakeClock();

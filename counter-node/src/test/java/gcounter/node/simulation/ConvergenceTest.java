@@ -82,6 +82,7 @@ class ConvergenceTest {
             }
         }
         long slowest = cluster.slowestSpread(SECONDS * 1000 + 2000);
+        assertThat(cluster.millisUntilAllSeeEveryAdd()).as("further time until every node has all adds").isZero();
         assertThat(cluster.lowestValue()).as("the load has reached every node").isPositive();
         return slowest;
     }
