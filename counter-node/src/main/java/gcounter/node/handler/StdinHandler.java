@@ -17,7 +17,7 @@ public final class StdinHandler {
     private static final long LONGEST_POLL = TimeUnit.MILLISECONDS.toNanos(10);
     /**
      * After a read of so many bytes, more is waiting. The handler parses on, and the flusher's thread takes over. That
-     * holds on one processor too: a handler that blocks on stdout would deadlock with a client that is still writing.
+     * holds on one processor too, because a handler that blocks on stdout stalls a client that is still writing.
      */
     private static final int MUCH_INPUT = 1 << 14;
 

@@ -12,12 +12,11 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BackPressureIT {
     private static final int REQUESTS = 500_000;
     private static final int ADDS = 300_000;
+    private static final String INIT = "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
+            + "\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}";
 
     private Process node;
     private OutputStream in;
@@ -61,25 +62,23 @@ class BackPressureIT {
     }
 
     /**
-     * The replies do not fit into their pipe, so the write ends only if the handler goes on reading. It is thorough
-     * because it needs the requests to arrive in large batches.
+     * The replies do not fit into their pipe, so the node reaches the end of its input only if the handler goes on
+     * reading. The input is a file, because a pipe may return a short read at any time, after which the handler runs
+     * the turn and may block. With {@code --max-waiting 1}, the node rejects the reads at once, and needs no store.
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     @Thorough
-    void takesALargeWriteBeforeItsOutputIsRead(int processors) throws Exception {
-        start("-XX:ActiveProcessorCount=" + processors);
-        String read = "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"read\",\"msg_id\":2}}";
-        send(read);
-        awaitLine("\"type\":\"read_ok\"");
-        FutureTask<Void> write = new FutureTask<>(() -> {
-            send(String.join("\n", Collections.nCopies(5_000, read)));
-            return null;
-        });
+    void takesLargeReadsBeforeItsOutputIsRead(int processors, @TempDir Path directory) throws Exception {
+        String read = "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"read\",\"msg_id\":2}}\n";
+        Path input = Files.writeString(directory.resolve("input"), INIT + "\n" + read.repeat(5_000));
 
-        new Thread(write).start();
+        node = launcher("-XX:ActiveProcessorCount=" + processors, "--max-waiting", "1")
+                .redirectInput(input.toFile())
+                .start();
 
-        assertThat(write).succeedsWithin(Await.DEADLINE);
+        assertThat(Await.exit(node)).isEqualTo(1);
+        assertThat(node.errorReader(UTF_8).lines()).anyMatch(line -> line.contains("of 5001 requests got no reply"));
     }
 
     /** The error replies together are larger than the heap, and all fall due while nobody reads the output. */
@@ -105,19 +104,22 @@ class BackPressureIT {
 
     /** Starts a node and lets it claim its slot. */
     private void start(String jvmOption, String... options) throws IOException {
-        List<String> command = new ArrayList<>(List.of(Repository.path("maelstrom/counter").toString()));
-        command.addAll(List.of(options));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().put("COUNTER_JAVA_OPTS", jvmOption);
-        node = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        node = launcher(jvmOption, options).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         in = node.getOutputStream();
         out = node.inputReader(UTF_8);
-        send("{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
-                + "\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}");
+        send(INIT);
         out.readLine();
         String claim = out.readLine();
         String id = claim.substring(claim.indexOf("\"msg_id\":") + 9, claim.indexOf("}}"));
         send("{\"src\":\"seq-kv\",\"dest\":\"n0\",\"body\":{\"type\":\"cas_ok\",\"in_reply_to\":" + id + "}}");
+    }
+
+    private static ProcessBuilder launcher(String jvmOption, String... options) {
+        List<String> command = new ArrayList<>(List.of(Repository.path("maelstrom/counter").toString()));
+        command.addAll(List.of(options));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("COUNTER_JAVA_OPTS", jvmOption);
+        return builder;
     }
 
     private void flood(String body, int requests, AtomicLong written) {
