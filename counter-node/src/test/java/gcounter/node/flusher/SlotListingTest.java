@@ -105,6 +105,18 @@ class SlotListingTest extends ProtocolTest {
     }
 
     @Test
+    void doesNotOwnTheTotalOfItsSuccessor() {
+        open("");
+        reply(call(add(2, 5)), ok());
+        clock.advanceMillis(1_000);
+
+        reply(call(node.turn()), all("\"g-counter/n0\":{\"owner\":\"next\",\"total\":80}"));
+
+        assertThat(value()).isEqualTo(80);
+        assertThat(node.flusher().ownTotals()).isEqualTo(Map.of("n0", 5L));
+    }
+
+    @Test
     void writesItsTotalAgainWhenALookUpShowsThatTheStoreWentBack() {
         open("");
         JsonNode commit = call(add(2, 5));

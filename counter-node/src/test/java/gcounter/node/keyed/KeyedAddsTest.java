@@ -8,6 +8,7 @@ import gcounter.node.ProtocolTest;
 import gcounter.node.intake.Submitter;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,18 @@ class KeyedAddsTest extends ProtocolTest {
         assertThat(value()).isEqualTo(22);
         assertThat(node.flusher().isSettled()).isTrue();
         assertThat(node.flusher().stats().adds()).isEqualTo(4);
+    }
+
+    /** After a restore, peers still know the larger totals of this node's previous process. */
+    @Test
+    void ownsOnlyTheTotalsThatItHasCommitted() {
+        claim();
+        node.exchange(NodeRig.line("n1", "{\"type\":\"gossip\",\"totals\":{\"n0\":100,\"n0+keys\":7000,\"n1\":9}}"));
+        reply(call("g-counter/n0", add(1, 5)), ok());
+        reply(call(KEYED, addOnce(2, 20, "committed")), ok());
+        addOnce(3, 300, "in-flight");
+
+        assertThat(node.flusher().ownTotals()).isEqualTo(Map.of("n0", 5L, "n0+keys", 20L));
     }
 
     @Test

@@ -22,7 +22,7 @@ public final class LostAdds {
     private final String keyedEntry;
     private final Map<String, Long> totals;
 
-    /** @param totals the entries of the counter, as the process knows them */
+    /** @param totals what this process has inherited or committed, so that no two processes report the same adds */
     public LostAdds(String node, Map<String, Long> totals) {
         this.plainEntry = node;
         this.keyedEntry = node + KeyedAdds.SUFFIX;
