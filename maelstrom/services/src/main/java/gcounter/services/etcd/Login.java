@@ -79,7 +79,8 @@ final class Login {
         Metadata used = headers;
         connection.send(method, request, used, limit, result -> {
             if (mayRenew && mayHelp(result, used)) {
-                due |= used == headers; // others may have logged in since
+                boolean hasNewToken = headers != used && headers.containsKey(TOKEN); // from another call's login
+                due |= !hasNewToken;
                 send(method, request, limit, false, to);
             } else {
                 to.accept(result);

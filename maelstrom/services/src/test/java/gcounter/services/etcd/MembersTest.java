@@ -629,6 +629,21 @@ class MembersTest {
         assertServedBy(ours);
     }
 
+    /** A call may leave with the old token, and be refused after the client has dropped that token for silence. */
+    @ParameterizedTest
+    @ValueSource(ints = {1500, 1800, 2100, 2400, 2700, 3000})
+    void logsInBeforeItRepeatsACallAfterARestart(int downtime) {
+        connect(Layout.ONE_ADDRESS, Security.LOGIN, 1, 200, new Random(1));
+        load(3000);
+        servers.get(0).isDead = true;
+        load(downtime);
+
+        restart(0, 1, ours);
+
+        assertThat(load(RECOVERY)).isNotEmpty();
+        assertThat(log).noneMatch(line -> line.contains("refuses"));
+    }
+
     @ParameterizedTest
     @EnumSource(Data.class)
     void countsRefusedMembersWhileTheyAnswer(Data held) {
