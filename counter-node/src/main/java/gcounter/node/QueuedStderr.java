@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * A thread of its own prints the lines. If too many wait, the oldest are dropped, because the last line says why a node
  * has ended. Any thread; not on the hot path.
  */
-final class QueuedStderr extends PrintStream implements Runnable {
+public final class QueuedStderr extends PrintStream implements Runnable {
     static final int MAX_LINES = 1_000;
     private static final long DRAIN_WITHIN = TimeUnit.SECONDS.toNanos(2);
 
@@ -21,7 +21,7 @@ final class QueuedStderr extends PrintStream implements Runnable {
     /** Whether the thread runs. It ends when no line waits, so a quiet node has none. */
     private boolean isPrinting;
 
-    QueuedStderr(PrintStream target) {
+    public QueuedStderr(PrintStream target) {
         super(target);
         this.target = target;
     }

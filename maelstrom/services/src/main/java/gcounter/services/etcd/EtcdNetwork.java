@@ -2,7 +2,6 @@ package gcounter.services.etcd;
 
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import java.io.Closeable;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
@@ -12,7 +11,7 @@ import java.util.function.Consumer;
  * The way to etcd's members: gRPC, or a simulation. It decides nothing. The client's thread calls it, and receives each
  * result later.
  */
-interface EtcdNetwork extends Closeable {
+interface EtcdNetwork {
     /** The connection to one address. It connects when a call needs it. */
     interface Link {
         /** Whether a call would go out at once, wait for a handshake, or fail because the last attempt has. */
@@ -39,7 +38,4 @@ interface EtcdNetwork extends Closeable {
 
     /** Runs a task on the client's thread, after the current one. */
     void later(Runnable task);
-
-    @Override
-    void close();
 }

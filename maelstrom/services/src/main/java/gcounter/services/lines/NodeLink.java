@@ -1,6 +1,7 @@
 package gcounter.services.lines;
 
 import com.google.common.net.HostAndPort;
+import gcounter.services.hosts.HostNames;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,7 +13,10 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.net.InetAddress;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** An outgoing connection to a node, which reconnects when it breaks. Runs on its event loop. */
@@ -57,6 +61,20 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
 
     /** Connects, and keeps reconnecting until the loop shuts down. */
     public final void connect() {
+        CompletableFuture<List<InetAddress>> found = new CompletableFuture<>();
+        HostNames.resolve(address.getHost(), found::complete);
+        found.thenAcceptAsync(this::onResolved, loop); // a loop that has shut down drops the result
+    }
+
+    private void onResolved(List<InetAddress> addresses) {
+        if (addresses.isEmpty()) {
+            again(HostNames.UNKNOWN);
+        } else {
+            open(addresses.get(0));
+        }
+    }
+
+    private void open(InetAddress host) {
         new Bootstrap().group(loop).channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, PATIENCE_MILLIS)
                 .option(ChannelOption.TCP_NODELAY, true)
@@ -69,7 +87,7 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
                         LineSplitter lines = new LineSplitter(LONGEST_LINE, NodeLink.this::onLine);
                         channel.pipeline().addLast(lines, NodeLink.this);
                     }
-                }).connect(address.getHost(), address.getPort()).addListener(done -> {
+                }).connect(host, address.getPort()).addListener(done -> {
                     if (!done.isSuccess()) {
                         again(reason(done.cause()));
                     }

@@ -120,11 +120,6 @@ final class SimulatedMembers implements EtcdNetwork {
         client.execute(task);
     }
 
-    @Override
-    public void close() {
-        // It holds nothing.
-    }
-
     /** One attempt to connect, and the connection that follows from it. */
     private static final class Socket {
         final Server server;

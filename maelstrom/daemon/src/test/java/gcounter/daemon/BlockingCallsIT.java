@@ -1,0 +1,67 @@
+package gcounter.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.net.HostAndPort;
+import gcounter.services.Fixtures;
+import gcounter.testkit.Await;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A daemon serves its clients while the name server hangs, or while nobody reads its log. */
+class BlockingCallsIT {
+    /** What a pipe holds under Linux. */
+    private static final int PIPE_BYTES = 1 << 16;
+
+    private final HostAndPort address = Fixtures.freeAddress();
+    @TempDir
+    private Path directory;
+    private Path pipe;
+    private DaemonProcess daemon;
+
+    @BeforeEach
+    void makePipe() throws IOException, InterruptedException {
+        pipe = directory.resolve("pipe");
+        assertThat(Await.exit(new ProcessBuilder("mkfifo", pipe.toString()).start())).isZero();
+    }
+
+    @AfterEach
+    void kill() throws InterruptedException {
+        daemon.kill();
+    }
+
+    /** The JVM reads host names from a pipe to which nobody writes. */
+    @Test
+    void answersWhileTheNameOfAPeerIsResolved() throws IOException {
+        daemon = new DaemonProcess("n0", directory, List.of("--http", address.toString(), "--peer", "n1=n1.test:7000",
+                "--store", "etcd=http://" + Fixtures.freeAddress()));
+        daemon.jvmOptions("-Djdk.net.hosts.file=" + pipe, "-XX:ActiveProcessorCount=1").start();
+
+        Await.value("two seconds of turns", daemon::log, log -> log.contains("the store has not answered"));
+
+        assertThat(Fixtures.metric(address, "clients")).isNotNegative();
+        assertThat(daemon.log()).doesNotContain("A peer can't be reached");
+    }
+
+    @Test
+    void servesAndEndsWhileItsLogIsFull() throws IOException, InterruptedException {
+        daemon = new DaemonProcess("n0", directory, List.of("--listen", address.toString()));
+        daemon.jvmOptions("-Dslf4j.internal.verbosity=ERROR"); // only tests have SLF4J, which prints by itself
+        try (RandomAccessFile unread = new RandomAccessFile(pipe.toFile(), "rw")) {
+            unread.write(new byte[PIPE_BYTES]);
+            daemon.start(pipe);
+            daemon.awaitListening(address);
+            try (Talker client = new Talker(address, "n0")) {
+                client.add("me", 3);
+                assertThat(client.read("me")).isEqualTo(3);
+            }
+            assertThat(daemon.stop()).isZero();
+        }
+    }
+}

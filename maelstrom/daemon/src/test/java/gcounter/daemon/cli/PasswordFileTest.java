@@ -1,0 +1,44 @@
+package gcounter.daemon.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.services.Fixtures;
+import gcounter.testkit.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PasswordFileTest {
+    private final List<String> log = new ArrayList<>();
+    @TempDir
+    private Path directory;
+
+    @Test
+    void readsAFileAgainAndKeepsTheLastPasswordWithoutIt() throws IOException {
+        Path file = Files.writeString(directory.resolve("password"), "first\n");
+        PasswordFile password = new PasswordFile(file, (kind, sentence) -> log.add(sentence));
+
+        Files.writeString(file, "second\n");
+        assertThat(password.get()).isEqualTo("second");
+
+        Files.delete(file);
+        assertThat(password.get()).isEqualTo("second");
+        assertThat(log).singleElement().asString().contains("the last password stays");
+    }
+
+    @Test
+    void readsAPipeOnce() throws IOException, InterruptedException {
+        Path pipe = directory.resolve("pipe");
+        assertThat(Await.exit(new ProcessBuilder("mkfifo", pipe.toString()).start())).isZero();
+        Fixtures.beside(() -> Files.writeString(pipe, "secret\n"));
+
+        PasswordFile password = new PasswordFile(pipe, (kind, sentence) -> log.add(sentence));
+
+        assertThat(password.get()).isEqualTo("secret");
+        assertThat(log).isEmpty();
+    }
+}
