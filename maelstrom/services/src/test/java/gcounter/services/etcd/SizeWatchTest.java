@@ -80,7 +80,7 @@ class SizeWatchTest {
         assertThat(warnings).isEmpty();
         pass(StatusResponse.newBuilder().setDbSize(410L * MIB));
         assertThat(warnings).singleElement().asString().contains("20 % of its quota (410 of 2048 MiB by default)",
-                "--auto-compaction-retention");
+                "--auto-compaction-retention is a few minutes", "raise etcd's --quota-backend-bytes");
     }
 
     @Test
