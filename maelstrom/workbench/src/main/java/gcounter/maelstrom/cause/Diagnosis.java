@@ -2,6 +2,7 @@ package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.io.ByteSource;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.console.Text;
@@ -44,10 +45,10 @@ public final class Diagnosis {
     /**
      * Collects the facts. Empty if no node and no operation went wrong, as in a test without adds.
      *
-     * @param stderr  the last lines of each node
+     * @param stderr  the log of each node
      * @param command the command line of the test
      */
-    public static Optional<Diagnosis> of(TestResults results, Trace trace, Map<String, List<String>> stderr,
+    public static Optional<Diagnosis> of(TestResults results, Trace trace, Map<String, ByteSource> stderr,
                                          String command) {
         return Symptom.of(results, trace)
                 .map(symptom -> new Diagnosis(results, trace, symptom, new Facts(trace, symptom, stderr), command));
@@ -60,8 +61,7 @@ public final class Diagnosis {
 
     /** The facts, with a cause or a further test. The time that it takes depends on what the nodes sent. */
     public CauseResult search() {
-        Rules rules = new Rules(results, trace);
-        Optional<Cause> proven = rules.explain(symptom);
+        Optional<Cause> proven = new Rules(results, trace).explain(symptom);
         if (proven.isPresent()) {
             return withCause(proven.get(), null);
         }
@@ -70,21 +70,19 @@ public final class Diagnosis {
             boolean mayShowMore = !trace.isRecorded(symptom.end().time()) && results.nodes().flood() == null;
             return withoutCause("", mayShowMore ? longerJournal() : null);
         }
-        return ofUnexplained(named.get(0), rules);
+        return ofUnexplained(named.get(0));
     }
 
-    private CauseResult ofUnexplained(WrongRead read, Rules rules) {
-        Optional<String> otherRead = rules.ofReads(WrongRead.allOf(trace)).map(other -> "The cause of read "
-                + other.operation() + " is " + other.kind() + ": " + other.finding() + ". " + other.advice());
+    private CauseResult ofUnexplained(WrongRead read) {
         if (!read.call().isAcknowledged()) {
-            return withoutCause(otherRead.orElse(""), longerJournal());
+            return withoutCause("", longerJournal());
         }
         Optional<Cause> rising = StillRising.find(trace, read);
         if (rising.isPresent()) {
             return withCause(rising.get(), longerRecovery());
         }
         NextTest next = results.test().deltas().equals("large") ? null : largeDeltas();
-        return withoutCause(otherRead.orElseGet(() -> hint(read)), next);
+        return withoutCause(hint(read), next);
     }
 
     private String hint(WrongRead read) {
@@ -105,7 +103,7 @@ public final class Diagnosis {
     }
 
     private NextTest largeDeltas() {
-        return new NextTest("Deltas of 0 to 4 are ambiguous. Large ones tell the adds apart:",
+        return new NextTest("Deltas of 0 to 4 are ambiguous. Large ones tell adds apart, but need 64 bits:",
                 new Rerun(command, results).set("--deltas", "large").command());
     }
 

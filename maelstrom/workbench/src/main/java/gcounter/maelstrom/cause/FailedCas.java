@@ -1,9 +1,8 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Lists;
+import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
-import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
@@ -11,8 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Evidence that a node acknowledged an add whose CAS failed. A later write might have carried the delta, so it counts
- * only if all writes of the node add less than the node acknowledged.
+ * Evidence that a node acknowledged adds whose CAS failed, and never retried them. It may retry after {@code add_ok},
+ * and such a write looks like that of another add. So the sums have to prove it: if a node acknowledged 20, and the
+ * adds whose CAS failed come to 3, its writes must add 17.
  */
 final class FailedCas {
     private FailedCas() {
@@ -22,47 +22,38 @@ final class FailedCas {
         if (read.hasFallen() || trace.store().amountAt(read.call().begin()) >= read.call().value() + read.minError()) {
             return Optional.empty(); // a lost add neither takes back what a read has seen, nor is it in the store
         }
-        return Cause.first(read.adders(trace).stream()
-                .filter(node -> trace.store().addedBy(node) < trace.acknowledgedSum(node, Long.MAX_VALUE))
-                .flatMap(node -> trace.addsAt(node).stream())
-                .filter(add -> add.isAcknowledged() && add.value() > 0 && add.end() <= read.call().begin())
-                .map(add -> examine(trace, add, read)));
+        return Cause.first(read.adders(trace).stream().map(node -> examine(trace, node, read)));
     }
 
-    private static Optional<Cause> examine(Trace trace, ClientCall add, WrongRead read) {
-        StoreLog store = trace.store();
-        List<Packet> attempts = trace.sentDuring(add).stream()
-                .filter(packet -> store.isAboutCounter(packet) && store.attemptedGrowth(packet) == add.value())
-                .toList();
-        Optional<Packet> failed = Lists.reverse(attempts).stream().filter(cas -> failedBy(cas, add.end())).findFirst();
-        boolean isApplied = !store.writesOf(attempts).isEmpty();
-        if (failed.isEmpty() || isApplied || trace.hasTwin(add) || isCarriedLater(trace, add)) {
+    private static Optional<Cause> examine(Trace trace, String node, WrongRead read) {
+        List<ClientCall> failed = trace.addsAt(node).stream().filter(add -> isAcknowledgedInVain(trace, add)).toList();
+        long failedSum = failed.stream().mapToLong(ClientCall::value).sum();
+        long written = trace.store().addedBy(node);
+        long acknowledged = trace.acknowledgedSum(node, Long.MAX_VALUE);
+        long requested = trace.requestedSum(node, Long.MAX_VALUE); // the writes may include adds in doubt
+        if (written >= acknowledged || written < acknowledged - failedSum || written > requested - failedSum) {
             return Optional.empty();
         }
-        List<Step> steps = new ArrayList<>(Steps.ofExchange(failed.get()));
-        steps.add(Steps.ofRequest(add));
-        steps.add(Steps.of(add.reply(), "no write has carried the delta"));
-        steps.add(read.step());
-        String finding = add.node() + " acknowledged an add whose CAS did not succeed. Its writes add "
-                + store.addedBy(add.node()) + " in all, and it acknowledged "
-                + trace.acknowledgedSum(add.node(), Long.MAX_VALUE);
-        String advice = "Send add_ok only after cas_ok. If a CAS fails, read the key again and retry.";
-        return Optional.of(new Cause(CauseKind.FAILED_CAS, finding, steps, advice));
+        String finding = node + " acknowledged adds whose CAS did not succeed. They come to " + failedSum
+                + ", which fits what its writes lack";
+        return failed.stream().filter(add -> add.end() <= read.call().begin() && !trace.hasTwin(add)).findFirst()
+                .map(add -> cause(finding, add, Iterables.getLast(attempts(trace, add)), read));
     }
 
-    /** The node may carry the delta while it serves a concurrent add. */
-    private static boolean isCarriedLater(Trace trace, ClientCall add) {
-        long end = trace.addsAt(add.node()).stream().filter(add::overlaps).mapToLong(ClientCall::end).max()
-                .orElse(add.end());
-        return trace.store().writes().stream()
-                .filter(write -> write.growth() == add.value() && write.node().equals(add.node()))
-                .anyMatch(write -> write.request().id() > add.request().id() && write.request().sent() <= end);
+    private static boolean isAcknowledgedInVain(Trace trace, ClientCall add) {
+        List<Packet> attempts = add.isAcknowledged() && add.value() > 0 ? attempts(trace, add) : List.of();
+        return !attempts.isEmpty() && trace.store().writesOf(attempts).isEmpty();
     }
 
-    private static boolean failedBy(Packet cas, long time) {
-        if (cas.replies().isEmpty()) {
-            return !cas.isDelivered();
-        }
-        return cas.replies().stream().allMatch(reply -> reply.type().equals("error") && reply.sent() <= time);
+    /** The CAS requests with the add's delta that its node sent before the reply. */
+    private static List<Packet> attempts(Trace trace, ClientCall add) {
+        return trace.sentDuring(add).stream().filter(cas -> trace.store().attemptedGrowth(cas) == add.value()).toList();
+    }
+
+    private static Cause cause(String finding, ClientCall add, Packet cas, WrongRead read) {
+        List<Step> steps = new ArrayList<>(Steps.ofExchange(cas));
+        steps.addAll(List.of(Steps.ofRequest(add), Steps.of(add.reply(), "no CAS has succeeded"), read.step()));
+        return new Cause(CauseKind.FAILED_CAS, finding, steps,
+                "Send add_ok only after cas_ok. If a CAS fails, read the key again and retry.");
     }
 }

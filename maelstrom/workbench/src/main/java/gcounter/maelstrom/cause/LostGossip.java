@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Evidence that a final read lacks exactly what was in messages from peers that never arrived. */
+/** Evidence that a final read lacks exactly what was in lost messages from peers. */
 final class LostGossip {
     private LostGossip() {
     }
@@ -45,7 +45,7 @@ final class LostGossip {
             if (packet.isDelivered()) {
                 lastArrived.put(packet.src(), number);
                 lostGrowth.remove(packet.src());
-            } else if (number > 0) {
+            } else if (packet.isLost() && number > 0) {
                 lostDeltas += number;
                 lostGrowth.put(packet.src(), number - lastArrived.getOrDefault(packet.src(), 0L));
                 lastLost.put(packet.src(), packet);

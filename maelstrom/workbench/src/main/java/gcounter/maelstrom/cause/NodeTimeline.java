@@ -2,9 +2,11 @@ package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
+import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.console.Text;
@@ -12,20 +14,27 @@ import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.services.message.Names;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Selects what happened at a node until a {@link Symptom}: the messages around its beginning and before its end, lost
- * messages, and the last kill and pause. It selects by position and never by content, so it suits any program.
+ * Selects what happened until a {@link Symptom}: the node's messages around its beginning and before its end, the
+ * {@link Onset}, and the faults before. It selects by position and never by content, so it suits any program.
  */
 final class NodeTimeline {
     private static final int BEFORE = 3;
     private static final int AFTER = 4;
+    private static final int MOST_LOSSES = 3;
+    private static final int MOST_KILLS = 3;
+    /** Reads may lag before an add is lost, so that loss may come a little after the onset. */
+    private static final long AFTER_ONSET = TimeUnit.SECONDS.toMicros(1);
     private static final int NONE = -1;
 
     private final Trace trace;
@@ -35,7 +44,7 @@ final class NodeTimeline {
     /** The selected messages, by their positions. */
     private final NavigableMap<Integer, Step> shown = new TreeMap<>();
     /** The lines that are not among the messages. */
-    private final List<Step> events = new ArrayList<>();
+    private final Set<Step> events = new LinkedHashSet<>();
 
     private NodeTimeline(Trace trace, Symptom symptom) {
         this.trace = trace;
@@ -61,18 +70,18 @@ final class NodeTimeline {
         showRange(begin - BEFORE, begin + 1 + AFTER);
         int news = lastNews();
         showRange(news, news + 1);
-        showLosses(begin);
         if (trace.isRecorded(symptom.end().time())) {
             showRange(messages.size() - BEFORE, messages.size());
         } else if (!messages.isEmpty()) {
             show(Steps.event(Iterables.getLast(trace.packets()).sent(), "journal", "ends"));
         }
-        showLastDowntime(FaultKind.KILL);
-        showLastDowntime(FaultKind.PAUSE);
+        showFaults();
         if (call != null) {
             show(Steps.ofRequest(call));
-            LaggingReads.firstBefore(trace, call).ifPresent(read -> show(Steps.ofRead(read,
-                    "from read " + read.row() + " on, each is below the acknowledged sum")));
+        }
+        if (symptom.onset() != null) {
+            ClientCall read = symptom.onset().firstWrong;
+            show(Steps.ofRead(read, "from read " + read.row() + " on, each is " + symptom.onset().problem()));
         }
         show(symptom.end());
         return Stream.concat(withGaps().stream(), events.stream()).sorted(Comparator.comparingLong(Step::time))
@@ -95,29 +104,39 @@ final class NodeTimeline {
         }
     }
 
-    /** Shows the first lost message after a position, and the last one of all. */
-    private void showLosses(int begin) {
-        List<Integer> lost = IntStream.range(0, messages.size()).filter(i -> trace.isLost(messages.get(i).packet()))
-                .boxed().toList();
-        lost.stream().filter(i -> i > begin).findFirst().ifPresent(first -> showRange(first, first + 1));
-        if (!lost.isEmpty()) {
-            Step last = Steps.of(messages.get(Iterables.getLast(lost)));
-            show(Steps.noted(last, last.note() + lastOf(lost.size(), "lost message")));
+    /** Prefers the kills before the onset to later ones, and shows only losses near the onset or the symptom. */
+    private void showFaults() {
+        Onset onset = symptom.onset();
+        boolean hasOnset = onset != null && onset.isTelling;
+        long end = symptom.end().time();
+        long wentWrong = hasOnset ? onset.firstWrong.end() : end;
+        Stream.concat(lastKills(wentWrong), lastKills(end)).distinct().limit(MOST_KILLS).forEach(this::show);
+        lastDowntime(symptom.node(), FaultKind.KILL, end).ifPresent(this::show);
+        lastDowntime(symptom.node(), FaultKind.PAUSE, end).ifPresent(this::show);
+        if (hasOnset) {
+            showFirstLosses(Set.copyOf(trace.nodes()), onset.lastRight, Math.min(wentWrong + AFTER_ONSET, end));
+        } else {
+            showFirstLosses(Set.of(symptom.node()), symptom.lastServed(trace), end);
         }
     }
 
-    private void showLastDowntime(FaultKind kind) {
-        List<Downtime> all = trace.downtimes(symptom.node(), symptom.end().time()).stream()
-                .filter(downtime -> downtime.kind() == kind).toList();
-        if (!all.isEmpty()) {
-            Downtime last = Iterables.getLast(all);
-            String end = last.end() == Long.MAX_VALUE ? "the end" : Steps.seconds(last.end());
-            show(Steps.noted(Steps.of(last), "until " + end + lastOf(all.size(), kind.toString())));
-        }
+    /** The last kill of each node until a time, the latest first. */
+    private Stream<Step> lastKills(long time) {
+        return trace.nodes().stream().flatMap(node -> lastDowntime(node, FaultKind.KILL, time).stream())
+                .sorted(Steps.ORDER.reversed());
     }
 
-    private static String lastOf(int count, String noun) {
-        return count == 1 ? "" : "; " + Text.count(count, noun) + " so far";
+    private void showFirstLosses(Set<String> nodes, long from, long to) {
+        trace.packets().stream().filter(Packet::isLost)
+                .filter(lost -> lost.sent() >= from && lost.sent() <= to && lost.message().involvesAny(nodes))
+                .limit(MOST_LOSSES).map(Steps::of).forEach(this::show);
+    }
+
+    private Optional<Step> lastDowntime(String node, FaultKind kind, long time) {
+        List<Downtime> all = trace.downtimes(node, time).stream().filter(downtime -> downtime.kind() == kind).toList();
+        String count = all.size() == 1 ? "" : "; " + Text.count(all.size(), kind.toString()) + " so far";
+        return Streams.findLast(all.stream()).map(last -> Steps.noted(Steps.of(last),
+                "until " + (last.end() == Long.MAX_VALUE ? "the end" : Steps.seconds(last.end())) + count));
     }
 
     private void show(Step step) {

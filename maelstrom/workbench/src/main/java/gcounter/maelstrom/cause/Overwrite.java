@@ -1,5 +1,7 @@
 package gcounter.maelstrom.cause;
 
+import static java.util.stream.Collectors.toSet;
+
 import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Evidence that a write destroyed a part of the counter in the store. */
 final class Overwrite {
@@ -29,9 +32,9 @@ final class Overwrite {
             long seen = read.contradicted().value();
             return Lists.reverse(writes).stream().filter(write -> write.growth() < 0)
                     .filter(write -> trace.store().amountAt(write.answer().sent() - 1) >= seen)
-                    .findFirst().map(write -> lowered(trace, write, read));
+                    .findFirst().flatMap(write -> lowered(trace, write, read));
         }
-        return lastingLowering(writes).map(write -> lowered(trace, write, read)).or(() -> lostUpdate(trace, read));
+        return lastingLowering(writes).flatMap(write -> lowered(trace, write, read)).or(() -> lostUpdate(trace, read));
     }
 
     /** The first write that lowered a key. A node's late write does not count if the node's next one repairs it. */
@@ -54,9 +57,18 @@ final class Overwrite {
         return unrepaired.values().stream().findFirst();
     }
 
-    private static Cause lowered(Trace trace, StoreLog.Write write, WrongRead read) {
+    private static Optional<Cause> lowered(Trace trace, StoreLog.Write write, WrongRead read) {
         List<Step> steps = steps(trace, write, read);
-        return Restart.ofWrite(trace, write, steps).orElseGet(() -> cause(write, steps));
+        return Restart.ofWrite(trace, write, steps)
+                .or(() -> buildsOnOldValue(trace, write) ? Optional.of(cause(write, steps)) : Optional.empty());
+    }
+
+    /** Whether the new value is an earlier one plus at most one delta. That of an overflow is not. */
+    private static boolean buildsOnOldValue(Trace trace, StoreLog.Write write) {
+        Set<Long> earlier = trace.store().writes().stream().takeWhile(other -> !other.equals(write))
+                .filter(other -> other.key().equals(write.key())).map(StoreLog.Write::before).collect(toSet());
+        return earlier.contains(write.after())
+                || trace.addsAt(write.node()).stream().anyMatch(add -> earlier.contains(write.after() - add.value()));
     }
 
     /** Finds a write that adds a delta to a value that the key no longer had. */

@@ -47,18 +47,13 @@ record Rules(TestResults results, Trace trace) {
     private Optional<Cause> ofRejectedReply(Symptom symptom) {
         List<WrongRead> named = WrongRead.named(trace);
         if (!named.isEmpty()) {
-            return ofReads(named);
+            return Cause.first(named.stream().filter(read -> read.call().isAcknowledged()).map(this::ofRead));
         }
         return switch (results.workload().firstBroken().orElseThrow()) {
             case SECOND_REPLIES -> SecondReply.find(trace);
             case LATE_REPLIES -> ofFailure(symptom.call());
             default -> Optional.empty();
         };
-    }
-
-    /** The cause of the first of these reads that has one. */
-    Optional<Cause> ofReads(List<WrongRead> reads) {
-        return Cause.first(reads.stream().filter(read -> read.call().isAcknowledged()).map(this::ofRead));
     }
 
     private Optional<Cause> ofRead(WrongRead read) {

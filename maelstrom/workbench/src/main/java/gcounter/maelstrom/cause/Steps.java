@@ -111,7 +111,7 @@ final class Steps {
     private static String fate(Packet packet) {
         TimedMessage message = packet.message();
         if (!packet.isDelivered()) {
-            return message.dropped().isEmpty() ? "never arrived" : "blocked by a fault";
+            return packet.isLost() ? "lost by --nemesis " + packet.lostBy() : "had not arrived when the test ended";
         } else if (packet.isRewind()) {
             return "stale: older than " + MessageLabels.value(message.seen()) + ", which it had seen";
         } else if (packet.isStale()) {

@@ -17,13 +17,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The first thing that went wrong in a test: a crash, a reply that a check rejected, or an operation that failed.
+ * What a verdict complains about: a crash, a reply that a check rejected, or an operation that failed.
  *
  * @param sentence what happened, without a full stop
  * @param call     the operation, or null if none is involved
  * @param end      the line that shows it
+ * @param onset    of a wrong final read; null if there is none
  */
-record Symptom(Kind kind, String node, String sentence, ClientCall call, Step end) {
+record Symptom(Kind kind, String node, String sentence, ClientCall call, Step end, Onset onset) {
     enum Kind { CRASH, REJECTED_REPLY, FAILED_OPERATION }
 
     /** Follows the order in which the checks decide a verdict. Empty if no operation went wrong. */
@@ -31,7 +32,7 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
         if (results.nodes().crash() != null) {
             return Optional.of(ofCrash(results.nodes().crash(), trace));
         }
-        return WrongRead.first(trace).map(Symptom::ofRead)
+        return WrongRead.named(trace).stream().findFirst().map(read -> ofRead(read, trace))
                 .or(() -> results.workload().firstViolation().map(violation -> ofReply(violation, trace)))
                 .or(() -> ofFailure(results, trace));
     }
@@ -42,12 +43,17 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
                 .findFirst().orElse(null);
         String sentence = node + " failed" + (open == null ? "" : ", and left operation " + open.row() + " open");
         Step failure = Steps.event(Trace.micros(crash.seconds()), node, "has failed");
-        return new Symptom(Kind.CRASH, node, sentence, open, failure);
+        return new Symptom(Kind.CRASH, node, sentence, open, failure, null);
     }
 
-    private static Symptom ofRead(WrongRead read) {
-        String sentence = "Read " + read.call().row() + " at " + read.node() + " is the first that a check rejected";
-        return new Symptom(Kind.REJECTED_REPLY, read.node(), sentence, read.call(), read.step());
+    private static Symptom ofRead(WrongRead read, Trace trace) {
+        Onset onset = read.isFinal() ? Onset.of(trace, read) : null;
+        String sentence = "Read " + read.call().row() + " at " + read.node() + " is " + read.problem();
+        if (onset != null) {
+            String since = onset.isTelling ? Steps.seconds(onset.firstWrong.end()) + " on" : "the start";
+            sentence += ". Reads there stayed " + (read.isLow() ? "low" : "high") + " from " + since;
+        }
+        return new Symptom(Kind.REJECTED_REPLY, read.node(), sentence, read.call(), read.step(), onset);
     }
 
     private static Symptom ofReply(Violation violation, Trace trace) {
@@ -56,7 +62,7 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
         Check check = trace.workload().firstBroken().orElseThrow();
         Step rejection = new Step(violation.time(), null, node, "fails a check", check.toString());
         return new Symptom(Kind.REJECTED_REPLY, node, node + " sent the first reply that a check rejected", call,
-                rejection);
+                rejection, null);
     }
 
     /** Considers only the failures that decided the verdict. A correct node may have others, as in a partition. */
@@ -80,7 +86,15 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
 
     private static Optional<Symptom> firstFailure(Trace trace, String words, Predicate<ClientCall> isDecisive) {
         return trace.allCalls().filter(call -> call.outcome() != Outcome.OK).filter(isDecisive).findFirst()
-                .map(call -> new Symptom(Kind.FAILED_OPERATION, call.node(),
-                        "Operation " + call.row() + " at " + call.node() + " " + words, call, Steps.ofFailure(call)));
+                .map(call -> new Symptom(Kind.FAILED_OPERATION, call.node(), "Operation " + call.row() + " at "
+                        + call.node() + " " + words, call, Steps.ofFailure(call), null));
+    }
+
+    /** When the node's last successful operation began, of those that did not begin after this one. */
+    long lastServed(Trace trace) {
+        long begin = call == null ? end.time() : call.begin();
+        return trace.allCalls().takeWhile(other -> other.begin() <= begin)
+                .filter(other -> other.node().equals(node) && other.outcome() == Outcome.OK)
+                .mapToLong(ClientCall::begin).max().orElse(0);
     }
 }

@@ -1,19 +1,13 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Streams;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.check.Violation;
-import gcounter.maelstrom.check.WorkloadCheck;
 import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.results.CauseResult.Step;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A read that a check rejected, and the size of its error. Adds in doubt make that size a range.
@@ -25,7 +19,6 @@ import java.util.stream.Stream;
  */
 record WrongRead(ClientCall call, Check check, boolean isLow, long minError, long maxError, ClientCall contradicted,
                  String problem) {
-    private static final int MAX_FINAL_READS = 5;
     /** Smaller numbers are often equal by chance. */
     private static final long DISTINCTIVE = 10_000;
 
@@ -33,52 +26,13 @@ record WrongRead(ClientCall call, Check check, boolean isLow, long minError, lon
     static List<WrongRead> named(Trace trace) {
         WorkloadResult workload = trace.workload();
         if (!workload.errors().isEmpty()) {
-            return ofFinal(workload.errors().get(0), trace);
+            return of(trace.call(workload.errors().get(0).operation()), null, workload.acceptableSpan(), null);
         }
-        return ofFirstViolation(trace);
-    }
-
-    private static List<WrongRead> ofFirstViolation(Trace trace) {
-        WorkloadResult workload = trace.workload();
         return workload.firstBroken().map(check -> of(check, workload.violationsOf(check).get(0), trace))
                 .orElse(List.of());
     }
 
-    /** The first reply that any check rejected, if that was for its value. */
-    static Optional<WrongRead> first(Trace trace) {
-        WorkloadResult workload = trace.workload();
-        long firstViolation = workload.firstViolation().map(Violation::time).orElse(Long.MAX_VALUE);
-        Stream<WrongRead> finalReads = workload.errors().stream().flatMap(read -> ofFinal(read, trace).stream());
-        return Streams.concat(finalReads, firstTooHigh(trace).stream(), ofFirstViolation(trace).stream())
-                .filter(read -> read.call.end() <= firstViolation)
-                .min(Comparator.comparingLong(read -> read.call.end()));
-    }
-
-    /** {@code --checks maelstrom} looks only at the final reads. If one is too high, an earlier read may be too. */
-    private static List<WrongRead> firstTooHigh(Trace trace) {
-        if (named(trace).stream().noneMatch(read -> read.isFinal() && !read.isLow)) {
-            return List.of();
-        }
-        return WorkloadCheck.firstTooHigh(trace.history(), trace.nodes())
-                .map(violation -> of(Check.READS_ABOVE_ALL_ADDS, violation, trace)).orElse(List.of());
-    }
-
-    /** The first wrong reads of each check. */
-    static List<WrongRead> allOf(Trace trace) {
-        WorkloadResult workload = trace.workload();
-        List<WrongRead> reads = new ArrayList<>();
-        workload.errors().stream().limit(MAX_FINAL_READS).forEach(read -> reads.addAll(ofFinal(read, trace)));
-        for (Check check : Check.values()) {
-            workload.violationsOf(check).forEach(violation -> reads.addAll(of(check, violation, trace)));
-        }
-        return reads;
-    }
-
-    private static List<WrongRead> ofFinal(WorkloadResult.WrongFinalRead read, Trace trace) {
-        return of(trace.call(read.operation()), null, trace.workload().acceptableSpan(), null);
-    }
-
-    private static List<WrongRead> of(Check check, Violation violation, Trace trace) {
+    static List<WrongRead> of(Check check, Violation violation, Trace trace) {
         if (violation.bound() == null) {
             return List.of();
         }

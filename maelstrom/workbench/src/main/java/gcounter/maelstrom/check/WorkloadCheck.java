@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -41,12 +40,6 @@ public final class WorkloadCheck {
             byName.put(checks.get(i).toString(), results.get(i));
         }
         return counter.with(byName);
-    }
-
-    /** The first read that is higher than all adds, which is wrong under any rules. */
-    public static Optional<Violation> firstTooHigh(History history, List<String> nodes) {
-        ReadCheck check = new ReadCheck(ReadCheck.Rule.ALL_ASKED, history, nodes, RewindExcuse.NONE);
-        return check.check().violations().stream().findFirst();
     }
 
     /** Warns if so many adds are in doubt that even large deltas may hide a wrong sum. Empty otherwise. */

@@ -102,7 +102,7 @@ final class TestFlags {
             description = "The size of deltas. small: 0 to 4, as in Maelstrom. large: random, up to 2^40, so that a "
                 + "lost or doubled add can't hide behind adds in doubt, as long as at most 35 adds are in doubt "
                 + "(\"chance-to-hide\" in the results). Tests of more than 4096 adds use smaller ones, to keep the "
-                + "sum below 2^52. Default: ${DEFAULT-VALUE}")
+                + "sum below 2^52. A node needs numbers of 64 bits for them. Default: ${DEFAULT-VALUE}")
     private DeltaSize deltas;
 
     @Option(names = "--latency", paramLabel = "MILLIS", defaultValue = "0",
@@ -116,8 +116,8 @@ final class TestFlags {
 
     @Option(names = "--nemesis", paramLabel = "FAULTS", split = ",", hideParamSyntax = true,
             converter = FaultName.class,
-            description = "Faults to inject, separated by commas: ${COMPLETION-CANDIDATES}. Maelstrom has only "
-                + "the first. Default: none")
+            description = "Faults to inject, separated by commas: ${COMPLETION-CANDIDATES}. Maelstrom 0.2.4 has "
+                + "only the first. Default: none")
     private List<FaultKind> nemesis = List.of();
 
     @Option(names = "--nemesis-interval", paramLabel = "SECONDS", defaultValue = "10",

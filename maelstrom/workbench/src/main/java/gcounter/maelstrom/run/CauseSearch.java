@@ -1,12 +1,12 @@
 package gcounter.maelstrom.run;
 
+import com.google.common.io.ByteSource;
 import gcounter.maelstrom.cause.Diagnosis;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.TestResults;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -26,9 +26,9 @@ final class CauseSearch {
      * Returns the results with their cause, if there is one. If the search fails, that is printed, and the results get
      * the facts alone.
      *
-     * @param stderr the last lines of each node
+     * @param stderr the log of each node
      */
-    static TestResults addCause(TestResults results, TestRecord recorded, Map<String, List<String>> stderr,
+    static TestResults addCause(TestResults results, TestRecord recorded, Map<String, ByteSource> stderr,
                                 String command, Console console) throws InterruptedException {
         if (results.valid() == Verdict.VALID || results.valid() == Verdict.UNKNOWN && results.partial()) {
             return results;

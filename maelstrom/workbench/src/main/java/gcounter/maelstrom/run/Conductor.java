@@ -6,6 +6,7 @@ import gcounter.maelstrom.cluster.process.ProcessorWait;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.console.ProgressSnapshot;
 import gcounter.maelstrom.results.ErrorCount;
+import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Outcome;
@@ -201,7 +202,7 @@ final class Conductor implements AutoCloseable {
                 .mapToObj(this::unfinishedLine).toList();
         List<ErrorCount> errors =
                 FrequentErrors.of(options.nodes().names(), bed.router.errors(), bed.history, unfinished);
-        NodeCrash crash = interrupted ? null : bed.crash();
+        NodesResult.Crash crash = interrupted ? null : bed.crash();
         return new TestRecord(
                 new TestRecord.Timing(clock.start(), clock.began(), asked / NANOS, behind / NANOS,
                         interrupted && !done),

@@ -61,7 +61,7 @@ final class Evaluation {
         rate = rateReport();
         latencies = new LatencySummary(history, (long) (options.load().warmUp() * NANOS));
 
-        NodesResult nodes = NodesCheck.check(recorded);
+        NodesResult nodes = checkNodes();
         RewindExcuse excuse = new RewindExcuse(recorded.network().messages().rewinds(), recorded.timing().start());
         WorkloadResult workload = new WorkloadCheck(options.nodes().names(), options.demands().rules())
                 .check(history, recorded.workload().unsolicited(), excuse);
@@ -81,6 +81,18 @@ final class Evaluation {
                 options.results(), ProgramVersion.number(), conditions.all(), null);
         beyondMaelstrom = MaelstromVerdict.remark(recorded, results)
                 .or(() -> MaelstromVerdict.warning(recorded, results));
+    }
+
+    /** Judges the nodes as processes: a crash makes a test invalid. */
+    private NodesResult checkNodes() {
+        TestRecord.Nodes nodes = recorded.nodes();
+        String ignored = nodes.output().ignoredSentence().orElse(null);
+        String flood = nodes.output().floodSentence(recorded.history().size()).orElse(null);
+        if (nodes.crash() == null) {
+            return new NodesResult(Verdict.VALID, null, nodes.protocolErrors(), ignored, flood, null);
+        }
+        String reason = nodes.crash().what();
+        return new NodesResult(Verdict.INVALID, reason, nodes.protocolErrors(), ignored, flood, nodes.crash());
     }
 
     private RateReport rateReport() {

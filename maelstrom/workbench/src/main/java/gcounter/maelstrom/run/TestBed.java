@@ -13,6 +13,7 @@ import gcounter.maelstrom.cluster.process.EndOfProcess;
 import gcounter.maelstrom.cluster.process.Inbox;
 import gcounter.maelstrom.cluster.process.NodeEvent;
 import gcounter.maelstrom.console.Console;
+import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.workload.ClientRegistry;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.Deltas;
@@ -66,7 +67,7 @@ final class TestBed {
     private final SimulatedNetwork network;
     private final Backend services;
     private final Consumer<NodeEvent> taker = this::take;
-    private NodeCrash crash;
+    private NodesResult.Crash crash;
 
     /** @param seeds is split into one generator for each part, so that no part changes the random choices of another */
     TestBed(TestOptions options, SplittableRandom seeds, CycleClock clock, Inbox inbox, Cluster cluster,
@@ -175,13 +176,13 @@ final class TestBed {
         if (crash == null) {
             String who = clock.hasStarted() ? String.format(Locale.ROOT, "After %.1f s node ", clock.seconds())
                     : "Node ";
-            crash = new NodeCrash(nodes.get(node), who + nodes.get(node) + " " + what + ".", clock.seconds(),
-                    cluster.lastStderr(node));
+            crash = new NodesResult.Crash(nodes.get(node), who + nodes.get(node) + " " + what + ".",
+                    clock.seconds(), cluster.lastStderr(node));
         }
     }
 
     /** The failure of a node that ends the test; null while there is none. */
-    NodeCrash crash() {
+    NodesResult.Crash crash() {
         return crash;
     }
 

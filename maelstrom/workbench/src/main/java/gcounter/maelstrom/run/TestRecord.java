@@ -50,7 +50,7 @@ record TestRecord(Timing timing, Workload workload, Nodes nodes, Network network
      *
      * @param crash the failure that ended the test, or null
      */
-    record Nodes(NodeCrash crash, NodesResult.ProtocolErrors protocolErrors, NodeActivity output) {
+    record Nodes(NodesResult.Crash crash, NodesResult.ProtocolErrors protocolErrors, NodeActivity output) {
     }
 
     /** The messages and the faults. */

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.run;
 
 import com.google.common.collect.Maps;
+import com.google.common.io.ByteSource;
 import gcounter.lab.profile.Recorder;
 import gcounter.lab.program.Conditions;
 import gcounter.maelstrom.check.RuleSet;
@@ -11,6 +12,7 @@ import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.console.Progress;
 import gcounter.maelstrom.rehearsal.CompilerLimit;
+import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.HistoryFile;
@@ -124,18 +126,19 @@ public final class TestRun {
             try {
                 conduct(conductor, store, recorder);
             } catch (TestException e) {
-                explain(conductor.recorded(), store);
+                awaitSignal(conductor.recorded());
+                printStderr(conductor.recorded().nodes().crash(), store);
                 file.failed(e.getMessage());
                 link(store);
                 logFailure(store, e.getMessage());
                 throw e;
             }
             if (!conductor.isDone()) {
-                explain(conductor.recorded(), store);
+                awaitSignal(conductor.recorded());
             }
             // Before stdin closes, because many programs answer that with an error that would mislead.
             List<String> nodes = options.nodes().names();
-            Map<String, List<String>> stderr = Maps.toMap(nodes, node -> cluster.endOfStderr(nodes.indexOf(node)));
+            Map<String, ByteSource> stderr = Maps.toMap(nodes, node -> cluster.stderr(nodes.indexOf(node)));
             cluster.stop(recorder.grace(Cluster.GRACE));
             progress.over();
             String missing = recorder.collect(nodes, store.profiles());
@@ -183,16 +186,20 @@ public final class TestRun {
     }
 
     /**
-     * Prints the end of a crashed node's stderr, unless a signal ended the test.
+     * Gives the shutdown hook time to report a signal.
      *
      * @throws InterruptedException if a signal ended the test before any operation completed
      */
-    private void explain(TestRecord recorded, TestDirectory store) throws InterruptedException {
+    private void awaitSignal(TestRecord recorded) throws InterruptedException {
         Thread.sleep(SIGNAL_MILLIS);
-        NodeCrash crash = recorded.nodes().crash();
         if (interrupted && recorded.history().ended() == 0) {
             throw new InterruptedException();
-        } else if (!interrupted && crash != null) {
+        }
+    }
+
+    /** Prints the end of a crashed node's stderr, for a test that gets no summary. */
+    private void printStderr(NodesResult.Crash crash, TestDirectory store) {
+        if (!interrupted && crash != null) {
             String log = store.directory().resolve("node-logs").resolve(crash.node() + ".log").toString();
             // A node that has missed a deadline still runs, and may have written more since.
             List<String> stderr = cluster.lastStderr(options.nodes().names().indexOf(crash.node()));
@@ -234,7 +241,7 @@ public final class TestRun {
     }
 
     /** Runs the checks, stores the results, prints the summary, and writes the report. */
-    private Verdict checkAndReport(TestRecord recorded, Map<String, List<String>> stderr, Conditions conditions,
+    private Verdict checkAndReport(TestRecord recorded, Map<String, ByteSource> stderr, Conditions conditions,
                                    TestDirectory store) throws IOException, InterruptedException {
         Evaluation evaluation = new Evaluation(recorded, options, conditions);
         TestResults results = CauseSearch.addCause(evaluation.results(), recorded, stderr, options.command(), console);

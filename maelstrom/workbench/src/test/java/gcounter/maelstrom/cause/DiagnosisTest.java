@@ -3,10 +3,14 @@ package gcounter.maelstrom.cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import gcounter.maelstrom.cause.trace.Downtime;
 import gcounter.maelstrom.cause.trace.Trace;
+import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.CauseResult.Step;
+import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.TimedMessage;
 import gcounter.testkit.TestSize;
 import java.io.IOException;
@@ -16,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DiagnosisTest {
     static final int MAX_LINES = 36;
 
+    private static final Pattern NAMED_READ = Pattern.compile("Read \\d+ at n\\d ");
     private static final int FAILURES = Seeds.times(10);
 
     private static List<Mistake> mistakes() {
@@ -84,6 +90,10 @@ class DiagnosisTest {
         CauseResult facts = simulation.facts();
         List<TimedMessage> journal = simulation.journal();
         String description = setup + "\n" + String.join("\n", facts.lines());
+        Matcher named = NAMED_READ.matcher(String.valueOf(simulation.trace().workload().reason()));
+        if (named.find() && !facts.finding().contains(" failed")) {
+            assertThat(facts.finding()).as(description).startsWith(named.group());
+        }
         assertThat(facts.steps()).as(description).extracting(Step::time).isSorted();
         assertThat(facts.steps()).as(description).filteredOn(step -> step.message() != null).allSatisfy(step -> {
             TimedMessage message = journal.get(step.message().intValue());
@@ -119,11 +129,58 @@ class DiagnosisTest {
     }
 
     @Test
+    void theFactsShowTheLossesAroundTheOnsetAndCountTheOthers() throws IOException {
+        Simulation simulation = failed(Mistake.SENDS_ONCE, 2);
+        CauseResult facts = simulation.facts();
+        List<Long> lost = simulation.journal().stream().filter(message -> !message.dropped().isEmpty())
+                .map(TimedMessage::id).toList();
+
+        assertThat(facts.steps()).filteredOn(step -> step.note().startsWith("lost by")).extracting(Step::message)
+                .isNotEmpty().doesNotContain(Iterables.getLast(lost));
+        assertThat(String.join(" ", facts.lines()))
+                .contains(lost.size() + " messages lost by --nemesis partition: " + lost.size() + " plus.");
+    }
+
+    @Test
+    void theFactsShowTheKillOfAPeerBeforeTheOnset() throws IOException {
+        int peersKilled = 0;
+        for (int seed = 0; seed < 8; seed++) {
+            Simulation simulation = new Simulation(Setup.of(seed, Mistake.INIT_WRITES_ZERO));
+            TestResults results = simulation.run();
+            Symptom symptom = Symptom.of(results, simulation.trace()).filter(found -> found.onset() != null)
+                    .orElse(null);
+            for (String node : symptom == null ? List.<String>of() : results.test().nodes()) {
+                Optional<Downtime> kill = simulation.trace().lastKill(node, symptom.onset().firstWrong.end());
+                if (kill.isPresent() && !node.equals(symptom.node())) {
+                    assertThat(simulation.facts().steps()).as("seed %d", seed)
+                            .anyMatch(step -> step.who().equals(node) && step.time() == kill.get().time());
+                    peersKilled++;
+                }
+            }
+        }
+        assertThat(peersKilled).isPositive();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PARTITION", "KILL", "LOSS", "KV_OUTAGE"})
+    void aLostMessageNamesItsFaultAndOneOnItsWayNone(FaultKind fault) throws IOException {
+        Design design = fault == FaultKind.KV_OUTAGE ? Design.OWN_TOTAL : Design.GOSSIP;
+        Simulation simulation = new Simulation(new Setup(design, Set.of(), Set.of(fault), 1));
+        simulation.run();
+        List<String> notes = simulation.trace().packets().stream().filter(packet -> !packet.isDelivered())
+                .map(packet -> Steps.of(packet).note()).distinct().toList();
+
+        assertThat(notes).first().isEqualTo("lost by --nemesis " + fault);
+        assertThat(notes.subList(1, notes.size()))
+                .isEqualTo(design == Design.GOSSIP ? List.of("had not arrived when the test ended") : List.of());
+    }
+
+    @Test
     void smallDeltasProveNoLostGossipButTheFactsShowIt() throws IOException {
         CauseResult cause = failed(Mistake.SENDS_ONCE, 0).diagnose().orElseThrow();
 
         assertThat(cause.kind()).isEqualTo("unknown");
-        assertThat(cause.lines()).anyMatch(line -> line.contains("blocked by a fault"));
+        assertThat(String.join(" ", cause.lines())).contains("lost by --nemesis partition");
         assertThat(cause.next().command()).endsWith("--deltas large");
     }
 
@@ -155,15 +212,20 @@ class DiagnosisTest {
             Simulation simulation = new Simulation(Setup.of(seed, Mistake.MEMORY_ONLY));
             simulation.run();
             Trace trace = simulation.trace();
-            for (WrongRead read : WrongRead.allOf(trace)) {
+            for (WrongRead read : fallenReads(trace)) {
                 Optional<Cause> cause = Restart.find(trace, read);
-                if (read.hasFallen() && cause.isPresent()) {
+                if (cause.isPresent()) {
                     assertThat(cause.get().finding()).as("seed %d", seed).startsWith(read.node());
                     explained++;
                 }
             }
         }
         assertThat(explained).isPositive();
+    }
+
+    private static List<WrongRead> fallenReads(Trace trace) {
+        return trace.workload().violationsOf(Check.READS_GOING_DOWN).stream()
+                .flatMap(violation -> WrongRead.of(Check.READS_GOING_DOWN, violation, trace).stream()).toList();
     }
 
     @Test

@@ -23,8 +23,9 @@ import java.util.function.LongConsumer;
  * process. One thread.
  */
 public final class ModelNode {
+    static final String KEY = "counter";
+
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String KEY = "counter";
     private static final int TIMEOUT_MILLIS = 200;
     private static final int GOSSIP_MILLIS = 10;
     private static final int PUSH_MILLIS = 70;
@@ -38,6 +39,7 @@ public final class ModelNode {
     private final Setup setup;
     private final Consumer<String> out;
     private final Timers timers;
+    private final Adder adder;
     private final List<String> peers = new ArrayList<>();
     private final Map<String, Long> totals = new HashMap<>();
     private final Map<Long, Consumer<JsonNode>> pending = new HashMap<>();
@@ -52,9 +54,19 @@ public final class ModelNode {
         void after(int millis, Runnable task);
     }
 
-    /** @param firstId differs from process to process */
-    ModelNode(Setup setup, long firstId, Consumer<String> out, Timers timers) {
+    /** Serves a node's adds in place of its design. */
+    interface Adder {
+        /** @param number counts the node's adds from 1 */
+        void add(ModelNode node, int number, long delta, Runnable done);
+    }
+
+    /**
+     * @param adder   null for that of the design
+     * @param firstId differs from process to process
+     */
+    ModelNode(Setup setup, Adder adder, long firstId, Consumer<String> out, Timers timers) {
         this.setup = setup;
+        this.adder = adder;
         this.nextId = firstId;
         this.out = out;
         this.timers = timers;
@@ -64,7 +76,7 @@ public final class ModelNode {
     public static void main(String[] args) throws Exception {
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
         Setup setup = Setup.of(0, Mistake.valueOf(args[0]));
-        ModelNode node = new ModelNode(setup, System.currentTimeMillis() * 1000, System.out::println,
+        ModelNode node = new ModelNode(setup, null, System.currentTimeMillis() * 1000, System.out::println,
                 (millis, task) -> thread.schedule(task, millis, TimeUnit.MILLISECONDS));
         try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
@@ -138,9 +150,12 @@ public final class ModelNode {
     }
 
     private void add(long delta, Consumer<ObjectNode> reply) {
-        boolean rejects = makes(Mistake.REJECTS_AFTER_ADDING) && ++adds % REJECTED_EVERY == 0;
+        adds++;
+        boolean rejects = makes(Mistake.REJECTS_AFTER_ADDING) && adds % REJECTED_EVERY == 0;
         Runnable done = () -> reply.accept(rejects ? error(11) : body("add_ok"));
-        if (makes(Mistake.RACE)) {
+        if (adder != null) {
+            adder.add(this, adds, delta, done);
+        } else if (makes(Mistake.RACE)) {
             long before = own();
             timers.after(RACE_MILLIS, () -> {
                 totals.put(name, before + delta);
@@ -170,7 +185,7 @@ public final class ModelNode {
         }
     }
 
-    private void addInMemory(long delta, Runnable done) {
+    void addInMemory(long delta, Runnable done) {
         totals.merge(name, delta, Long::sum);
         if (setup.design() == Design.DELTAS) {
             peers.forEach(peer -> send(peer, body("plus").put("amount", delta)));
@@ -370,7 +385,7 @@ public final class ModelNode {
         callUntilAnswered(write("barrier-" + name, nextId), answer -> done.run());
     }
 
-    private void load(String key, LongConsumer done) {
+    void load(String key, LongConsumer done) {
         callUntilAnswered(body("read").put("key", key), answer -> done.accept(answer.path("value").asLong()));
     }
 
@@ -389,7 +404,7 @@ public final class ModelNode {
     }
 
     /** @param done receives the reply, or a missing node after a timeout */
-    private void call(String dest, ObjectNode request, Consumer<JsonNode> done) {
+    void call(String dest, ObjectNode request, Consumer<JsonNode> done) {
         long id = callWithoutTimeout(dest, request, done);
         if (setup.hasTimeouts()) {
             timers.after(TIMEOUT_MILLIS, () -> {
@@ -405,7 +420,7 @@ public final class ModelNode {
     }
 
     /** Returns the request's id. */
-    private long callWithoutTimeout(String dest, ObjectNode request, Consumer<JsonNode> done) {
+    long callWithoutTimeout(String dest, ObjectNode request, Consumer<JsonNode> done) {
         long id = nextId++;
         pending.put(id, done);
         send(dest, request.put("msg_id", id));
@@ -425,15 +440,15 @@ public final class ModelNode {
         out.accept(JSON.createObjectNode().put("src", name).put("dest", dest).set("body", body).toString());
     }
 
-    private static boolean isOk(JsonNode answer) {
+    static boolean isOk(JsonNode answer) {
         return answer.path("type").asText().endsWith("_ok");
     }
 
-    private static ObjectNode write(String key, long value) {
+    static ObjectNode write(String key, long value) {
         return body("write").put("key", key).put("value", value);
     }
 
-    private static ObjectNode cas(String key, long from, long to) {
+    static ObjectNode cas(String key, long from, long to) {
         return body("cas").put("key", key).put("from", from).put("to", to).put("create_if_not_exists", true);
     }
 

@@ -71,6 +71,7 @@ final class Simulation implements NodeControl {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final Setup setup;
+    private final ModelNode.Adder adder;
     private final List<String> nodes;
     private final SplittableRandom seeds;
     private final MessageCounts counts = new MessageCounts();
@@ -93,7 +94,12 @@ final class Simulation implements NodeControl {
     }
 
     Simulation(Setup setup) {
+        this(setup, null);
+    }
+
+    Simulation(Setup setup, ModelNode.Adder adder) {
         this.setup = setup;
+        this.adder = adder;
         nodes = setup.nodes();
         seeds = new SplittableRandom(setup.seed());
         faults = new NetworkFaults(seeds.split());
@@ -293,7 +299,7 @@ final class Simulation implements NodeControl {
     public void restart(int node) {
         MessageParser parser = new MessageParser(nodes.get(node));
         NavigableMap<Long, List<Runnable>> timers = new TreeMap<>();
-        ModelNode started = new ModelNode(setup, now, line -> route(node, parse(parser, line)),
+        ModelNode started = new ModelNode(setup, adder, now, line -> route(node, parse(parser, line)),
                 (millis, task) -> timers.computeIfAbsent(now + millis * MILLI, due -> new ArrayList<>()).add(task));
         running.put(node, new Running(started, new JsonBuffer(256), timers));
         faults.reconnect(nodes.get(node));

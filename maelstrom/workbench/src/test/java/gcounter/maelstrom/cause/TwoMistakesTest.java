@@ -110,7 +110,7 @@ class TwoMistakesTest {
         assertThat(cause.kind()).as(description).isIn(right.stream().map(CauseKind::toString).toList());
         assertThat(cause.lines()).as(description).hasSizeLessThanOrEqualTo(DiagnosisTest.MAX_LINES);
         Matcher read = NAMED_READ.matcher(reason);
-        if (symptom != Complaint.CRASH && !cause.kind().equals("unknown") && read.find()) {
+        if (symptom != Complaint.CRASH && read.find()) {
             assertThat(cause.operation()).as(description).isEqualTo(Integer.valueOf(read.group(1)));
         }
     }

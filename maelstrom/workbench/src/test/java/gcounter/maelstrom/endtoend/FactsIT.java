@@ -21,7 +21,7 @@ class FactsIT extends WorkbenchTest {
 
         assertThat(workbench.out.toString())
                 .containsPattern("Since [0-9.]+ s, no client of n0 got an answer in time \\(2 requests\\)")
-                .containsSubsequence("gives up", "node-logs/n0.log", "ValueError: the third add", "still here")
+                .containsSubsequence("gives up", "n0: ValueError: the third add", "node-logs/n0.log", "still here")
                 .doesNotContain("\u001b", "\u0007");
         assertThat(workbench.store().resolve("report.html")).content().contains("ValueError: the third add");
         assertThat(workbench.results().at("/cause/kind").asText()).isEqualTo("unknown");
@@ -33,18 +33,20 @@ class FactsIT extends WorkbenchTest {
 
         assertThat(workbench.out.toString())
                 .containsSubsequence("cas k 0 → 1", "cas_ok", "has failed", "AssertionError: unexpected cas_ok");
+        assertThat(workbench.out.toString() + workbench.err).containsOnlyOnce("AssertionError");
         assertThat(workbench.results().at("/cause/kind").asText()).isEqualTo("unknown");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"all", "maelstrom"})
-    void theFirstReadThatIsTooHighComesBeforeTheFinalOne(String checks) throws IOException {
+    void theFactsShowTheFinalReadAndTheFirstThatIsTooHigh(String checks) throws IOException {
         assertThat(workbench.runFlawed("doubles", "n0", "--checks", checks)).isEqualTo(1);
 
         JsonNode results = workbench.results();
         int first = 2; // by the seed, the first read after an add
-        assertThat(first).isLessThan(results.at("/workload/errors/0/operation").asInt());
-        assertThat(workbench.out.toString()).contains("read " + first + " is above").doesNotContain("stdin has ended");
+        int last = results.at("/workload/errors/0/operation").asInt();
+        assertThat(workbench.out.toString()).doesNotContain("stdin has ended")
+                .containsSubsequence("from read " + first + " on, each is above", "read " + last + " is above");
     }
 
     @Test

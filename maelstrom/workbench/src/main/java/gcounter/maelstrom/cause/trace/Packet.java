@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.store.TimedMessage;
 import gcounter.services.message.Names;
 import java.util.ArrayList;
@@ -17,12 +18,14 @@ public final class Packet {
 
     private final TimedMessage message;
     private final JsonNode body;
+    private final FaultKind lostBy;
     private final List<Packet> replies = new ArrayList<>(1);
     private Packet request;
     private boolean isForwarded;
 
-    Packet(TimedMessage message) {
+    Packet(TimedMessage message, FaultKind lostBy) {
         this.message = message;
+        this.lostBy = lostBy;
         this.body = parse(message.body());
     }
 
@@ -41,6 +44,15 @@ public final class Packet {
 
     void markForwarded() {
         isForwarded = true;
+    }
+
+    /** The fault that kept it from arriving. Null if it arrived, or may have been on its way when the test ended. */
+    public FaultKind lostBy() {
+        return lostBy;
+    }
+
+    public boolean isLost() {
+        return lostBy != null;
     }
 
     /** Whether a node sent it in a client's name. */

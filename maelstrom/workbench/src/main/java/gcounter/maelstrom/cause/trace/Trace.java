@@ -4,11 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Range;
-import com.google.common.collect.RangeSet;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
-import com.google.common.collect.TreeRangeSet;
 import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.FaultResult;
@@ -32,12 +29,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The messages, operations, kills and pauses of a test, as far as its journal reaches. */
 public final class Trace {
     private static final double NANOS = 1e9;
+    /** Hardly any message takes longer than so many times the mean. */
+    private static final int MOST_LATENCIES = 5;
 
     private final History history;
     private final WorkloadResult workload;
@@ -50,7 +50,6 @@ public final class Trace {
     private final ListMultimap<String, ClientCall> reads = ArrayListMultimap.create();
     private final ListMultimap<String, Downtime> downtimes = ArrayListMultimap.create();
     private final Set<String> answeredTypes = new HashSet<>();
-    private final RangeSet<Long> timesOfLoss = TreeRangeSet.create();
     private final boolean isWhole;
     private final boolean showsWhoSentWhat;
     private final StoreLog store;
@@ -66,7 +65,10 @@ public final class Trace {
         workload = results.workload();
         nodes = results.test().nodes();
         isWhole = messages.size() >= results.net().all().msgCount();
-        packets = messages.stream().map(Packet::new).toList();
+        long lastSent = messages.isEmpty() ? 0 : Iterables.getLast(messages).sent();
+        long end = results.nodes().crash() == null ? lastSent : micros(results.nodes().crash().seconds());
+        long overdue = end - TimeUnit.MILLISECONDS.toMicros(MOST_LATENCIES * results.test().latency());
+        packets = messages.stream().map(message -> new Packet(message, lostBy(message, results, overdue))).toList();
         indexPackets();
         indexCalls();
         linkReplies();
@@ -77,13 +79,33 @@ public final class Trace {
         store = new StoreLog(packets, adds);
     }
 
+    /** @param overdue a missing message that was sent later may have been on its way when the test ended */
+    private static FaultKind lostBy(TimedMessage message, TestResults results, long overdue) {
+        boolean isDropped = !message.dropped().isEmpty();
+        if (!message.received().isEmpty() || !isDropped && message.sent() > overdue) {
+            return null;
+        }
+        long time = Iterables.getFirst(message.dropped(), message.sent());
+        Predicate<FaultResult> hits = fault -> switch (fault.fault()) {
+            case LOSS -> !isDropped;
+            case KV_OUTAGE -> isDropped && Names.isService(message.dest());
+            case PARTITION -> isDropped && fault.target().drops().getOrDefault(message.dest(), Set.of())
+                    .contains(message.src());
+            default -> false;
+        };
+        return results.faults().stream().filter(fault -> micros(fault.begin()) <= time && time <= endOf(fault))
+                .filter(hits).map(FaultResult::fault).findFirst()
+                .orElse(isDropped ? FaultKind.KILL : null); // it lasts until the new process runs
+    }
+
+    private static long endOf(FaultResult fault) {
+        return fault.end() == null ? Long.MAX_VALUE : micros(fault.end());
+    }
+
     private void addFault(FaultResult fault) {
-        long begin = micros(fault.begin());
-        long end = fault.end() == null ? Long.MAX_VALUE : micros(fault.end());
-        if (fault.fault() == FaultKind.LOSS) {
-            timesOfLoss.add(Range.closed(begin, end));
-        } else if (fault.fault() == FaultKind.KILL || fault.fault() == FaultKind.PAUSE) {
-            fault.target().nodes().forEach(node -> addDowntime(new Downtime(fault.fault(), node, begin, end)));
+        if (fault.fault() == FaultKind.KILL || fault.fault() == FaultKind.PAUSE) {
+            long begin = micros(fault.begin());
+            fault.target().nodes().forEach(node -> addDowntime(new Downtime(fault.fault(), node, begin, endOf(fault))));
         }
     }
 
@@ -216,16 +238,11 @@ public final class Trace {
         return showsWhoSentWhat;
     }
 
-    /** Whether a message met a fault, and never arrived. Others may have been on their way when the test ended. */
-    public boolean isLost(Packet packet) {
-        return !packet.isDelivered() && (!packet.message().dropped().isEmpty() || timesOfLoss.contains(packet.sent()));
-    }
-
     /** A node's first request between two times that was lost, or whose replies were. */
     public Optional<Packet> firstLostRequest(String node, long from, long to) {
         return sentBy(node).stream().filter(packet -> packet.sent() >= from && packet.sent() <= to)
                 .filter(packet -> isRequest(packet) && packet.isExchangeLost())
-                .filter(request -> isLost(request) || request.replies().stream().anyMatch(this::isLost)).findFirst();
+                .filter(request -> request.isLost() || request.replies().stream().anyMatch(Packet::isLost)).findFirst();
     }
 
     /**
@@ -236,7 +253,7 @@ public final class Trace {
         Set<String> names = Sets.newHashSet(node);
         calls.stream().filter(call -> call.node().equals(node)).map(ClientCall::client).forEach(names::add);
         Stream<Delivery> others = packets.stream().filter(packet -> packet.sent() <= time)
-                .filter(packet -> packet.dest().equals(node) ? isLost(packet) : packet.message().involvesAny(names))
+                .filter(packet -> packet.dest().equals(node) ? packet.isLost() : packet.message().involvesAny(names))
                 .map(packet -> new Delivery(packet.sent(), packet));
         return Stream.concat(others, receivedBy(node, time).stream())
                 .sorted(Comparator.comparingLong(Delivery::time)).toList();

@@ -1,9 +1,10 @@
 package gcounter.maelstrom.cluster.process;
 
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
 import gcounter.lab.program.CpuClock;
 import gcounter.services.message.JsonBuffer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -217,19 +218,20 @@ public final class Cluster {
 
     /** The last lines of the node's stderr. */
     public List<String> lastStderr(int node) {
-        List<String> lines = endOfStderr(node);
-        return lines.subList(Math.max(0, lines.size() - STDERR_LINES), lines.size());
-    }
-
-    /** The last 16 KiB of the node's stderr. */
-    public List<String> endOfStderr(int node) {
-        Path log = nodes.get(node).program().logFile();
-        try (InputStream in = Files.newInputStream(log)) {
-            in.skipNBytes(Math.max(0, Files.size(log) - STDERR_BYTES));
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        try {
+            ByteSource log = stderr(node);
+            List<String> lines = log.slice(Math.max(0, log.size() - STDERR_BYTES), STDERR_BYTES)
+                    .asCharSource(StandardCharsets.UTF_8).readLines();
+            return lines.subList(Math.max(0, lines.size() - STDERR_LINES), lines.size());
         } catch (IOException e) {
             return List.of("(its log can't be read: " + e.getMessage() + ")");
         }
+    }
+
+    /** What the node has written to stderr until now. */
+    public ByteSource stderr(int node) {
+        Path log = nodes.get(node).program().logFile();
+        return MoreFiles.asByteSource(log).slice(0, log.toFile().length());
     }
 
     /** Records the node's child processes, so that they can be killed after the node has exited. */

@@ -1,0 +1,68 @@
+package gcounter.maelstrom.cause;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.io.ByteSource;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class NodeLogsTest {
+    private static final String ROUTINE = "Received {\"type\":\"error\",\"text\":\"KeyError\"}\n".repeat(1000);
+    private static final String TRACEBACK = """
+            Traceback (most recent call last):
+              File "threading.py", line 975, in run
+                self._target()
+              File "node.py", line 23, in spread
+                totals["n3"]
+                ~~~~~~^^^^^^
+            KeyError: 'n3'
+            """;
+
+    private static List<String> lines(String first, String second, String stopped) {
+        return new NodeLogs(ImmutableMap.of("n0", ByteSource.wrap(first.getBytes(UTF_8)),
+                "n1", ByteSource.wrap(second.getBytes(UTF_8))), stopped).lines();
+    }
+
+    @Test
+    void showsNothingOfNodesThatLogTheirMessages() {
+        assertThat(lines(ROUTINE, ROUTINE, null)).isEmpty();
+    }
+
+    @Test
+    void findsATracebackInTheMiddleOfAnyLog() {
+        assertThat(lines(ROUTINE, ROUTINE + TRACEBACK + ROUTINE, null)).containsExactly("Errors in node-logs/:",
+                "  n1:   File \"node.py\", line 23, in spread", "  n1:     totals[\"n3\"]", "  n1:     ~~~~~~^^^^^^",
+                "  n1: KeyError: 'n3'");
+    }
+
+    @Test
+    void showsTheFirstFramesAfterAnError() {
+        String log = "java.lang.IllegalStateException: no\n\tat a\n\tat b\n\tat c\n\tat d\n";
+
+        assertThat(lines(log + ROUTINE, "", null)).containsExactly("Errors in node-logs/:",
+                "  n0: java.lang.IllegalStateException: no", "  n0:  at a", "  n0:  at b", "  n0:  at c");
+    }
+
+    @Test
+    void prefersARareErrorToRoutineOnes() {
+        StringBuilder routine = new StringBuilder();
+        for (int i = 0; i < 5; i++) {
+            for (String call : List.of("read", "write", "cas")) {
+                routine.append("12:00:0").append(i).append(' ').append(call).append(" error: timeout\n");
+            }
+        }
+
+        assertThat(lines(routine.toString(), routine + "panic: nil map\n" + routine, null))
+                .containsExactly("Errors in node-logs/:", "  n1: panic: nil map", "  n0: 12:00:00 read error: timeout",
+                        "  n0: 12:00:00 write error: timeout");
+    }
+
+    @Test
+    void showsTheEndOfAStoppedNodeAndItsErrorOnce() {
+        assertThat(lines(TRACEBACK, ROUTINE + TRACEBACK, "n1"))
+                .startsWith("The last lines of node-logs/n1.log when the test ended:")
+                .containsOnlyOnce("  KeyError: 'n3'").hasSize(9);
+    }
+}
