@@ -15,21 +15,12 @@ import java.util.Map;
  *
  * <p>A lost or doubled add goes unnoticed if adds in doubt happen to make up for it. That is likely with Maelstrom's
  * small deltas, and unlikely with large ones.
+ *
+ * @param isStrict whether an add that failed must not count, and a test needs a successful add and a successful final
+ *                 read to be valid; Maelstrom demands neither
  */
-final class CounterCheck {
+record CounterCheck(List<String> nodes, boolean isStrict) {
     private static final int MOST_SHOWN = 100;
-
-    private final List<String> nodes;
-    private final boolean isStrict;
-
-    /**
-     * @param isStrict whether an add that failed must not count, and a test needs a successful add and a successful
-     *                 final read to be valid; Maelstrom demands neither
-     */
-    CounterCheck(List<String> nodes, boolean isStrict) {
-        this.nodes = nodes;
-        this.isStrict = isStrict;
-    }
 
     WorkloadResult check(History history) {
         Map<Long, Integer> uncertain = new HashMap<>();

@@ -10,18 +10,8 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** Checks that every reply matches a request, comes in time, and comes only once. */
-final class ReplyCheck {
+record ReplyCheck(History history, List<String> nodes, UnsolicitedReplies unsolicited) {
     private static final double NANOS = 1e9;
-
-    private final History history;
-    private final List<String> nodes;
-    private final UnsolicitedReplies unsolicited;
-
-    ReplyCheck(History history, List<String> nodes, UnsolicitedReplies unsolicited) {
-        this.history = history;
-        this.nodes = nodes;
-        this.unsolicited = unsolicited;
-    }
 
     /** Reports the unsolicited replies of one kind as violations. */
     ViolationsResult check(Kind kind) {

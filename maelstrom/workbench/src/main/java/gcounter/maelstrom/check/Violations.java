@@ -54,11 +54,9 @@ final class Violations {
         }
         Violation.Row contradicted = against == NO_ROW ? null : operation(against);
         long micros = time / NANOS_PER_MICRO;
-        if (row == NO_ROW) {
-            shown.add(new Violation(sentence.get(), micros, bound, contradicted, null, null, node));
-        } else {
-            shown.add(new Violation(sentence.get(), micros, bound, contradicted, row, around(row), node));
-        }
+        Integer operation = row == NO_ROW ? null : row;
+        List<Violation.Row> around = row == NO_ROW ? null : around(row);
+        shown.add(new Violation(sentence.get(), micros, bound, contradicted, operation, around, node));
     }
 
     private Violation.Row operation(int row) {

@@ -13,16 +13,8 @@ import java.util.stream.Stream;
  * Checks the counter: the final reads with {@link CounterCheck}, and all reads and replies with each {@link Check} of
  * the rule set.
  */
-public final class WorkloadCheck {
+public record WorkloadCheck(List<String> nodes, RuleSet rules) {
     private static final double LARGEST_CHANCE = 0.01;
-
-    private final List<String> nodes;
-    private final RuleSet rules;
-
-    public WorkloadCheck(List<String> nodes, RuleSet rules) {
-        this.nodes = nodes;
-        this.rules = rules;
-    }
 
     /** Checks nodes whose store is not ours. */
     public WorkloadResult check(History history, UnsolicitedReplies unsolicited) {

@@ -29,15 +29,16 @@ final class WrongSums {
         long value = history.value(first);
         String verb = wrong.size() == 1 ? " is" : " are";
         String read = wrong.size() + " of " + Text.count(reads.size(), "final read") + verb + " wrong. Read " + first
-                + " at " + nodes.get(history.node(first)) + " answered " + figure(value);
+                + " at " + nodes.get(history.node(first)) + " answered " + Text.figure(value);
         if (value < 0) {
             return read + ", but the counter starts at 0 and only grows.";
         } else if (value > sums.highest()) {
-            return read + ", but the adds come to only " + figure(sums.highest()) + without(failedAdds(history)) + ".";
+            return read + ", but the adds come to only " + Text.figure(sums.highest())
+                    + without(failedAdds(history)) + ".";
         } else if (value >= sums.lowest()) {
             return read + ", which can't be a sum of the acknowledged adds and some of those in doubt.";
         }
-        String low = read + ", but the acknowledged adds come to " + figure(sums.lowest()) + ".";
+        String low = read + ", but the acknowledged adds come to " + Text.figure(sums.lowest()) + ".";
         double recovery = recovery(history, reads);
         if (recovery >= LONG || nodes.size() == 1) {
             return low;
@@ -64,9 +65,5 @@ final class WrongSums {
             }
         }
         return Math.max(0, history.invoked(reads.get(0)) - last) / NANOS;
-    }
-
-    private static String figure(long value) {
-        return String.format(Locale.ROOT, "%,d", value);
     }
 }

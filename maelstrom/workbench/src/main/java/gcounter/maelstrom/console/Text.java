@@ -9,10 +9,14 @@ public final class Text {
     private Text() {
     }
 
+    /** A whole number with all its digits, such as "1,200". */
+    public static String figure(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
     /** A number with its noun, such as "1 message" or "1,200 messages". */
     public static String count(long number, String noun) {
-        String singular = String.format(Locale.ROOT, "%,d %s", number, noun);
-        return number == 1 ? singular : singular + "s";
+        return figure(number) + " " + noun + (number == 1 ? "" : "s");
     }
 
     /** Breaks text at spaces. A word that is longer than the width gets a line of its own. */

@@ -4,13 +4,8 @@ import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
 
-/**
- * The time series behind a report's charts. Their size does not grow with the history. The final reads are left out.
- *
- * @param operations the number of operations
- */
-record Analysis(Intervals intervals, long operations, Throughput throughput, Latencies adds, Latencies reads,
-                Lags lags) {
+/** The time series behind a report's charts, without the final reads. Their size does not grow with the history. */
+record Analysis(Intervals intervals, Throughput throughput, Latencies adds, Latencies reads, Lags lags) {
     /** @param length how long clients sent operations, in nanoseconds */
     static Analysis of(History history, int nodes, long length) {
         int operations = history.size();
@@ -27,7 +22,7 @@ record Analysis(Intervals intervals, long operations, Throughput throughput, Lat
         }
         Lags lags = new Lags(history, intervals, nodes);
         history.replay(lags);
-        return new Analysis(intervals, operations, throughput, adds.finish(), reads.finish(), lags);
+        return new Analysis(intervals, throughput, adds.finish(), reads.finish(), lags);
     }
 
     private static long end(History history, int operations) {

@@ -53,9 +53,4 @@ record Intervals(long width, int count) {
     double[] middles() {
         return IntStream.range(0, count).mapToDouble(i -> (i + 0.5) * seconds()).toArray();
     }
-
-    /** The end of the last interval, in seconds. */
-    double end() {
-        return count * seconds();
-    }
 }

@@ -19,18 +19,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Compares two stored tests, as text and as a page. */
-public final class TestComparison {
+public record TestComparison(StoredTest a, StoredTest b) {
     private static final List<String> OPTIONS = List.of("option", "A", "B");
     private static final List<String> CONDITIONS = List.of("measured with", "A", "B");
     private static final List<String> FIGURES = List.of("figure", "#A", "#B", "#B / A");
-
-    private final StoredTest a;
-    private final StoredTest b;
-
-    private TestComparison(StoredTest a, StoredTest b) {
-        this.a = a;
-        this.b = b;
-    }
 
     /** @throws NotATestException when one of the directories is missing or is not a test's */
     public static TestComparison of(Path a, Path b) throws NotATestException {

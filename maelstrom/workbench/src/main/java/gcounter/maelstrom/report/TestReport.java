@@ -32,34 +32,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes {@code report.html}: a test's figures, violations, charts, faults and options on one page. */
-public final class TestReport {
+/**
+ * Writes {@code report.html}: a test's figures, violations, charts, faults and options on one page.
+ *
+ * @param page     a page that already has the verdict
+ * @param messages the messages that were kept
+ */
+public record TestReport(Page page, TestResults results, History history, OwnDelays ownDelays,
+                         List<TimedMessage> messages) {
     private static final double LITTLE = 0.001;
     private static final long NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Page page;
-    private final TestResults results;
-    private final History history;
-    private final OwnDelays ownDelays;
-    private final List<TimedMessage> messages;
-    private final List<String> nodes;
-
-    /**
-     * @param page     a page that already has the verdict
-     * @param messages the messages that were kept
-     */
-    public TestReport(Page page, TestResults results, History history, OwnDelays ownDelays,
-                      List<TimedMessage> messages) {
-        this.page = page;
-        this.results = results;
-        this.history = history;
-        this.ownDelays = ownDelays;
-        this.messages = messages;
-        this.nodes = results.test().nodes();
-    }
-
     /** Writes the report to the directory of the test. */
     public void write(Path directory) throws IOException {
+        List<String> nodes = results.test().nodes();
         Analysis analysis = Analysis.of(history, nodes.size(), results.test().timeLimit().longValue() * NANOS);
         cause();
         figures(analysis.lags().acknowledged());
@@ -73,7 +59,7 @@ public final class TestReport {
         charts.overTime();
         page.section("Over the whole test");
         charts.distribution();
-        messages();
+        messageTypes();
         faults();
         test();
         files(directory);
@@ -149,7 +135,7 @@ public final class TestReport {
                 "from the scheduled start to the reply");
     }
 
-    private void messages() {
+    private void messageTypes() {
         DotPlot plot = DotPlot.ofValues("Messages per operation, by type, with the total count in parentheses");
         for (NetResult.TypeCount type : results.net().types()) {
             double each = (double) type.msgCount() / Math.max(1, history.size());
@@ -188,7 +174,7 @@ public final class TestReport {
 
     private void files(Path directory) {
         List<Html> links = new ArrayList<>();
-        for (String node : nodes) {
+        for (String node : results.test().nodes()) {
             for (Profile profile : Profile.values()) {
                 links.add(link(directory, "profile/" + profile.file(node), "flame graph of " + node));
             }
@@ -197,7 +183,7 @@ public final class TestReport {
         links.addAll(List.of(link(directory, "results.json", "all results, for programs"),
                 link(directory, "history.jsonl", "every operation"),
                 link(directory, "messages.jsonl", "the first messages")));
-        nodes.forEach(node -> links.add(link(directory, "node-logs/" + node + ".log", "what " + node
+        results.test().nodes().forEach(node -> links.add(link(directory, "node-logs/" + node + ".log", "what " + node
                 + " wrote to stderr")));
         page.section("Files").html(Html.of("<ul>%s</ul>", links));
     }

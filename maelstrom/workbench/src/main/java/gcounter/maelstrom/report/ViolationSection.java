@@ -12,14 +12,12 @@ import gcounter.maelstrom.store.TimedMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Writes the report's section on violations. Each failed check is a line that unfolds to its violations and the
  * operations around them. One thread.
  */
 record ViolationSection(Page page, TestResults results, List<TimedMessage> messages) {
-    private static final double MICROS = 1e6;
     private static final int MOST_MESSAGES = 60;
     private static final int MOST_SHOWN = 12;
     private static final List<String> HEAD = List.of("", "#operation", "what", "#value", "client", "node",
@@ -32,12 +30,12 @@ record ViolationSection(Page page, TestResults results, List<TimedMessage> messa
         }
         page.section("What is wrong");
         if (!workload.errors().isEmpty()) {
-            page.folded("Final reads that can't be a sum of the adds: " + figure(workload.errors().size()),
+            page.folded("Final reads that can't be a sum of the adds: " + Text.figure(workload.errors().size()),
                     () -> finalReads(workload));
         }
         workload.checks().forEach((name, check) -> {
             if (!check.violations().isEmpty()) {
-                page.folded(name + ": " + figure(check.violationCount()) + ". " + check.violations().get(0).what(),
+                page.folded(name + ": " + Text.figure(check.violationCount()) + ". " + check.violations().get(0).what(),
                         () -> violations(check));
             }
         });
@@ -48,9 +46,9 @@ record ViolationSection(Page page, TestResults results, List<TimedMessage> messa
         page.paragraph("Acceptable: " + acceptable(workload, errors.get(0).value()) + ".");
         page.table(List.of("#operation", "node", "client", "#read"), errors.stream().limit(MOST_SHOWN)
                 .map(read -> List.of(Integer.toString(read.operation()), read.node(), read.client(),
-                        figure(read.value()))).toList());
+                        Text.figure(read.value()))).toList());
         if (errors.size() > MOST_SHOWN) {
-            page.paragraph("And " + figure(errors.size() - MOST_SHOWN) + " more.");
+            page.paragraph("And " + Text.figure(errors.size() - MOST_SHOWN) + " more.");
         }
     }
 
@@ -61,7 +59,7 @@ record ViolationSection(Page page, TestResults results, List<TimedMessage> messa
                 .sorted(Comparator.comparingLong(WorkloadResult.Sums::low)).map(ViolationSection::text).toList();
         long all = workload.acceptableCount();
         return (shown.isEmpty() ? "nothing" : String.join(", ", shown))
-                + (all > shown.size() ? ", and " + figure(all - shown.size()) + " more" : "");
+                + (all > shown.size() ? ", and " + Text.figure(all - shown.size()) + " more" : "");
     }
 
     private static long distance(WorkloadResult.Sums sums, long value) {
@@ -69,7 +67,7 @@ record ViolationSection(Page page, TestResults results, List<TimedMessage> messa
     }
 
     private static String text(WorkloadResult.Sums sums) {
-        return sums.low() == sums.high() ? figure(sums.low()) : figure(sums.low()) + " to " + figure(sums.high());
+        return Text.figure(sums.low()) + (sums.low() == sums.high() ? "" : " to " + Text.figure(sums.high()));
     }
 
     /** Writes a table for each violation, and a diagram for the first. */
@@ -114,17 +112,9 @@ record ViolationSection(Page page, TestResults results, List<TimedMessage> messa
     }
 
     private static List<String> row(Violation.Row row, String mark) {
-        String value = row.value() == null ? "" : figure(row.value());
-        String completed = row.completed() == null ? "" : seconds(row.completed());
+        String value = row.value() == null ? "" : Text.figure(row.value());
+        String completed = row.completed() == null ? "" : Excerpt.seconds(row.completed());
         return List.of(mark, Integer.toString(row.operation()), row.f(), value, row.client(), row.node(),
-                seconds(row.invoked()), completed, row.type());
-    }
-
-    private static String figure(long value) {
-        return String.format(Locale.ROOT, "%,d", value);
-    }
-
-    private static String seconds(long micros) {
-        return String.format(Locale.ROOT, "%.6f", micros / MICROS);
+                Excerpt.seconds(row.invoked()), completed, row.type());
     }
 }

@@ -121,10 +121,7 @@ final class Conductor implements AutoCloseable {
                 boolean starving = !free && schedule.next() <= now;
                 boolean areAllDown = !free && clients.outstanding() == 0;
                 endCycle(work, Math.min(Math.min(end, bed.nemesis.nextDue()), free ? schedule.next() : NEVER));
-                saturation.passed(clock.now() - now, starving);
-                if (areAllDown) {
-                    saturation.wereAllDown(clock.now() - now);
-                }
+                saturation.passed(clock.now() - now, starving, areAllDown);
                 cpuPhases.update(bed.history.count(Outcome.OK));
                 cpuWindows.update(clock.now());
             }

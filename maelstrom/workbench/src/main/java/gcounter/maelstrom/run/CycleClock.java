@@ -25,7 +25,6 @@ final class CycleClock {
     private int postponements;
     private long start;
     private Instant began;
-    private boolean started;
 
     /** @param source a clock in nanoseconds that starts near zero */
     CycleClock(LongSupplier source) {
@@ -74,7 +73,6 @@ final class CycleClock {
     long startTest() {
         start = source.getAsLong();
         began = Instant.now();
-        started = true;
         return start;
     }
 
@@ -89,11 +87,11 @@ final class CycleClock {
     }
 
     boolean hasStarted() {
-        return started;
+        return began != null;
     }
 
     /** How long the test has run; 0 before it has begun. */
     double seconds() {
-        return started ? Math.max(0, now - start) / NANOS : 0;
+        return hasStarted() ? Math.max(0, now - start) / NANOS : 0;
     }
 }

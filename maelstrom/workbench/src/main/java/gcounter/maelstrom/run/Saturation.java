@@ -22,19 +22,16 @@ final class Saturation {
     /**
      * Accounts for the time from one duty cycle to the next.
      *
-     * @param starving whether the earlier cycle found no free client for an operation that was due
+     * @param starving   whether the earlier cycle found no free client for an operation that was due
+     * @param areAllDown whether all nodes with clients were down
      */
-    void passed(long time, boolean starving) {
+    void passed(long time, boolean starving, boolean areAllDown) {
         total += time;
         starved += starving ? time : 0;
+        down += areAllDown ? time : 0;
         for (int node = 0; node < backlogged.length; node++) {
             backlogged[node] += hasBacklog.test(node) ? time : 0;
         }
-    }
-
-    /** Marks time that has {@link #passed} as one in which all nodes with clients were down. */
-    void wereAllDown(long time) {
-        down += time;
     }
 
     /** The fraction of the time in which all nodes with clients were down. */

@@ -89,7 +89,8 @@ final class TestBed {
         ClientRegistry registry = new ClientRegistry();
         RequestWriter requests = new RequestWriter(nodes, network, cluster::stdin);
         handshake = new InitHandshake(nodes, requests, registry,
-                TimeUnit.SECONDS.toNanos(options.nodes().initTimeout()), signs(cluster), this::failed);
+                TimeUnit.SECONDS.toNanos(options.nodes().initTimeout()), cluster::isWorking, cluster::unfinishedLine,
+                this::failed);
         RandomGenerator mix = seeds.split();
         Deltas large = new Deltas(options.load().rate() * options.load().timeLimit() / 3, seeds.split());
         // To Maelstrom's own g-counter clients, every error is an indefinite one.
@@ -106,20 +107,6 @@ final class TestBed {
                 .collect(Collectors.toMap(Function.identity(), kind -> new Random(seeds.nextLong())));
         nemesis = new Nemesis(options.network().nemesis(), injector, options.network().nemesisInterval() * NANOS,
                 random);
-    }
-
-    private static InitHandshake.Signs signs(Cluster cluster) {
-        return new InitHandshake.Signs() {
-            @Override
-            public boolean isWorking(int node) {
-                return cluster.isWorking(node);
-            }
-
-            @Override
-            public String unfinishedLine(int node) {
-                return cluster.unfinishedLine(node);
-            }
-        };
     }
 
     /** @param since in nanoseconds since the test began */

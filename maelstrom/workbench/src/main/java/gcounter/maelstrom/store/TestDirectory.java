@@ -1,12 +1,12 @@
 package gcounter.maelstrom.store;
 
+import gcounter.lab.run.AtomicFile;
 import gcounter.maelstrom.results.ResultsJson;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -31,15 +31,13 @@ public final class TestDirectory {
     public static TestDirectory create(Path parent, String workload, Instant time) throws IOException {
         Path tests = parent.resolve("store").resolve(workload);
         Files.createDirectories(tests);
-        Path directory = null;
-        for (Instant tried = time; directory == null; tried = tried.plusMillis(1)) {
+        for (Instant tried = time; ; tried = tried.plusMillis(1)) {
             try {
-                directory = Files.createDirectory(tests.resolve(TIME.format(tried)));
+                return new TestDirectory(Files.createDirectory(tests.resolve(TIME.format(tried))));
             } catch (FileAlreadyExistsException e) {
                 // Another test began in the same millisecond: try the next one.
             }
         }
-        return new TestDirectory(directory);
     }
 
     /** Formats a time in UTC. */
@@ -89,9 +87,7 @@ public final class TestDirectory {
 
     /** Writes {@code results.json} atomically, because {@code serve} may be reading it. */
     public void writeResults(Record results) throws IOException {
-        Path half = directory.resolve("results.json.tmp");
-        Files.writeString(half, ResultsJson.text(results) + "\n");
-        Files.move(half, directory.resolve("results.json"), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.write(directory.resolve("results.json"), ResultsJson.text(results) + "\n");
     }
 
     /** The directory for flame graphs and flight recordings. */

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.web;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import gcounter.maelstrom.run.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,11 +23,8 @@ public final class RunQueue implements AutoCloseable {
     private final Path directory;
     private final Path output;
     private final Supplier<TestProcess> processes;
-    private final ExecutorService executor = Executors.newSingleThreadExecutor(runnable -> {
-        Thread thread = new Thread(runnable, "started from the page");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService executor = Executors.newSingleThreadExecutor(
+            new ThreadFactoryBuilder().setNameFormat("started from the page").setDaemon(true).build());
     private final List<Run> runs = new ArrayList<>();
     private String last = "";
 

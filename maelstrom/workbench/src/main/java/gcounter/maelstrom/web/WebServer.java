@@ -1,5 +1,6 @@
 package gcounter.maelstrom.web;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import gcounter.lab.document.text.Html;
@@ -28,11 +29,8 @@ public final class WebServer implements AutoCloseable {
     private final HttpServer server;
     private final HostCheck hosts;
     private final Semaphore streams = new Semaphore(MOST_STREAMS);
-    private final ExecutorService threads = Executors.newCachedThreadPool(runnable -> {
-        Thread thread = new Thread(runnable, "web");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(
+            new ThreadFactoryBuilder().setNameFormat("web").setDaemon(true).build());
 
     /**
      * @param root the store's directory, which need not exist yet

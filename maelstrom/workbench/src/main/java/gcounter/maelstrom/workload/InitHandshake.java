@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 
 /**
  * Sends {@code init} to new and restarted nodes, and waits for their replies. Each reply restarts the timeout of the
@@ -22,33 +24,29 @@ public final class InitHandshake {
     private final ClientRegistry registry;
     private final BiConsumer<Integer, String> failures;
     private final long limit;
-    private final Signs signs;
+    private final IntPredicate isWorking;
+    private final IntFunction<String> unfinishedLine;
     /** The client that waits for each node, or null. */
     private final ClientState[] awaited;
     /** Each node's reply with a wrong {@code in_reply_to}, or null. */
     private final String[] mistaken;
     private final int[] extensions;
 
-    /** Signs of life from a node that has not answered yet. */
-    public interface Signs {
-        /** Whether the node has used or waited for a processor since the last call. */
-        boolean isWorking(int node);
-
-        /** The node's output since its last line feed, or null if it has printed nothing. */
-        String unfinishedLine(int node);
-    }
-
     /**
-     * @param limit    how long a node may take, in nanoseconds
-     * @param failures receives a node and a phrase such as "did not answer init"; may be called repeatedly
+     * @param limit          how long a node may take, in nanoseconds
+     * @param isWorking      whether a node has used or waited for a processor since the last call
+     * @param unfinishedLine a node's output since its last line feed, or null if it has printed nothing
+     * @param failures       receives a node and a phrase such as "did not answer init"; may be called repeatedly
      */
-    public InitHandshake(List<String> nodes, RequestWriter requests, ClientRegistry registry, long limit, Signs signs,
+    public InitHandshake(List<String> nodes, RequestWriter requests, ClientRegistry registry, long limit,
+                         IntPredicate isWorking, IntFunction<String> unfinishedLine,
                          BiConsumer<Integer, String> failures) {
         this.failures = failures;
         this.requests = requests;
         this.registry = registry;
         this.limit = limit;
-        this.signs = signs;
+        this.isWorking = isWorking;
+        this.unfinishedLine = unfinishedLine;
         awaited = new ClientState[nodes.size()];
         mistaken = new String[nodes.size()];
         extensions = new int[nodes.size()];
@@ -134,7 +132,7 @@ public final class InitHandshake {
     public void doWork(long now) {
         for (ClientState client : awaited) {
             if (client != null && now >= client.deadline) {
-                if (extensions[client.node]++ < MOST_EXTENSIONS && signs.isWorking(client.node)) {
+                if (extensions[client.node]++ < MOST_EXTENSIONS && isWorking.test(client.node)) {
                     client.deadline = now + EXTENSION;
                     continue;
                 }
@@ -147,7 +145,7 @@ public final class InitHandshake {
 
     /** Explains a timeout from the node's output. */
     private String explanation(ClientState client) {
-        String line = signs.unfinishedLine(client.node);
+        String line = unfinishedLine.apply(client.node);
         if (mistaken[client.node] != null) {
             return "It sent " + mistaken[client.node] + ", whose in_reply_to is not the request's msg_id: "
                     + "Maelstrom expects " + expected(client);

@@ -109,7 +109,8 @@ final class Simulation implements NodeControl {
         services = new MemoryServices(seeds.split());
         ClientRegistry registry = new ClientRegistry();
         RequestWriter requests = new RequestWriter(nodes, network, node -> running.get(node).stdin);
-        handshake = new InitHandshake(nodes, requests, registry, Clients.TIMEOUT, new NoSigns(), this::failed);
+        handshake = new InitHandshake(nodes, requests, registry, Clients.TIMEOUT, node -> false, node -> null,
+                this::failed);
         Deltas deltas = setup.largeDeltas() ? new Deltas(RATE, seeds.split()) : null;
         clients = new Clients(setup.clients(), nodes.size(), history, requests, registry,
                 new OperationMix(seeds.split(), deltas), seeds.split(), ErrorCodes::isDefinite, unsolicited, null);
@@ -314,18 +315,5 @@ final class Simulation implements NodeControl {
     @Override
     public void resume(int node) {
         paused.clear(node);
-    }
-
-    /** The signs of a node that hangs. */
-    private static final class NoSigns implements InitHandshake.Signs {
-        @Override
-        public boolean isWorking(int node) {
-            return false;
-        }
-
-        @Override
-        public String unfinishedLine(int node) {
-            return null;
-        }
     }
 }

@@ -101,8 +101,8 @@ class AnalysisTest {
         history.complete(begin(Operation.ADD, 0, 0, 100, 1), 110 * MILLI, Outcome.OK, 0);
         history.complete(begin(Operation.FINAL_READ, 0, 0, 99_000, 0), 99_100 * MILLI, 1);
         Analysis analysis = Analysis.of(history, 1, SECOND);
-        assertThat(analysis.operations()).isEqualTo(1);
-        assertThat(analysis.intervals().end()).isEqualTo(1);
+        assertThat(analysis.adds().count()).isEqualTo(1);
+        assertThat(analysis.intervals().count() * analysis.intervals().seconds()).isEqualTo(1);
         assertThat(analysis.reads().count()).isZero();
     }
 }

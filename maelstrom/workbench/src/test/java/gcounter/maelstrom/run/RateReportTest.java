@@ -36,10 +36,14 @@ class RateReportTest {
 
     /** Takes the fractions of the time in which all clients waited, and in which the second node had a backlog. */
     private static Saturation saturation(double starved, double unread) {
+        return saturation(starved, unread, 0);
+    }
+
+    private static Saturation saturation(double starved, double unread, double down) {
         int[] percent = {0};
         Saturation saturation = new Saturation(2, node -> node == 1 && percent[0] < 100 * unread);
         for (; percent[0] < 100; percent[0]++) {
-            saturation.passed(1, percent[0] < 100 * starved);
+            saturation.passed(1, percent[0] < 100 * starved, percent[0] < 100 * down);
         }
         return saturation;
     }
@@ -143,8 +147,7 @@ class RateReportTest {
 
     @Test
     void nodesThatWereAllDownAreTheLimitOnABusyMachineToo() {
-        Saturation saturation = saturation(0.5, 0);
-        saturation.wereAllDown(40);
+        Saturation saturation = saturation(0.5, 0, 0.4);
 
         assertThat(report(5, saturation, CROWDED).remark())
                 .contains("The limit was the 40 % of the time in which the clients' nodes were down.");

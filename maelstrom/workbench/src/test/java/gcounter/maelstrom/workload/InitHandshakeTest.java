@@ -20,17 +20,7 @@ class InitHandshakeTest {
     private boolean working;
     private String line;
     private final InitHandshake handshake = new InitHandshake(nodes.names, nodes.requests, names, LIMIT,
-            new InitHandshake.Signs() {
-                @Override
-                public boolean isWorking(int node) {
-                    return working;
-                }
-
-                @Override
-                public String unfinishedLine(int node) {
-                    return line;
-                }
-            }, (node, what) -> failures.add(node + " " + what));
+            node -> working, node -> line, (node, what) -> failures.add(node + " " + what));
 
     private void answer(int client, String type, long now) {
         Message message = new Message("n" + client, "c" + client, type,

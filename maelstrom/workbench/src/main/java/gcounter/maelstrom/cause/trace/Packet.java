@@ -1,10 +1,8 @@
 package gcounter.maelstrom.cause.trace;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import gcounter.maelstrom.cluster.fault.FaultKind;
+import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.TimedMessage;
 import gcounter.services.message.Names;
 import java.util.ArrayList;
@@ -14,8 +12,6 @@ import java.util.stream.Stream;
 
 /** A message of the journal, parsed, and linked to its request and its replies. */
 public final class Packet {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final TimedMessage message;
     private final JsonNode body;
     private final FaultKind lostBy;
@@ -26,15 +22,7 @@ public final class Packet {
     Packet(TimedMessage message, FaultKind lostBy) {
         this.message = message;
         this.lostBy = lostBy;
-        this.body = parse(message.body());
-    }
-
-    private static JsonNode parse(String body) {
-        try {
-            return JSON.readTree(body);
-        } catch (JsonProcessingException e) {
-            return MissingNode.getInstance(); // the network passes a body on without decoding its strings
-        }
+        this.body = LiveLog.parse(message.body()); // may fail, because the network does not decode strings
     }
 
     void addReply(Packet reply) {

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cluster.net;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -12,7 +11,7 @@ import java.util.random.RandomGenerator;
  */
 public final class NetworkFaults {
     /** Receivers, each with the sources whose messages it drops. */
-    private final Map<String, Set<String>> partitions = new HashMap<>();
+    private Map<String, Set<String>> partitions = Map.of();
     private final Set<String> disconnected = new HashSet<>();
     private final RandomGenerator random;
     private double loss;
@@ -23,19 +22,13 @@ public final class NetworkFaults {
         this.random = random;
     }
 
-    /**
-     * Adds a partition to the active ones.
-     *
-     * @param drops receivers, each with the sources whose messages it drops
-     */
+    /** @param drops receivers, each with the sources whose messages it drops until {@link #heal} */
     public void partition(Map<String, Set<String>> drops) {
-        drops.forEach((receiver, sources) -> partitions.computeIfAbsent(receiver, r -> new HashSet<>())
-                .addAll(sources));
+        partitions = drops;
     }
 
-    /** Heals all partitions. */
     public void heal() {
-        partitions.clear();
+        partitions = Map.of();
     }
 
     /** @param fraction the fraction of messages to lose from now on */

@@ -48,7 +48,7 @@ public final class Cluster {
         this.inbox = inbox;
     }
 
-    private static Thread thread(String name, Runnable work) {
+    static Thread thread(String name, Runnable work) {
         Thread thread = new Thread(work, name);
         thread.setDaemon(true);
         return thread;

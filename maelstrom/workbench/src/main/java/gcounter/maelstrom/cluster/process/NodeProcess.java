@@ -81,9 +81,7 @@ final class NodeProcess {
     }
 
     private Thread thread(String what, Runnable work) {
-        Thread thread = new Thread(work, program.name() + " " + what);
-        thread.setDaemon(true);
-        return thread;
+        return Cluster.thread(program.name() + " " + what, work);
     }
 
     private void ended(Process dead) {

@@ -169,7 +169,7 @@ public record Excerpt(String title, List<TimedMessage> messages, long left, List
         return Names.isClient(name) ? 0 : Names.isService(name) ? 2 : 1;
     }
 
-    static String seconds(long micros) {
+    public static String seconds(long micros) {
         return String.format(Locale.ROOT, "%.6f", micros / 1e6);
     }
 }
