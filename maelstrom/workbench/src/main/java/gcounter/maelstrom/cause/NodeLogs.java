@@ -26,9 +26,7 @@ final class NodeLogs {
     private static final int MOST_ERRORS = 3;
     private static final int FRAMES = 3;
     private static final int WIDTH = 160;
-    /** A line with a {@code "type"} only quotes a message. */
-    private static final Pattern ERROR =
-            Pattern.compile("(?!.*\"type\").*(Error|ERROR|error:|Exception|panic|(?i:fatal)).*");
+    private static final Pattern ERROR = Pattern.compile("Error|ERROR|error:|Exception|panic|(?i:fatal)");
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
@@ -53,13 +51,14 @@ final class NodeLogs {
         frames.clear();
         excerpt = new ArrayList<>();
         try {
-            log.asCharSource(UTF_8).forEachLine(line -> take(node, printable(line)));
+            log.asCharSource(UTF_8).forEachLine(line -> take(node, COLOUR.matcher(line).replaceAll("")));
         } catch (IOException e) {
             take(node, "Error: the log can't be read: " + e.getMessage());
         }
     }
 
-    private void take(String node, String line) {
+    private void take(String node, String whole) {
+        String line = CONTROL.matcher(Text.shorten(whole, WIDTH)).replaceAll(" ");
         if (line.isBlank()) {
             return;
         }
@@ -72,7 +71,7 @@ final class NodeLogs {
         } else {
             excerpt = new ArrayList<>(frames);
             frames.clear();
-            if (ERROR.matcher(line).matches()) {
+            if (isError(whole)) {
                 counts.add(shape(line));
                 excerpts.putIfAbsent(shape(line), excerpt);
             }
@@ -82,9 +81,10 @@ final class NodeLogs {
         }
     }
 
-    private static String printable(String line) {
-        String plain = COLOUR.matcher(line).replaceAll("");
-        return Text.shorten(CONTROL.matcher(plain).replaceAll(" "), WIDTH);
+    /** A word after {@code "type"} only belongs to a message that the line quotes. */
+    private static boolean isError(String line) {
+        int quote = line.indexOf("\"type\"");
+        return ERROR.matcher(quote < 0 ? line : line.substring(0, quote)).find();
     }
 
     /** Errors that differ only in numbers, times and ids have one shape. */

@@ -46,6 +46,13 @@ class NodeLogsTest {
     }
 
     @Test
+    void findsAnErrorThatQuotesAMessage() {
+        String error = "TypeError: nothing waits for {\"type\":\"cas_ok\"}";
+
+        assertThat(lines(error + "\n" + ROUTINE, "", null)).endsWith("  n0: " + error);
+    }
+
+    @Test
     void prefersARareErrorToRoutineOnes() {
         StringBuilder routine = new StringBuilder();
         for (int i = 0; i < 5; i++) {

@@ -187,7 +187,8 @@ class VerdictIT extends WorkbenchTest {
     void aNodeThatDiesInTheMiddleEndsTheTest() throws Exception {
         assertThat(workbench.run("dies-later", "--time-limit", "30")).isEqualTo(1);
         assertThat(workbench.verdict()).startsWith("Not valid:").contains("exit status 7");
-        assertThat(workbench.err.toString()).contains("enough is enough");
+        assertThat(workbench.out.toString()).containsOnlyOnce("enough is enough");
+        assertThat(workbench.err.toString()).doesNotContain("enough is enough");
         assertThat(workbench.results().has("node-cpu")).isFalse();
         assertThat(workbench.results().path("nodes").path("crash").path("stderr").get(0).textValue())
                 .isEqualTo("enough is enough");
