@@ -2,12 +2,15 @@ package gcounter.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gcounter.daemon.server.DaemonOptions;
 import gcounter.daemon.server.Log;
 import gcounter.daemon.server.MemoryStore;
 import gcounter.services.Fixtures;
 import gcounter.services.kv.Backend;
+import gcounter.services.kv.ImmediateBackend;
+import gcounter.services.message.Message;
 import gcounter.testkit.Await;
 import gcounter.testkit.TestSize;
 import gcounter.testkit.Thorough;
@@ -19,7 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -229,6 +234,34 @@ class DaemonIT {
             assertThat(talker.read("me")).isEqualTo(2);
         }
         assertThat(daemons.told).anyMatch(line -> line.endsWith("ignored=name"));
+    }
+
+    /** Its claim would fence the daemon that has the address. */
+    @Test
+    void aDaemonThatCannotListenLeavesTheStoreAlone() throws Exception {
+        daemons.start("n0");
+        List<Message> calls = new CopyOnWriteArrayList<>();
+        Backend store = new ImmediateBackend() {
+            @Override
+            public Set<String> names() {
+                return Set.of(MemoryStore.SERVICE);
+            }
+
+            @Override
+            public Message answer(Message request) {
+                calls.add(request);
+                throw new IllegalStateException("no call is expected");
+            }
+        };
+        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), daemons.address("n0"), null, null, null,
+                "memory", 10, 4096, 600, 0, 8);
+        Daemon second = new Daemon(options, waker -> store, MemoryStore.SERVICE, new Log(line -> { }, "n0"),
+                reason -> { });
+
+        assertThatThrownBy(second::start).hasMessageContaining("can't listen");
+        second.stop();
+
+        assertThat(calls).isEmpty();
     }
 
     @Test

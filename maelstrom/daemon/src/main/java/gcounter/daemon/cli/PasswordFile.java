@@ -7,21 +7,16 @@ import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/**
- * Reads a password from its file at each login. If the file can't be read, the last password stays in use. A pipe is
- * read only at the start, because a second read would find it empty, or block the event loop.
- */
+/** Reads a password from its file at each login. If the file can't be read, the last password stays in use. */
 final class PasswordFile implements Supplier<String> {
     private final Path file;
     private final BiConsumer<String, String> log;
-    private final boolean isPipe;
     private String latest;
 
     /** @param log receives the kind and the text of each log line */
     PasswordFile(Path file, BiConsumer<String, String> log) {
         this.file = file;
         this.log = log;
-        this.isPipe = !Files.isRegularFile(file);
         try {
             latest = read();
         } catch (IOException e) {
@@ -35,9 +30,6 @@ final class PasswordFile implements Supplier<String> {
 
     @Override
     public String get() {
-        if (isPipe) {
-            return latest;
-        }
         try {
             latest = read();
         } catch (IOException e) {
