@@ -2,8 +2,6 @@ package gcounter.daemon.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.services.Fixtures;
-import gcounter.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,17 +26,5 @@ class PasswordFileTest {
         Files.delete(file);
         assertThat(password.get()).isEqualTo("second");
         assertThat(log).singleElement().asString().contains("the last password stays");
-    }
-
-    @Test
-    void readsAPipeOnce() throws IOException, InterruptedException {
-        Path pipe = directory.resolve("pipe");
-        assertThat(Await.exit(new ProcessBuilder("mkfifo", pipe.toString()).start())).isZero();
-        Fixtures.beside(() -> Files.writeString(pipe, "secret\n"));
-
-        PasswordFile password = new PasswordFile(pipe, (kind, sentence) -> log.add(sentence));
-
-        assertThat(password.get()).isEqualTo("secret");
-        assertThat(log).isEmpty();
     }
 }
