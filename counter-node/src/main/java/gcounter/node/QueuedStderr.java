@@ -52,10 +52,15 @@ public final class QueuedStderr extends PrintStream implements Runnable {
     /** Waits until all lines are printed, but at most for two seconds. Call it before the process ends. */
     @Override
     public void flush() {
-        long deadline = System.nanoTime() + DRAIN_WITHIN;
+        drain(DRAIN_WITHIN);
+    }
+
+    /** Waits until all lines are printed, but at most for so many nanoseconds. */
+    public void drain(long within) {
+        long deadline = System.nanoTime() + within;
         synchronized (lines) {
             try {
-                for (long left = DRAIN_WITHIN; isPrinting && left > 0; left = deadline - System.nanoTime()) {
+                for (long left = within; isPrinting && left > 0; left = deadline - System.nanoTime()) {
                     TimeUnit.NANOSECONDS.timedWait(lines, left);
                 }
             } catch (InterruptedException e) {

@@ -22,7 +22,7 @@ public final class LostAdds {
     private final String keyedEntry;
     private final Map<String, Long> totals;
 
-    /** @param totals what this process has inherited or committed, so that no two processes report the same adds */
+    /** @param totals what this process has inherited or committed, without what peers know of earlier ones */
     public LostAdds(String node, Map<String, Long> totals) {
         this.plainEntry = node;
         this.keyedEntry = node + KeyedAdds.SUFFIX;
