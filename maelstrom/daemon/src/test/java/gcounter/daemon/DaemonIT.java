@@ -2,7 +2,6 @@ package gcounter.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gcounter.daemon.server.DaemonOptions;
 import gcounter.daemon.server.Log;
