@@ -23,24 +23,10 @@ import java.util.Optional;
  * <li>with {@code --deltas large} for any other wrong read, because small deltas fit many explanations.
  * </ul>
  */
-public final class Diagnosis {
+public record Diagnosis(TestResults results, Trace trace, Symptom symptom, Facts facts, String command) {
     /** A test that needs more time gets Maelstrom's, or a multiple of its own. */
     private static final long USUAL_RECOVERY_SECONDS = 10;
     private static final int LONGER = 3;
-
-    private final TestResults results;
-    private final Trace trace;
-    private final Symptom symptom;
-    private final Facts facts;
-    private final String command;
-
-    private Diagnosis(TestResults results, Trace trace, Symptom symptom, Facts facts, String command) {
-        this.results = results;
-        this.trace = trace;
-        this.symptom = symptom;
-        this.facts = facts;
-        this.command = command;
-    }
 
     /**
      * Collects the facts. Empty if no node and no operation went wrong, as in a test without adds.
@@ -54,8 +40,7 @@ public final class Diagnosis {
                 .map(symptom -> new Diagnosis(results, trace, symptom, new Facts(trace, symptom, stderr), command));
     }
 
-    /** The facts alone. */
-    public CauseResult facts() {
+    public CauseResult factsAlone() {
         return withoutCause("", null);
     }
 
@@ -103,7 +88,7 @@ public final class Diagnosis {
     }
 
     private NextTest largeDeltas() {
-        return new NextTest("Deltas of 0 to 4 are ambiguous. Large ones tell adds apart, but need 64 bits:",
+        return new NextTest("Deltas of 0 to 4 are ambiguous. If the node counts in 64 bits, try large ones:",
                 new Rerun(command, results).set("--deltas", "large").command());
     }
 

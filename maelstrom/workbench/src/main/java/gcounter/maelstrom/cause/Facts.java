@@ -20,6 +20,8 @@ import java.util.Map;
 final class Facts {
     private static final int SILENT_NODES = 3;
     private static final int LOST_TYPES = 4;
+    private static final int LINES_OF_CRASH = 20;
+    private static final int LINES_OF_SILENCE = 6;
 
     private final Trace trace;
     private final Symptom symptom;
@@ -43,8 +45,9 @@ final class Facts {
             lines.add(Text.count(silences.size() - SILENT_NODES, "more node") + " fell silent too.");
         }
         List<String> silent = Lists.transform(silences, Silence::node);
-        boolean hasStopped = symptom.kind() == Symptom.Kind.CRASH || silent.contains(symptom.node());
-        lines.addAll(new NodeLogs(stderr, hasStopped ? symptom.node() : Iterables.getFirst(silent, null)).lines());
+        boolean isCrash = symptom.kind() == Symptom.Kind.CRASH;
+        String stopped = isCrash || silent.contains(symptom.node()) ? symptom.node() : Iterables.getFirst(silent, null);
+        lines.addAll(new NodeLogs(stderr, stopped, isCrash ? LINES_OF_CRASH : LINES_OF_SILENCE).lines());
     }
 
     /** Whether the node failed after a kill, a pause or a lost request, and served no new operation in between. */

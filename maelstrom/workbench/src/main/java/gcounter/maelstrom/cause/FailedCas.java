@@ -6,13 +6,15 @@ import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.CauseResult.Step;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Evidence that a node acknowledged adds whose CAS failed, and never retried them. It may retry after {@code add_ok},
- * and such a write looks like that of another add. So the sums have to prove it: if a node acknowledged 20, and the
- * adds whose CAS failed come to 3, its writes must add 17.
+ * Evidence that a node acknowledged an add whose CAS failed. For example, the CAS from 5 to 8 gets error 22, and the
+ * add of 3 gets {@code add_ok}. A retry after that reply would look like the CAS of another add. So it counts only if
+ * the node sends each CAS while an add with that delta is open, and its writes add less than it acknowledged.
  */
 final class FailedCas {
     private FailedCas() {
@@ -26,18 +28,23 @@ final class FailedCas {
     }
 
     private static Optional<Cause> examine(Trace trace, String node, WrongRead read) {
-        List<ClientCall> failed = trace.addsAt(node).stream().filter(add -> isAcknowledgedInVain(trace, add)).toList();
-        long failedSum = failed.stream().mapToLong(ClientCall::value).sum();
         long written = trace.store().addedBy(node);
         long acknowledged = trace.acknowledgedSum(node, Long.MAX_VALUE);
-        long requested = trace.requestedSum(node, Long.MAX_VALUE); // the writes may include adds in doubt
-        if (written >= acknowledged || written < acknowledged - failedSum || written > requested - failedSum) {
+        if (written >= acknowledged || writesBetweenAdds(trace, node)) {
             return Optional.empty();
         }
-        String finding = node + " acknowledged adds whose CAS did not succeed. They come to " + failedSum
-                + ", which fits what its writes lack";
-        return failed.stream().filter(add -> add.end() <= read.call().begin() && !trace.hasTwin(add)).findFirst()
+        String finding = node + " acknowledged an add whose CAS did not succeed. Its writes add " + written
+                + " in all, and it acknowledged " + acknowledged;
+        return trace.addsAt(node).stream().filter(add -> add.end() <= read.call().begin())
+                .filter(add -> isAcknowledgedInVain(trace, add) && !trace.hasTwin(add)).findFirst()
                 .map(add -> cause(finding, add, Iterables.getLast(attempts(trace, add)), read));
+    }
+
+    private static boolean writesBetweenAdds(Trace trace, String node) {
+        Set<Packet> duringAdds = new HashSet<>();
+        trace.addsAt(node).forEach(add -> duringAdds.addAll(attempts(trace, add)));
+        return trace.sentBy(node).stream()
+                .anyMatch(cas -> trace.store().attemptedGrowth(cas) > 0 && !duringAdds.contains(cas));
     }
 
     private static boolean isAcknowledgedInVain(Trace trace, ClientCall add) {

@@ -22,19 +22,19 @@ import java.util.regex.Pattern;
  * has stopped. Of the errors in all logs it shows the rarest, because a frequent one is routine.
  */
 final class NodeLogs {
-    private static final int LAST_LINES = 8;
+    /** Of all logs together. The ends of larger ones are searched. */
+    private static final long MOST_BYTES = 1 << 27;
     private static final int MOST_ERRORS = 3;
     private static final int FRAMES = 3;
     private static final int WIDTH = 160;
-    private static final Pattern ERROR = Pattern.compile("Error|ERROR|error:|Exception|panic|(?i:fatal)");
-    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
-    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+    private static final Pattern ERROR = Pattern.compile("(?i)error|exception|failed|panic|fatal");
+    private static final Pattern WORD_WITH_DIGIT = Pattern.compile("\\b(?=\\w*\\d)\\w+");
 
     /** How often each error occurs, by its {@link #shape}. */
     private final Multiset<String> counts = LinkedHashMultiset.create();
     /** The first occurrence of each, with the nearest frames of its stack trace. */
     private final Map<String, List<String>> excerpts = new HashMap<>();
-    private final Queue<String> end = EvictingQueue.create(LAST_LINES);
+    private final Queue<String> end;
     private final String stopped;
     /** The indented lines since the last other line. Python prints the frames before the error. */
     private final Queue<String> frames = EvictingQueue.create(FRAMES);
@@ -42,38 +42,39 @@ final class NodeLogs {
     private List<String> excerpt = new ArrayList<>();
 
     /** @param stopped a node that has crashed or fallen silent, or null */
-    NodeLogs(Map<String, ByteSource> logs, String stopped) {
+    NodeLogs(Map<String, ByteSource> logs, String stopped, int lastLines) {
         this.stopped = stopped;
-        logs.forEach(this::scan);
+        end = EvictingQueue.create(lastLines);
+        logs.forEach((node, log) -> scan(node, log, MOST_BYTES / logs.size()));
     }
 
-    private void scan(String node, ByteSource log) {
+    private void scan(String node, ByteSource log, long bytes) {
         frames.clear();
         excerpt = new ArrayList<>();
         try {
-            log.asCharSource(UTF_8).forEachLine(line -> take(node, COLOUR.matcher(line).replaceAll("")));
+            log.slice(Math.max(0, log.size() - bytes), bytes).asCharSource(UTF_8).forEachLine(line -> take(node, line));
         } catch (IOException e) {
             take(node, "Error: the log can't be read: " + e.getMessage());
         }
     }
 
-    private void take(String node, String whole) {
-        String line = CONTROL.matcher(Text.shorten(whole, WIDTH)).replaceAll(" ");
+    private void take(String node, String line) {
         if (line.isBlank()) {
             return;
         }
         if (node.equals(stopped)) {
             end.add(line);
         }
-        String labelled = "  " + node + ": " + line;
-        if (line.startsWith(" ")) {
+        String labelled = node + ": " + line;
+        if (Character.isWhitespace(line.charAt(0))) {
             frames.add(labelled);
         } else {
             excerpt = new ArrayList<>(frames);
             frames.clear();
-            if (isError(whole)) {
-                counts.add(shape(line));
-                excerpts.putIfAbsent(shape(line), excerpt);
+            if (ERROR.matcher(withoutMessage(line)).find()) {
+                String shape = shape(line);
+                counts.add(shape);
+                excerpts.putIfAbsent(shape, excerpt);
             }
         }
         if (excerpt.size() <= FRAMES) {
@@ -81,15 +82,20 @@ final class NodeLogs {
         }
     }
 
-    /** A word after {@code "type"} only belongs to a message that the line quotes. */
-    private static boolean isError(String line) {
-        int quote = line.indexOf("\"type\"");
-        return ERROR.matcher(quote < 0 ? line : line.substring(0, quote)).find();
+    /** Cuts off a message that the line quotes, because its type may be "error". */
+    private static String withoutMessage(String line) {
+        int brace = line.indexOf('{');
+        return brace >= 0 && line.indexOf("type", brace) >= 0 ? line.substring(0, brace) : line;
+    }
+
+    /** Removes colours and control characters. */
+    private static String printable(String line) {
+        return "  " + Text.shorten(line.replaceAll("\\e\\[[0-9;]*m", ""), WIDTH).replaceAll("\\p{Cc}", " ");
     }
 
     /** Errors that differ only in numbers, times and ids have one shape. */
     private static String shape(String line) {
-        return line.replaceAll("\\w*\\d\\w*", "");
+        return WORD_WITH_DIGIT.matcher(Text.shorten(line, WIDTH)).replaceAll("");
     }
 
     List<String> lines() {
@@ -97,13 +103,13 @@ final class NodeLogs {
         List<String> inEnd = end.stream().map(NodeLogs::shape).toList();
         counts.elementSet().stream().filter(error -> !inEnd.contains(error))
                 .sorted(Comparator.comparingInt(counts::count)).limit(MOST_ERRORS)
-                .forEach(error -> lines.addAll(excerpts.get(error)));
+                .flatMap(error -> excerpts.get(error).stream()).forEach(line -> lines.add(printable(line)));
         if (!lines.isEmpty()) {
             lines.add(0, "Errors in node-logs/:");
         }
         if (!end.stream().allMatch(line -> line.startsWith(Cluster.RESTART_MARK))) {
             lines.add("The last lines of node-logs/" + stopped + ".log when the test ended:");
-            end.forEach(line -> lines.add("  " + line));
+            end.forEach(line -> lines.add(printable(line)));
         }
         return lines;
     }

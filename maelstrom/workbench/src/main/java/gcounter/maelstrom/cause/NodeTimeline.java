@@ -135,7 +135,7 @@ final class NodeTimeline {
     private Optional<Step> lastDowntime(String node, FaultKind kind, long time) {
         List<Downtime> all = trace.downtimes(node, time).stream().filter(downtime -> downtime.kind() == kind).toList();
         String count = all.size() == 1 ? "" : "; " + Text.count(all.size(), kind.toString()) + " so far";
-        return Streams.findLast(all.stream()).map(last -> Steps.noted(Steps.of(last),
+        return Streams.findLast(all.stream()).map(last -> Steps.of(last,
                 "until " + (last.end() == Long.MAX_VALUE ? "the end" : Steps.seconds(last.end())) + count));
     }
 

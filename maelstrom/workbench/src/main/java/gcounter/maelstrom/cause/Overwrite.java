@@ -60,14 +60,14 @@ final class Overwrite {
     private static Optional<Cause> lowered(Trace trace, StoreLog.Write write, WrongRead read) {
         List<Step> steps = steps(trace, write, read);
         return Restart.ofWrite(trace, write, steps)
-                .or(() -> buildsOnOldValue(trace, write) ? Optional.of(cause(write, steps)) : Optional.empty());
+                .or(() -> isNoOverflow(trace, write) ? Optional.of(cause(write, steps)) : Optional.empty());
     }
 
-    /** Whether the new value is an earlier one plus at most one delta. That of an overflow is not. */
-    private static boolean buildsOnOldValue(Trace trace, StoreLog.Write write) {
+    /** Whether the key had more than 32 bits, or the new value is an earlier one plus at most one delta. */
+    private static boolean isNoOverflow(Trace trace, StoreLog.Write write) {
         Set<Long> earlier = trace.store().writes().stream().takeWhile(other -> !other.equals(write))
                 .filter(other -> other.key().equals(write.key())).map(StoreLog.Write::before).collect(toSet());
-        return earlier.contains(write.after())
+        return write.before() >= 1L << Integer.SIZE || earlier.contains(write.after())
                 || trace.addsAt(write.node()).stream().anyMatch(add -> earlier.contains(write.after() - add.value()));
     }
 

@@ -41,7 +41,7 @@ final class Restart {
             return Optional.empty();
         }
         List<Step> steps = new ArrayList<>(shown);
-        steps.add(Steps.of(kill));
+        steps.add(Steps.of(kill, ""));
         Optional<Packet> loaded = Lists.reverse(trace.receivedBy(node, sent)).stream().map(Delivery::packet)
                 .filter(answer -> answer.sent() > kill.time() && trace.store().revealsAmount(answer))
                 .filter(answer -> answer.id() < write.request().id())
@@ -90,7 +90,7 @@ final class Restart {
         if (!fell || !(isFirstRead || unstored && spansKill)) {
             return Optional.empty();
         }
-        List<Step> steps = new ArrayList<>(List.of(Steps.of(kill), read.step()));
+        List<Step> steps = new ArrayList<>(List.of(Steps.of(kill, ""), read.step()));
         lastRead.ifPresent(call -> steps.add(Steps.ofRead(call, "the last read before the kill")));
         lastBefore(trace.addsAt(node), kill)
                 .ifPresent(add -> steps.add(Steps.of(add.reply(), "its adds come to " + acknowledged)));

@@ -51,8 +51,8 @@ final class Steps {
         return of(new Delivery(write.answer().sent(), write.request()), note);
     }
 
-    static Step of(Downtime fault) {
-        return event(fault.time(), fault.node(), fault.isKill() ? "is killed" : "is paused");
+    static Step of(Downtime fault, String note) {
+        return new Step(fault.time(), null, fault.node(), fault.isKill() ? "is killed" : "is paused", note);
     }
 
     /** A store's reply at the time of its arrival, because the error for a duplicate may overtake the first reply. */
@@ -98,10 +98,6 @@ final class Steps {
 
     static Step event(long time, String who, String what) {
         return new Step(time, null, who, what, "");
-    }
-
-    static Step noted(Step step, String note) {
-        return new Step(step.time(), step.message(), step.who(), step.what(), note);
     }
 
     static String seconds(long micros) {

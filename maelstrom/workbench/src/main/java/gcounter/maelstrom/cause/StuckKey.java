@@ -80,7 +80,7 @@ record StuckKey(Packet lastChange, List<Packet> failures) {
                 .map(Steps::ofExchange).ifPresent(steps::addAll);
         trace.downtimes(writer, call.end()).stream()
                 .filter(downtime -> downtime.isKill() && downtime.time() >= lastChange.sent())
-                .findFirst().map(Steps::of).ifPresent(steps::add);
+                .findFirst().map(kill -> Steps.of(kill, "")).ifPresent(steps::add);
 
         String finding = "Every recorded CAS on the key " + MessageLabels.value(lastChange.field("key"))
                 + " failed after " + writer + " had set it";

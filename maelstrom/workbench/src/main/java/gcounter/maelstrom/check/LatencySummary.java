@@ -23,7 +23,7 @@ public final class LatencySummary {
 
     private final Histogram adds = histogram("add");
     private final Histogram reads = histogram("read");
-    private final Histogram all = histogram("all");
+    private final Histogram all = histogram(null);
     private long end;
 
     /** @param warmUp how long the nodes warmed up, in nanoseconds since the test's start */
@@ -72,9 +72,7 @@ public final class LatencySummary {
             HistogramLogWriter log = new HistogramLogWriter(out);
             log.outputLogFormatVersion();
             log.outputLegend();
-            Histogram untagged = all.copy();
-            untagged.setTag(null);
-            List.of(untagged, adds, reads).forEach(
+            List.of(all, adds, reads).forEach(
                     histogram -> log.outputIntervalHistogram(0, end / NANOS_PER_SECOND, histogram));
         }
     }

@@ -35,9 +35,10 @@ final class CauseSearch {
         }
         AtomicReference<CauseResult> known = new AtomicReference<>();
         FutureTask<Void> search = new FutureTask<>(() -> {
-            Trace trace = new Trace(results, recorded.history(), recorded.timedMessages());
+            Trace trace = new Trace(results, recorded.history(), recorded.timedMessages(),
+                    recorded.network().messages()::isLost);
             Diagnosis.of(results, trace, stderr, command).ifPresent(diagnosis -> {
-                known.set(diagnosis.facts());
+                known.set(diagnosis.factsAlone());
                 known.set(diagnosis.search());
             });
         }, null);

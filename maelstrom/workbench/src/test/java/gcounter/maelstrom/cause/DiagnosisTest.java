@@ -176,6 +176,12 @@ class DiagnosisTest {
     }
 
     @Test
+    void aFailedCasIsNamedAmongConcurrentAddsWithSmallDeltas() throws IOException {
+        assertThat(checkedCauses(Mistake.ACKNOWLEDGES_FAILED_CAS, 1, 4)).extracting(CauseResult::kind)
+                .containsOnly("failed-cas");
+    }
+
+    @Test
     void smallDeltasProveNoLostGossipButTheFactsShowIt() throws IOException {
         CauseResult cause = failed(Mistake.SENDS_ONCE, 0).diagnose().orElseThrow();
 

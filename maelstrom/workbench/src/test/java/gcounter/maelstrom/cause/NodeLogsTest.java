@@ -22,7 +22,7 @@ class NodeLogsTest {
 
     private static List<String> lines(String first, String second, String stopped) {
         return new NodeLogs(ImmutableMap.of("n0", ByteSource.wrap(first.getBytes(UTF_8)),
-                "n1", ByteSource.wrap(second.getBytes(UTF_8))), stopped).lines();
+                "n1", ByteSource.wrap(second.getBytes(UTF_8))), stopped, 8).lines();
     }
 
     @Test
@@ -50,6 +50,14 @@ class NodeLogsTest {
         String error = "TypeError: nothing waits for {\"type\":\"cas_ok\"}";
 
         assertThat(lines(error + "\n" + ROUTINE, "", null)).endsWith("  n0: " + error);
+    }
+
+    @Test
+    void findsErrorsAsGoProgramsLogThem() {
+        String log = "gossip failed: context deadline exceeded\n{'type': 'error'}\nerror sending gossip\n";
+
+        assertThat(lines(log, "", null)).containsExactly("Errors in node-logs/:",
+                "  n0: gossip failed: context deadline exceeded", "  n0: error sending gossip");
     }
 
     @Test

@@ -183,11 +183,11 @@ final class Simulation implements NodeControl {
     }
 
     CauseResult facts() {
-        return diagnosis(journal()).orElseThrow().facts();
+        return diagnosis(journal()).orElseThrow().factsAlone();
     }
 
     Trace trace() {
-        return new Trace(results, history, journal());
+        return new Trace(results, history, journal(), log::isLost);
     }
 
     List<TimedMessage> journal() {
@@ -195,7 +195,7 @@ final class Simulation implements NodeControl {
     }
 
     private Optional<Diagnosis> diagnosis(List<TimedMessage> messages) {
-        return Diagnosis.of(results, new Trace(results, history, messages), Map.of(), "maelstrom test");
+        return Diagnosis.of(results, new Trace(results, history, messages, log::isLost), Map.of(), "maelstrom test");
     }
 
     /** Searches the journal, as if a peer's message had reached n0 just as the first wrong read began. */

@@ -34,7 +34,7 @@ public final class Packet {
         isForwarded = true;
     }
 
-    /** The fault that kept it from arriving. Null if it arrived, or may have been on its way when the test ended. */
+    /** The fault that kept it from arriving. Null if it arrived, or was on its way when the test ended. */
     public FaultKind lostBy() {
         return lostBy;
     }

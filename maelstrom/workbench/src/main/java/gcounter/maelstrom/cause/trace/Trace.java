@@ -29,15 +29,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The messages, operations, kills and pauses of a test, as far as its journal reaches. */
 public final class Trace {
     private static final double NANOS = 1e9;
-    /** Hardly any message takes longer than so many times the mean. */
-    private static final int MOST_LATENCIES = 5;
 
     private final History history;
     private final WorkloadResult workload;
@@ -60,15 +58,13 @@ public final class Trace {
         }
     }
 
-    public Trace(TestResults results, History history, List<TimedMessage> messages) {
+    /** @param isLost whether the loss fault has taken the message with an id */
+    public Trace(TestResults results, History history, List<TimedMessage> messages, LongPredicate isLost) {
         this.history = history;
         workload = results.workload();
         nodes = results.test().nodes();
         isWhole = messages.size() >= results.net().all().msgCount();
-        long lastSent = messages.isEmpty() ? 0 : Iterables.getLast(messages).sent();
-        long end = results.nodes().crash() == null ? lastSent : micros(results.nodes().crash().seconds());
-        long overdue = end - TimeUnit.MILLISECONDS.toMicros(MOST_LATENCIES * results.test().latency());
-        packets = messages.stream().map(message -> new Packet(message, lostBy(message, results, overdue))).toList();
+        packets = messages.stream().map(message -> new Packet(message, lostBy(message, results, isLost))).toList();
         indexPackets();
         indexCalls();
         linkReplies();
@@ -79,23 +75,18 @@ public final class Trace {
         store = new StoreLog(packets, adds);
     }
 
-    /** @param overdue a missing message that was sent later may have been on its way when the test ended */
-    private static FaultKind lostBy(TimedMessage message, TestResults results, long overdue) {
-        boolean isDropped = !message.dropped().isEmpty();
-        if (!message.received().isEmpty() || !isDropped && message.sent() > overdue) {
-            return null;
+    private static FaultKind lostBy(TimedMessage message, TestResults results, LongPredicate isLost) {
+        if (!message.received().isEmpty() || message.dropped().isEmpty()) {
+            return isLost.test(message.id()) ? FaultKind.LOSS : null;
+        } else if (Names.isService(message.dest())) {
+            return FaultKind.KV_OUTAGE;
         }
-        long time = Iterables.getFirst(message.dropped(), message.sent());
-        Predicate<FaultResult> hits = fault -> switch (fault.fault()) {
-            case LOSS -> !isDropped;
-            case KV_OUTAGE -> isDropped && Names.isService(message.dest());
-            case PARTITION -> isDropped && fault.target().drops().getOrDefault(message.dest(), Set.of())
-                    .contains(message.src());
-            default -> false;
-        };
-        return results.faults().stream().filter(fault -> micros(fault.begin()) <= time && time <= endOf(fault))
-                .filter(hits).map(FaultResult::fault).findFirst()
-                .orElse(isDropped ? FaultKind.KILL : null); // it lasts until the new process runs
+        long time = message.dropped().get(0);
+        boolean isCutOff = results.faults().stream()
+                .filter(fault -> fault.fault() == FaultKind.PARTITION)
+                .filter(fault -> micros(fault.begin()) <= time && time <= endOf(fault))
+                .anyMatch(cut -> cut.target().drops().getOrDefault(message.dest(), Set.of()).contains(message.src()));
+        return isCutOff ? FaultKind.PARTITION : FaultKind.KILL;
     }
 
     private static long endOf(FaultResult fault) {

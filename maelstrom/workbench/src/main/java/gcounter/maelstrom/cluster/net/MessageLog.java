@@ -2,6 +2,7 @@ package gcounter.maelstrom.cluster.net;
 
 import gcounter.services.message.Message;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -20,6 +21,7 @@ public final class MessageLog {
     private final Consumer<String> sends;
     private final Consumer<String> receipts;
     private final List<Entry> entries = new ArrayList<>();
+    private final BitSet lost = new BitSet();
     private final List<Rewind> rewinds = new ArrayList<>();
 
     /**
@@ -62,6 +64,17 @@ public final class MessageLog {
         if (receipts != null) {
             receipts.accept("recv " + text(message));
         }
+    }
+
+    /** Records that the loss fault has taken a message. */
+    void lost(long id) {
+        if (id < entries.size()) {
+            lost.set((int) id);
+        }
+    }
+
+    public boolean isLost(long id) {
+        return lost.get((int) id);
     }
 
     /** Records that a message was dropped on arrival. */

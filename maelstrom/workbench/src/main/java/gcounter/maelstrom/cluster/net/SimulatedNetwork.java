@@ -40,6 +40,7 @@ public final class SimulatedNetwork {
             underway.add(new Envelope(now, id, message));
         } else if (networkFaults.loses()) {
             counts.lost();
+            log.lost(id);
         } else {
             carry(id, message, now);
             if (networkFaults.doubles()) {
