@@ -51,12 +51,14 @@ class BlockingCallsIT {
 
     @Test
     void servesAndEndsWhileItsLogIsFull() throws IOException, InterruptedException {
-        daemon = new DaemonProcess("n0", directory, List.of("--listen", address.toString()));
+        HostAndPort http = Fixtures.freeAddress();
+        daemon = new DaemonProcess("n0", directory, List.of("--listen", address.toString(), "--http", http.toString()));
         daemon.jvmOptions("-Dslf4j.internal.verbosity=ERROR"); // only tests have SLF4J, which prints by itself
         try (RandomAccessFile unread = new RandomAccessFile(pipe.toFile(), "rw")) {
             unread.write(new byte[PIPE_BYTES]);
             daemon.start(pipe);
-            daemon.awaitListening(address);
+            daemon.awaitListening(http);
+            Daemons.awaitReady(http);
             try (Talker client = new Talker(address, "n0")) {
                 client.add("me", 3);
                 assertThat(client.read("me")).isEqualTo(3);
