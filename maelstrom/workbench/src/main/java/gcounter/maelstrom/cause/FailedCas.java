@@ -49,7 +49,8 @@ final class FailedCas {
 
     private static boolean isAcknowledgedInVain(Trace trace, ClientCall add) {
         List<Packet> attempts = add.isAcknowledged() && add.value() > 0 ? attempts(trace, add) : List.of();
-        return !attempts.isEmpty() && trace.store().writesOf(attempts).isEmpty();
+        boolean areOver = attempts.stream().allMatch(cas -> cas.isLost() || !cas.replies().isEmpty());
+        return !attempts.isEmpty() && areOver && trace.store().writesOf(attempts).isEmpty();
     }
 
     /** The CAS requests with the add's delta that its node sent before the reply. */
