@@ -51,7 +51,7 @@ class FaultIT extends WorkbenchTest {
         assertThat(workbench.run("dies-again", "--nemesis", "kill", "--nemesis-interval", "0.4", "--time-limit",
                 "30")).isEqualTo(1);
         assertThat(workbench.verdict()).startsWith("Not valid:").contains("ended with exit status 4");
-        assertThat(workbench.err.toString()).contains("not once more");
+        assertThat(workbench.out.toString()).contains("not once more");
     }
 
     @Test

@@ -93,7 +93,7 @@ class FirstNodeIT {
                         "answer($request, type => 'error', code => 13, text => 'database is locked')",
                         "Not one add succeeded.* × error 13 \\(crash\\) from n0: database is locked"),
                 new Mistake("throws an exception", "py", "request[\"body\"][\"delta\"]", "request[\"delta\"]",
-                        "KeyError: 'delta'.*ended with exit status 1\\."),
+                        "ended with exit status 1\\..*KeyError: 'delta'"),
                 new Mistake("ends after a message", "sh", "    esac", "    esac; exit",
                         "ended with exit status 0 \\(a node has to run until its stdin ends\\)"),
                 new Mistake("writes where it must not", "c", "total += number", "*(volatile long *) 8 += number",
