@@ -25,7 +25,7 @@ public record RequestBlock(byte[] lines, long sum) {
     /** Renders the same blocks each time. */
     public static List<RequestBlock> render(Mix mix, int clients) {
         if (clients < 1 || clients > BLOCKS * REQUESTS) {
-            throw new IllegalArgumentException("clients must be from 1 to " + BLOCKS * REQUESTS + ", not " + clients);
+            throw new BadParameterException("clients must be from 1 to " + BLOCKS * REQUESTS + ", not " + clients);
         }
         Random random = new Random(1);
         List<RequestBlock> blocks = new ArrayList<>();

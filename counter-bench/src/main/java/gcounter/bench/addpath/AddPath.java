@@ -1,5 +1,6 @@
 package gcounter.bench.addpath;
 
+import gcounter.bench.BadParameterException;
 import gcounter.bench.NodeConstants;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
@@ -53,8 +54,9 @@ public interface AddPath {
     /** @param queue which of JCTools' queues the path {@code adder+queue} has; empty for the default */
     static AddPath named(String name, int handlers, int capacity, String queue) {
         if (capacity < 2 || Integer.bitCount(capacity) != 1) {
-            throw new IllegalArgumentException("the capacity must be a power of two from 2 on, such as " + CAPACITY
-                    + ", not " + capacity);
+            String source = capacity == CAPACITY ? "Lane.CAPACITY" : "the capacity";
+            throw new BadParameterException(source + " must be a power of two from 2 on, such as 1024, not "
+                    + capacity);
         }
         int total = Math.multiplyExact(handlers, capacity);
         return switch (name) {
@@ -63,7 +65,7 @@ public interface AddPath {
             case "adder+queue" -> new QueueAddPath(handlers, total, queue);
             case "lock" -> new LockedAddPath(total);
             case "synchronized" -> new SynchronizedAddPath(total);
-            default -> throw new IllegalArgumentException("no add path is called \"" + name
+            default -> throw new BadParameterException("no add path is called \"" + name
                     + "\"; bench list shows all");
         };
     }

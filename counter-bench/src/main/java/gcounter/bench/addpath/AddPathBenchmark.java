@@ -1,6 +1,7 @@
 package gcounter.bench.addpath;
 
 import gcounter.bench.AbstractBenchmark;
+import gcounter.bench.BadParameterException;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Measurement;
@@ -63,7 +64,7 @@ public class AddPathBenchmark extends AbstractBenchmark {
         try {
             return capacity.isEmpty() ? AddPath.CAPACITY : Integer.parseInt(capacity);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("-p capacity takes a power of two, not \"" + capacity + "\"", e);
+            throw new BadParameterException("-p capacity takes a power of two, not \"" + capacity + "\"");
         }
     }
 

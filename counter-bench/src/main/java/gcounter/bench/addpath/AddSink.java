@@ -1,5 +1,6 @@
 package gcounter.bench.addpath;
 
+import gcounter.bench.BadParameterException;
 import gcounter.node.wire.Client;
 
 /**
@@ -16,7 +17,7 @@ interface AddSink {
         return switch (name) {
             case "", "replies" -> new ReplySink();
             case "checksum" -> new ChecksumSink();
-            default -> throw new IllegalArgumentException("-p sink takes replies or checksum, not \"" + name + '"');
+            default -> throw new BadParameterException("-p sink takes replies or checksum, not \"" + name + '"');
         };
     }
 }

@@ -1,6 +1,7 @@
 package gcounter.bench.addpath;
 
 import gcounter.bench.AbstractBenchmark;
+import gcounter.bench.BadParameterException;
 import gcounter.node.intake.Doorbell;
 import gcounter.node.wire.Client;
 import java.util.ArrayList;
@@ -52,11 +53,11 @@ public class DelayBenchmark extends AbstractBenchmark {
     @Setup
     public void startThreads(BenchmarkParams params) {
         if (params.getThreads() != 1) {
-            throw new IllegalArgumentException("this benchmark measures one handler, so -t must be 1, not "
+            throw new BadParameterException("this benchmark measures one handler, so -t must be 1, not "
                     + params.getThreads() + "; -p busy sets the number of the others");
         }
         if (busy < 0) {
-            throw new IllegalArgumentException("-p busy takes a number of handlers from 0 on, not " + busy);
+            throw new BadParameterException("-p busy takes a number of handlers from 0 on, not " + busy);
         }
         addPath = AddPath.named(path, busy + 1);
         flusher = new FlusherThread(addPath, this::onDrained);

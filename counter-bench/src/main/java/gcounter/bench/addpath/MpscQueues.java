@@ -1,5 +1,6 @@
 package gcounter.bench.addpath;
 
+import gcounter.bench.BadParameterException;
 import org.jctools.queues.MessagePassingQueue;
 import org.jctools.queues.MpscArrayQueue;
 import org.jctools.queues.MpscChunkedArrayQueue;
@@ -26,7 +27,7 @@ final class MpscQueues {
             case "growable" -> new MpscGrowableArrayQueue<>(chunk, bound);
             case "unbounded" -> new MpscUnboundedArrayQueue<>(chunk);
             case "xadd" -> new MpscUnboundedXaddArrayQueue<>(chunk, bound / chunk);
-            default -> throw new IllegalArgumentException("-p queue takes atomic, array, chunked, growable, unbounded"
+            default -> throw new BadParameterException("-p queue takes atomic, array, chunked, growable, unbounded"
                     + " or xadd, not \"" + name + '"');
         };
     }

@@ -1,5 +1,6 @@
 package gcounter.bench.wholenode;
 
+import gcounter.bench.BadParameterException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Random;
@@ -63,7 +64,7 @@ public class ArrivalBenchmark extends DrivenBenchmark {
     @Override
     Driver start(NodeSettings settings) throws IOException {
         if (rate < 1) {
-            throw new IllegalArgumentException("the rate must be at least 1 add per second, not " + rate);
+            throw new BadParameterException("the rate must be at least 1 add per second, not " + rate);
         }
         return new Driver(settings.kind(node).start(settings), Integer.MAX_VALUE, storeMicros);
     }

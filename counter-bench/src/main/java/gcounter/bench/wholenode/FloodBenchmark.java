@@ -1,5 +1,6 @@
 package gcounter.bench.wholenode;
 
+import gcounter.bench.BadParameterException;
 import gcounter.bench.Mix;
 import gcounter.bench.RequestBlock;
 import gcounter.lab.program.CpuClock;
@@ -95,7 +96,7 @@ public class FloodBenchmark extends DrivenBenchmark {
     @Override
     Driver start(NodeSettings settings) throws IOException {
         if (window < RequestBlock.REQUESTS) {
-            throw new IllegalArgumentException("a flood needs a window of at least " + RequestBlock.REQUESTS + ", not "
+            throw new BadParameterException("a flood needs a window of at least " + RequestBlock.REQUESTS + ", not "
                     + window + "; NodeBenchmark measures smaller ones");
         }
         return new Driver(settings.kind(node).start(withCompiler(settings)), window, 0);
@@ -107,7 +108,7 @@ public class FloodBenchmark extends DrivenBenchmark {
             case "" -> settings;
             case "c2" -> new NodeSettings(settings.params(), settings.counter(),
                     new NodeJvm(jvm.jdk(), "-XX:TieredStopAtLevel=4 " + jvm.options())); // the user's options win
-            default -> throw new IllegalArgumentException("-p compiler takes c2, or nothing for the nodes as they ship,"
+            default -> throw new BadParameterException("-p compiler takes c2, or nothing for the nodes as they ship,"
                     + " not \"" + compiler + '"');
         };
     }

@@ -197,7 +197,7 @@ class OneComparisonTest {
         assertThat(output()).contains("--exclude B leaves nothing of");
         assertThat(bench(compare, "--exclude *gone")).isEqualTo(254);
         assertThat(output()).contains("'*gone' is not a regular expression");
-        assertThat(bench(List.of("run", "AddPath"), "--exclude handlers")).isEqualTo(255);
+        assertThat(bench(List.of("run", "AddPath"), "--exclude handlers")).isEqualTo(254);
         assertThat(output()).contains("--exclude handlers leaves nothing to run");
     }
 

@@ -283,8 +283,9 @@ class ReadmeCommandTest {
         add("NodeBenchmark.request", 1, Map.of("node", "floor", "mix", "adds", "window", "64"), Map.of());
         fails("there are no figures for the table questions", "--from", results());
         fails("no page has a line <!-- figures: speed -->", "--from", results, "--table", "speed");
-        fails("--table is \"fast\", which is none of", "--table", "fast");
         fails("nothing.json can't be read", "--from", "nothing.json");
+        assertThat(readme("--table", "fast")).isEqualTo(254);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("--table is \"fast\", which is none of");
     }
 
     private void fails(String message, String... args) {

@@ -180,9 +180,9 @@ class RunIT {
         String results = Files.readString(directory.resolve("results.json"));
         Environment environment = Results.read(directory).environment();
 
-        assertThat(run("-prof", "nosuch")).isEqualTo(255);
-        assertThat(run("-p", "capacity=many")).isEqualTo(255);
-        assertThat(run("-p", "capacity=3")).isEqualTo(255); // fails only in its fork
+        assertThat(run("-prof", "nosuch")).isEqualTo(254);
+        assertThat(run("-p", "capacity=many")).isEqualTo(254);
+        assertThat(run("-p", "capacity=3")).isEqualTo(254); // fails only in its fork
         assertThat(directory.resolve("results.json")).hasContent(results);
         assertThat(Results.read(directory).environment()).isEqualTo(environment);
 
@@ -222,7 +222,7 @@ class RunIT {
         assertThat(run("-prof", "stack")).as(err::toString).isZero();
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-prof is in " + directory.resolve("profiles"));
         assertThat(directory.resolve("profiles")).isDirectoryRecursivelyContaining("glob:**/output.txt");
-        assertThat(run("-prof", "nonsense")).isEqualTo(255);
+        assertThat(run("-prof", "nonsense")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("no such profiler", "--profile cpu");
         assertThat(directory.resolve("report.html")).as("the report of the run before").exists();
     }
@@ -234,10 +234,12 @@ class RunIT {
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-wm BULK");
         assertThat(run("-foe", "false")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-foe false");
-        assertThat(run("-p", "path=none")).isEqualTo(255);
+        assertThat(run("-p", "path=none")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains("bench: no add path is called \"none\"; bench list shows all; JMH's log is");
-        assertThat(bench("run", "NoSuchBenchmark", "--out", directory.toString())).isEqualTo(255);
+        assertThat(run("-p", "sink=none")).isEqualTo(254);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("-p sink takes replies or checksum");
+        assertThat(bench("run", "NoSuchBenchmark", "--out", directory.toString())).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("NoSuchBenchmark").hasLineCount(1);
     }
 }

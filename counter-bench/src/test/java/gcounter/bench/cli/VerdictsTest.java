@@ -427,9 +427,9 @@ class VerdictsTest {
     void aMistypedParameterIsRejectedBeforeAnythingRuns() {
         Path out = directory.resolve("out");
 
-        assertThat(bench("run", "NodeBenchmark", "-p", "mix=adds,reads", "--out", out.toString())).isEqualTo(255);
+        assertThat(bench("run", "NodeBenchmark", "-p", "mix=adds,reads", "--out", out.toString())).isEqualTo(254);
         assertThat(output()).contains("-p mix takes one of adds, mixed, not \"reads\"").hasLineCount(1);
-        assertThat(bench("run", "FloodBenchmark", "-p", "window=16k", "--out", out.toString())).isEqualTo(255);
+        assertThat(bench("run", "FloodBenchmark", "-p", "window=16k", "--out", out.toString())).isEqualTo(254);
         assertThat(output()).contains("-p window takes a whole number", "not \"16k\"");
         assertThat(out).doesNotExist();
     }

@@ -3,6 +3,7 @@ package gcounter.bench.jmh.readme;
 import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
+import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -47,7 +49,8 @@ public final class Readmes {
                                 + "\" have no end: put a line <!-- end --> behind their table");
                     }
                     quoted.computeIfAbsent(file, unseen -> new ArrayList<>())
-                            .add(table(marker.group(1), file + " has figures called"));
+                            .add(table(marker.group(1)).orElseThrow(() -> new IOException(
+                                    file + " has figures called " + unknown(marker.group(1)))));
                 }
             }
         }
@@ -57,17 +60,21 @@ public final class Readmes {
         return relative.toString().endsWith(".md") && !NOT_SOURCES.matcher(relative.toString()).find();
     }
 
-    private static FigureTable table(String name, String source) throws IOException {
-        List<FigureTable> all = List.of(FigureTable.values());
-        return all.stream().filter(table -> table.toString().equals(name)).findFirst()
-                .orElseThrow(() -> new IOException(source + " \"" + name + "\", which is none of " + all));
+    private static Optional<FigureTable> table(String name) {
+        return Stream.of(FigureTable.values()).filter(table -> table.toString().equals(name)).findFirst();
+    }
+
+    private static String unknown(String name) {
+        return '"' + name + "\", which is none of " + List.of(FigureTable.values());
     }
 
     /** The tables with these names, or all that the manual quotes if there are no names. */
     public List<FigureTable> tables(List<String> names) throws IOException {
         List<FigureTable> all = quoted.values().stream().flatMap(List::stream).distinct().toList();
         for (String name : names) {
-            if (!all.contains(table(name, "--table is"))) {
+            FigureTable table = table(name)
+                    .orElseThrow(() -> new OptionRules.InvalidOptionException("--table is " + unknown(name)));
+            if (!all.contains(table)) {
                 throw new IOException("no page has a line <!-- figures: " + name + " --> to put the table behind");
             }
         }

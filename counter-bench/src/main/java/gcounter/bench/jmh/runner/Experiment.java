@@ -11,6 +11,7 @@ import gcounter.lab.experiment.Variant;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Revision;
 import gcounter.lab.stats.StoppingRule;
+import gcounter.services.flags.OptionRules.InvalidOptionException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,7 +88,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     }
 
     /** Returns a warning if {@code -p options} was given, and some of the nodes do not get them. */
-    public Optional<String> ignoredOptions() throws ExperimentException {
+    public Optional<String> ignoredOptions() {
         String options = jmh().getParameter(ResultKey.OPTIONS).orElse(List.of()).stream()
                 .filter(value -> !value.isBlank()).collect(Collectors.joining(", "));
         String nodes = trials().stream().filter(one -> one.resultKey().isBaselineNode())
@@ -99,7 +100,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     }
 
     /** Returns whether its parameters alone give variants to compare: node options, or the values of {@code --by}. */
-    public boolean hasVariants() throws ExperimentException {
+    public boolean hasVariants() {
         return Axes.cases(Trial.unmeasured(trials()), criteria).stream().anyMatch(Case::hasVariants);
     }
 
@@ -120,19 +121,19 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     }
 
     /** Expands the benchmarks' patterns and parameters. */
-    List<Trial> trials() throws ExperimentException {
+    List<Trial> trials() {
         Set<Trial> trials = new LinkedHashSet<>();
         for (Options selection : selections) {
             Trial.of(selection, variants).stream().filter(one -> isAskedFor(one, selection))
                     .forEach(trials::add);
         }
         if (trials.isEmpty()) {
-            throw new ExperimentException("no benchmark is called " + String.join(" or ", jmh().getIncludes())
+            throw new InvalidOptionException("no benchmark is called " + String.join(" or ", jmh().getIncludes())
                     + "; bench list shows all");
         }
         trials.removeIf(one -> criteria.excludes(one.resultKey()));
         if (trials.isEmpty()) {
-            throw new ExperimentException("--exclude " + criteria.exclusions() + " leaves nothing to run");
+            throw new InvalidOptionException("--exclude " + criteria.exclusions() + " leaves nothing to run");
         }
         return List.copyOf(trials);
     }

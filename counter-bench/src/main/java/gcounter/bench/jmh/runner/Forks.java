@@ -11,6 +11,7 @@ import gcounter.lab.profile.Profiler;
 import gcounter.lab.profile.Recorder;
 import gcounter.lab.profile.ScratchDirectory;
 import gcounter.lab.run.RunDirectory;
+import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -119,6 +120,9 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
             return (first.isWholeNode() ? runner.run() : first.variant().run(runner)).stream().findFirst()
                     .orElseThrow(() -> new RunnerException(first + " gave no result"));
         } catch (RunnerException e) {
+            if (JmhLog.isBadParameter(e)) {
+                throw new OptionRules.InvalidOptionException(log.explain(e));
+            }
             String advice = scores().isEmpty() ? "" : ". " + BenchmarkRun.howToGoOn(directory);
             throw new ExperimentException(log.explain(e) + advice);
         }

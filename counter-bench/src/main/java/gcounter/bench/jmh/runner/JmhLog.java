@@ -1,5 +1,6 @@
 package gcounter.bench.jmh.runner;
 
+import gcounter.bench.BadParameterException;
 import gcounter.lab.run.RunDirectory;
 import java.io.Closeable;
 import java.io.FileOutputStream;
@@ -8,8 +9,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormat;
@@ -50,6 +53,12 @@ final class JmhLog implements Closeable {
         Matcher jvm = JVM_ERROR.matcher(text.substring(text.lastIndexOf("# Fork:") + 1));
         return (jvm.find() ? "the JVM did not start: " + jvm.group()
                 : String.valueOf(reason).strip().replaceAll("\\s*\\R\\s*", "; ")) + "; JMH's log is " + file;
+    }
+
+    /** Returns whether a benchmark has failed because it rejects one of its parameters. */
+    static boolean isBadParameter(RunnerException failure) {
+        return Stream.<Throwable>iterate(failure, Objects::nonNull, JmhLog::next)
+                .anyMatch(BadParameterException.class::isInstance);
     }
 
     private static Throwable next(Throwable failure) {

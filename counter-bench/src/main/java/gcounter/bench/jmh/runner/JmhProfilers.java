@@ -1,6 +1,7 @@
 package gcounter.bench.jmh.runner;
 
 import gcounter.lab.experiment.ExperimentException;
+import gcounter.services.flags.OptionRules.InvalidOptionException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -33,10 +34,13 @@ record JmhProfilers(List<ProfilerConfig> asked, Path directory) {
             try {
                 ProfilerFactory.getProfilerOrException(profiler);
             } catch (ProfilerException e) {
-                String reason = e.getCause() instanceof ClassNotFoundException
-                        ? "there is no such profiler; 'bench run -lprof' lists them." : e.getMessage().strip();
-                throw new ExperimentException("-prof " + profiler.getKlass() + " can't start: " + reason
-                        + "\nFor a flame graph, use --profile cpu, which needs nothing installed.");
+                String start = "-prof " + profiler.getKlass() + " can't start: ";
+                String advice = "\nFor a flame graph, use --profile cpu, which needs nothing installed.";
+                if (e.getCause() instanceof ClassNotFoundException) {
+                    throw new InvalidOptionException(
+                            start + "there is no such profiler; 'bench run -lprof' lists them." + advice);
+                }
+                throw new ExperimentException(start + e.getMessage().strip() + advice);
             }
         }
     }

@@ -1,7 +1,7 @@
 package gcounter.bench.jmh.runner;
 
 import com.google.common.primitives.Ints;
-import gcounter.lab.experiment.ExperimentException;
+import gcounter.services.flags.OptionRules.InvalidOptionException;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class ParameterCheck {
     private ParameterCheck() {}
 
-    static void check(Trial one) throws ExperimentException {
+    static void check(Trial one) {
         for (Field field : owner(one.declaration().getUserClassQName()).getFields()) {
             String value = one.params().get(field.getName());
             if (value != null) {
@@ -32,7 +32,7 @@ final class ParameterCheck {
         }
     }
 
-    private static void check(Field field, String value) throws ExperimentException {
+    private static void check(Field field, String value) {
         Class<?> type = field.getType();
         if (type == int.class && Ints.tryParse(value.replaceFirst("^\\+", "")) == null) {
             throw rejection(field, value, "a whole number up to " + Integer.MAX_VALUE);
@@ -45,7 +45,7 @@ final class ParameterCheck {
         }
     }
 
-    private static ExperimentException rejection(Field field, String value, String expected) {
-        return new ExperimentException("-p " + field.getName() + " takes " + expected + ", not \"" + value + '"');
+    private static InvalidOptionException rejection(Field field, String value, String expected) {
+        return new InvalidOptionException("-p " + field.getName() + " takes " + expected + ", not \"" + value + '"');
     }
 }

@@ -4,7 +4,7 @@ import gcounter.bench.jmh.catalog.Catalog;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.Score;
 import gcounter.bench.wholenode.NodeSettings;
-import gcounter.lab.experiment.ExperimentException;
+import gcounter.services.flags.OptionRules.InvalidOptionException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -18,7 +18,7 @@ import org.openjdk.jmh.runner.options.Options;
 /** One benchmark with one set of parameters and one variant of the node. Its forks yield a score. Immutable. */
 record Trial(String benchmark, Mode mode, Map<String, String> params, BuiltVariant variant) {
     /** Returns the trials that JMH's options select, in JMH's order, each with every variant. */
-    static List<Trial> of(Options jmh, List<BuiltVariant> variants) throws ExperimentException {
+    static List<Trial> of(Options jmh, List<BuiltVariant> variants) {
         List<Trial> trials = new ArrayList<>();
         for (BenchmarkListEntry entry : Declarations.matching(jmh.getIncludes(), jmh.getExcludes())) {
             for (Mode mode : modes(jmh.getBenchModes().isEmpty() ? List.of(entry.getMode()) : jmh.getBenchModes())) {
@@ -52,13 +52,12 @@ record Trial(String benchmark, Mode mode, Map<String, String> params, BuiltVaria
                 : Arrays.stream(Mode.values()).filter(mode -> mode != Mode.All).toList();
     }
 
-    private static List<Map<String, String>> combinations(BenchmarkListEntry entry, Options jmh)
-            throws ExperimentException {
+    private static List<Map<String, String>> combinations(BenchmarkListEntry entry, Options jmh) {
         List<Map<String, String>> combinations = List.of(Map.of());
         for (Map.Entry<String, String[]> param : entry.getParams().orElse(Map.of()).entrySet()) {
             Collection<String> values = jmh.getParameter(param.getKey()).orElse(List.of(param.getValue()));
             if (values.isEmpty()) {
-                throw new ExperimentException("the parameter " + param.getKey() + " of " + entry.getUsername()
+                throw new InvalidOptionException("the parameter " + param.getKey() + " of " + entry.getUsername()
                         + " has no default value; give one with -p " + param.getKey() + "=VALUE");
             }
             combinations = combinations.stream().flatMap(known -> values.stream().map(value -> {
