@@ -113,12 +113,13 @@ class ReadmeCommandTest {
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
                 .containsSubsequence("No read before the CAS", "4.00× (4.00 to 4.00), better",
                         "Group commit", "5.00× (5.00 to 5.00), better",
-                        "Extra slots", "0.33× (0.33 to 0.33), better",
-                        "Flat combining", "0.17× (0.17 to 0.17), better",
                         "against queue-node", "0.50× (0.50 to 0.50), worse",
-                        "Beside busy handlers", "0.14× (0.14 to 0.14), better",
                         "itself with a lock", "0.13× (0.13 to 0.13), worse",
                         "All together", "0.50× (0.50 to 0.50), worse",
+                        "Less is better",
+                        "Extra slots", "0.33× (0.33 to 0.33), better",
+                        "Flat combining", "0.17× (0.17 to 0.17), better",
+                        "Beside busy handlers", "0.14× (0.14 to 0.14), better",
                         "CPU time", "0.50× (0.50 to 0.50), better")
                 .doesNotContain("floor-node");
         assertThat(other).content().isEqualTo("No figures.\n");

@@ -160,7 +160,7 @@ class VerdictsTest {
     void roundsThatAreFarOffInOneDirectionAreCountedAndNamed() throws IOException {
         assertThat(report(variant("old", 50, 50, 50, 50, 50, 50, 50, 50, 50, 50),
                 variant("new", 50, 50, 150, 50, 50, 50, 150, 50, 50, 50)))
-                .contains("), can't tell", "In rounds 3 and 7, the ratio of new to old is far above its median.");
+                .contains("), can't tell", "In rounds 3 and 7, the ratio of new to old is 3 times its median.");
     }
 
     @ParameterizedTest
@@ -297,7 +297,7 @@ class VerdictsTest {
         }
 
         assertThat(bench("report", file("results.json", entries), "--by", "method")).isZero();
-        assertThat(output()).containsOnlyOnce("more forks").doesNotContain("Welch").contains(
+        assertThat(output()).containsOnlyOnce("at least five forks").doesNotContain("Welch").contains(
                 "Set, tree against hash: time per operation 3.00× (no interval)",
                 "List size=1000, linked against array: time per operation 40× (no interval)");
     }
@@ -388,7 +388,7 @@ class VerdictsTest {
             entries.add(variant("v" + i % 2, random.doubles(6, 80, 120).toArray()).param("pair", "p" + i / 2));
         }
 
-        assertThat(report(entries.toArray(JmhJson[]::new))).as("seed 1").contains("among many comparisons")
+        assertThat(report(entries.toArray(JmhJson[]::new))).as("seed 1").contains("not after Holm's correction")
                 .doesNotContain(", worse", ", better");
     }
 

@@ -65,24 +65,24 @@ class RecalculationTest {
     private static final List<List<String>> LADDER = rows("""
             StoreBenchmark.add mean no_groups storeMicros=1000          | cas_per_add
             StoreBenchmark.add mean mutex storeMicros=1000              | no_groups
-            ArrivalBenchmark.adds p50 counter storeMicros=20000         | one_slot
-            ColdBenchmark.requests cpu counter                          | own_thread
             handlers4 mean node burst=1 sink=                           | adder+queue
             FloodBenchmark.requests mean counter cores=all compiler=    | queue
             FloodBenchmark.requests mean counter compiler=c2            | queue
-            FloodBenchmark.requests nodeCpu counter cores=all compiler= | queue
-            DelayBenchmark.add p99 node                                 | striped
             FloodBenchmark.requests mean counter cores=all compiler=    | locked
             FloodBenchmark.requests mean counter compiler=c2            | locked
             FloodBenchmark.requests mean counter cores=all compiler=    | mutex
             FloodBenchmark.requests mean counter compiler=c2            | mutex
             FloodBenchmark.requests mean counter cores=one              | mutex
+            ArrivalBenchmark.adds p50 counter storeMicros=20000         | one_slot
+            ColdBenchmark.requests cpu counter                          | own_thread
+            FloodBenchmark.requests nodeCpu counter cores=all compiler= | queue
+            DelayBenchmark.add p99 node                                 | striped
             FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
             ColdBenchmark.requests cpu counter                          | mutex
             """);
 
     /** The rows of {@link #LADDER} that the README's picture repeats. */
-    private static final List<Integer> HEADLINES = List.of(0, 1, 2, 3, 4, 5, 9, 11, 14);
+    private static final List<Integer> HEADLINES = List.of(0, 1, 2, 3, 5, 7, 10, 11, 14);
 
     private final RawResults raw = new RawResults(RESULTS.resolve(Results.FILE));
 

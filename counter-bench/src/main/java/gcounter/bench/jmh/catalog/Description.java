@@ -54,7 +54,7 @@ public record Description(String packageName, String name, Kind kind, Baselines 
      * <li>In sample mode, p50 and p99.
      * </ol>
      */
-    public List<String> judgedFigures(boolean isSampled) {
+    public List<String> countedFigures(boolean isSampled) {
         List<String> figures = new ArrayList<>();
         if (!counters.isEmpty()) {
             figures.add(counters.get(0).name());

@@ -10,6 +10,7 @@ import gcounter.lab.stats.ForkValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -59,6 +60,7 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
         if (measured.isEmpty()) {
             throw table.missing(rows.get(0).describe());
         }
+        measured.sort(Comparator.comparing(one -> !one.ratio.comparison().quantity().moreIsBetter())); // as drawn
         return measured;
     }
 

@@ -57,7 +57,7 @@ public final class ChartData {
         List<ChartData> charts = new ArrayList<>();
         Questions.ALL.forEach(question -> charts.add(new ChartData(question, cases)));
         for (Case<Score> one : cases) {
-            for (String figure : one.first().judged()) {
+            for (String figure : one.first().counted()) {
                 if (charts.stream().noneMatch(chart -> chart.shows(one.first(), figure))) {
                     Question question = Question.about(key(one), figure, labels.of(one.coordinates()));
                     charts.add(new ChartData(question, List.of(one)));

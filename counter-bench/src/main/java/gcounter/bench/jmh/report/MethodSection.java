@@ -57,8 +57,7 @@ record MethodSection(ComparedResults compared) {
     }
 
     Optional<Block> busyMachine() {
-        return environment().map(run -> String.join(" ", run.disturbances())).filter(reasons -> !reasons.isEmpty())
-                .map(reasons -> new Block.Warning("A busy machine", reasons));
+        return environment().flatMap(Block.Warning::ofBusyMachine);
     }
 
     /** Returns sentences with the machine and the commit, or else with the JVMs that the results name. */

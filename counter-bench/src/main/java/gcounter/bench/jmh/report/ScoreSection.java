@@ -76,12 +76,12 @@ final class ScoreSection {
     }
 
     private static Set<String> remainingFigures(Case<Score> one, Score score, List<ChartData> charts) {
-        Set<String> figures = new LinkedHashSet<>(score.judged());
+        Set<String> figures = new LinkedHashSet<>(score.counted());
         figures.addAll(score.figures().keySet());
         figures.removeIf(figure -> charts.stream().anyMatch(chart -> chart.shows(score, figure)));
         if (one.hasVariants() && one.measurements().size() > 1) {
-            score.judged().forEach(figures::remove);
-            score.watched().forEach(figures::remove);
+            score.counted().forEach(figures::remove);
+            score.shown().forEach(figures::remove);
         }
         if (!score.allocation().isEmpty()) {
             figures.remove(Score.ALLOCATION);

@@ -3,6 +3,7 @@ package gcounter.bench.jmh.results;
 import com.google.common.collect.ImmutableMap;
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.lab.comparison.Axis;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -139,6 +141,18 @@ public final class ComparedResults {
 
     public List<Score> scores() {
         return scores;
+    }
+
+    /** Returns the scores, except those that {@code --by} already compares with their baselines. */
+    public List<Score> besideBaselines() {
+        Set<Score> compared = cases.stream().filter(ComparedResults::hasBaselinesAsVariants)
+                .flatMap(one -> one.measurements().stream()).collect(Collectors.toSet());
+        return scores.stream().filter(score -> !compared.contains(score)).toList();
+    }
+
+    private static boolean hasBaselinesAsVariants(Case<Score> one) {
+        Axis ofBaselines = one.first().key().description().baselines().axis();
+        return one.hasVariants() && one.axis().coordinates().equals(ofBaselines.coordinates());
     }
 
     public List<Case<Score>> cases() {

@@ -86,7 +86,7 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
     ForkValues means() {
         ForkValues means = ofSampledForks(fork -> fork.merged().getMean());
         if (means.forks() == 0) {
-            means = new ForkValues(rawData.stream().mapToDouble(Fork::mean).toArray());
+            means = new ForkValues(rawData.stream().mapToDouble(Fork::mean).toArray()).withIterations(allIterations());
         }
         // Some profilers report only a total, and so does JMH with -Djmh.json.rawData=false.
         return means.forks() == 0 ? new ForkValues(score) : means;
@@ -126,8 +126,11 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
         if (!rawDataHistogram.isEmpty()) {
             return histogram().statistics();
         }
-        return new ListStatistics(rawData.stream().flatMap(fork -> fork.iterations.stream())
-                .mapToDouble(Double::doubleValue).toArray());
+        return new ListStatistics(allIterations().toArray());
+    }
+
+    private DoubleStream allIterations() {
+        return rawData.stream().flatMap(fork -> fork.iterations.stream()).mapToDouble(Double::doubleValue);
     }
 
     /** Returns NaN if the iteration is missing. */

@@ -120,20 +120,20 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
     }
 
     @Override
-    public List<String> judged() {
-        List<String> wanted = key.description().judgedFigures(key.isSampled());
+    public List<String> counted() {
+        List<String> wanted = key.description().countedFigures(key.isSampled());
         List<String> measured = wanted.stream().filter(this::has).toList();
         return measured.isEmpty() ? wanted.subList(0, 1) : measured;
     }
 
     /** Returns the figure that decides a comparison. */
     public String decisive() {
-        return judged().get(0);
+        return counted().get(0);
     }
 
     /** Returns the measured figures whose meaning is known, the decisive one first. */
     public List<String> described() {
-        Set<String> names = new LinkedHashSet<>(judged());
+        Set<String> names = new LinkedHashSet<>(counted());
         if (key.description().hasScore()) {
             names.add(Description.SCORE);
         }
@@ -156,14 +156,14 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
 
     /** Returns the other figures whose meaning is known, the parts, and the allocation. */
     @Override
-    public List<String> watched() {
-        List<String> watched = new ArrayList<>(described());
-        watched.removeAll(judged());
-        watched.addAll(parts());
+    public List<String> shown() {
+        List<String> shown = new ArrayList<>(described());
+        shown.removeAll(counted());
+        shown.addAll(parts());
         if (hasAllocation()) {
-            watched.add(ALLOCATION);
+            shown.add(ALLOCATION);
         }
-        return watched;
+        return shown;
     }
 
     @Override
@@ -174,10 +174,10 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
         return parts().contains(figure) ? List.of(figure, "parts") : List.of(figure);
     }
 
-    /** JMH's own score needs no name if it is the only figure that is judged. */
+    /** JMH's own score needs no name if it is the only figure that counts. */
     @Override
     public String label(String figure) {
-        if (figure.equals(Description.SCORE) && judged().equals(List.of(figure))) {
+        if (figure.equals(Description.SCORE) && counted().equals(List.of(figure))) {
             return "";
         }
         return figure.equals(ALLOCATION) ? "allocation" : figure;

@@ -116,7 +116,7 @@ class TwoRunsTest {
         assertThat(compared.findings().all()).extracting(Finding::verdict)
                 .containsExactly(RatioVerdict.UNDECIDED);
         assertThat(compared.findings().outcome()).isEqualTo(OverallVerdict.UNDECIDED);
-        assertThat(text(compared)).contains("can't tell").contains("more forks");
+        assertThat(text(compared)).contains("can't tell").contains("at least five forks");
         assertThat(ComparedResults.of(before, rates("a", 10_000, 11_000), THRESHOLD).findings().outcome())
                 .isEqualTo(OverallVerdict.SLOWER);
     }

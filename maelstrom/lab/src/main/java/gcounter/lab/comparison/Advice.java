@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 /** Says how to get the verdicts that are still open. Stateless. */
 final class Advice {
     private static final int MAX_FURTHER_ROUNDS = 50;
+    /** With fewer forks, a single extreme one widens both ends of an interval, and can hide a loss. */
+    private static final int ROBUST_FORKS = 5;
 
     private Advice() {}
 
@@ -26,21 +28,20 @@ final class Advice {
 
     private static boolean isOpen(Finding finding) {
         Comparison comparison = finding.comparison();
-        boolean isPairJudged = !finding.pair().judged().isEmpty();
-        boolean isAskedFor = finding.counts() || (isPairJudged && comparison.phase().isPart());
+        boolean isAskedFor = finding.counts() || (finding.pair().isOfVariants() && comparison.phase().isPart());
         return isAskedFor && comparison.shownVerdict() == RatioVerdict.UNDECIDED && comparison.gainsFromForks();
     }
 
     private static String remedy(List<Comparison> open) {
         if (!open.stream().allMatch(one -> one.samples().isPaired())) {
-            return "measure both sides with more forks (-f)";
+            boolean hasFew = open.stream().anyMatch(one -> one.ratio().rounds() < ROBUST_FORKS);
+            return "measure both sides with " + (hasFew ? "at least five" : "more") + " forks (-f)";
         }
         if (open.stream().anyMatch(one -> one.ratio().rounds() < StoppingRule.RELIABLE_ROUNDS)) {
             return "run at least " + StoppingRule.RELIABLE_ROUNDS + " rounds";
         }
         if (open.stream().anyMatch(one -> isDecidedAfter(one, 0))) {
-            return "run more rounds. An interval that misses 1 is not enough among many comparisons,"
-                    + " or near the threshold";
+            return "run more rounds";
         }
         return IntStream.rangeClosed(2, MAX_FURTHER_ROUNDS)
                 .filter(more -> open.stream().allMatch(one -> isDecidedAfter(one, more)))

@@ -72,7 +72,7 @@ public final class Case<M extends Measurement> {
     /** Pairs any two variants. The figures to judge are those of the reference, so a variant can't leave one out. */
     public Pair pair(String variant, String reference) {
         M described = find(reference).or(() -> find(variant)).orElse(first());
-        return new Pair(this, member(variant), member(reference), described.judged(), described.watched());
+        return new Pair(this, member(variant), member(reference), described.counted(), described.shown());
     }
 
     private Pair.Member member(String variant) {

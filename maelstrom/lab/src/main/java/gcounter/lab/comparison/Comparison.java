@@ -59,6 +59,11 @@ public final class Comparison {
         return new Comparison(this, quantity, phase, other);
     }
 
+    /** @param level the largest p that is significant */
+    public Comparison atLevel(double level) {
+        return judgedBy(new Standard(standard.threshold(), level));
+    }
+
     public Comparison in(Phase other) {
         return new Comparison(this, quantity, other, standard);
     }
@@ -108,19 +113,31 @@ public final class Comparison {
         return Samples.of(variant.values, reference.values);
     }
 
-    /** Returns the variant's figure divided by that of its reference. */
+    /**
+     * Returns the variant's figure divided by that of its reference. One fork has no interval. The range of its
+     * iterations can decide on allocation, but it says nothing about other forks.
+     */
     public Ratio ratio() {
-        return estimate.ratio();
+        Ratio ratio = estimate.ratio();
+        return ratio.rounds() == 1 ? Ratio.withoutInterval(ratio.value(), 1) : ratio;
     }
 
     /** Returns the factor by which the variant is better. Above 1 wins, for rates and times alike. */
     public Ratio gain() {
-        return quantity.moreIsBetter() ? ratio() : ratio().inverse();
+        return gain(ratio());
+    }
+
+    private Ratio gain(Ratio ratio) {
+        return quantity.moreIsBetter() ? ratio : ratio.inverse();
     }
 
     /** Returns the variant's cost divided by that of its reference. The cost of a rate is the time per operation. */
     private Ratio cost() {
-        return quantity.moreIsBetter() ? ratio().inverse() : ratio();
+        return cost(estimate.ratio());
+    }
+
+    private Ratio cost(Ratio ratio) {
+        return quantity.moreIsBetter() ? ratio.inverse() : ratio;
     }
 
     /** Returns the probability of so large a difference between equal sides; NaN without an interval. */
@@ -130,12 +147,27 @@ public final class Comparison {
 
     /** Returns whether the variant is better, equal or worse. */
     public RatioVerdict verdict() {
-        return unlessForksFailed(isBelowResolution() ? RatioVerdict.EQUAL : RatioVerdict.of(direction(gain())));
+        if (isBelowResolution()) {
+            return unlessForksFailed(RatioVerdict.EQUAL);
+        }
+        return unlessForksFailed(RatioVerdict.of(direction(gain(estimate.ratio()))));
     }
 
     /** Returns the verdict that reports show: that against the threshold, if there is one. */
     public RatioVerdict shownVerdict() {
         return standard.threshold().isPresent() ? againstThreshold() : verdict();
+    }
+
+    /** Returns whether a rounded ratio lies on the same side as the exact one of each bound that decides. */
+    public boolean isEvidentFrom(Ratio rounded) {
+        Ratio exact = cost(ratio());
+        Ratio shown = cost(rounded);
+        double limit = standard.limit();
+        boolean hasThreshold = standard.threshold().isPresent();
+        if (!differs()) {
+            return !hasThreshold || (shown.high() <= limit) == (exact.high() <= limit);
+        }
+        return shown.holds(1) == exact.holds(1) && (!hasThreshold || shown.factor() > limit);
     }
 
     /** Returns whether more forks can bring a verdict. They can't make up for a missing side or a failed fork. */
@@ -203,7 +235,7 @@ public final class Comparison {
 
     /** Without an interval, the resolution decides nothing either. */
     private boolean hasResolution() {
-        return resolution() > 0 && ratio().hasInterval();
+        return resolution() > 0 && estimate.ratio().hasInterval();
     }
 
     /** Returns the largest difference that does not count: a fraction of a byte, or one tick of the timer. */

@@ -1,6 +1,7 @@
 package gcounter.lab.comparison;
 
 import gcounter.lab.measurement.Coordinates;
+import gcounter.lab.stats.Holm;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.RatioVerdict;
 import java.util.Comparator;
@@ -10,9 +11,10 @@ import java.util.function.Function;
 public final class Finding {
     /** Puts the largest change first, for better or for worse, and those without a ratio last. */
     public static final Comparator<Finding> LARGEST_FIRST = Comparator.comparingDouble(finding -> -finding.size());
-    /** Puts the slowdowns that count first, and otherwise the largest change. */
-    public static final Comparator<Finding> FAILURES_FIRST =
-            Comparator.<Finding, Boolean>comparing(finding -> !finding.fails()).thenComparing(LARGEST_FIRST);
+    /** Puts the slowdowns that count first, then other differences, then open results, and then those that pass. */
+    public static final Comparator<Finding> FAILURES_FIRST = Comparator.comparingInt(Finding::rank)
+            .thenComparingDouble(finding -> -finding.weight())
+            .thenComparing(LARGEST_FIRST);
 
     private static final double STRIKING = 2;
 
@@ -32,8 +34,9 @@ public final class Finding {
         this.verdict = comparison.againstThreshold();
     }
 
-    Finding judgedBy(Standard standard) {
-        return new Finding(pair, figure, comparison.judgedBy(standard), counts);
+    /** @param level the largest p that is significant */
+    Finding atLevel(double level) {
+        return new Finding(pair, figure, comparison.atLevel(level), counts);
     }
 
     public Pair pair() {
@@ -72,8 +75,13 @@ public final class Finding {
         return verdict;
     }
 
-    private boolean fails() {
-        return counts && verdict == RatioVerdict.SLOWER;
+    private int rank() {
+        return switch (verdict) {
+            case SLOWER -> counts ? 0 : 1;
+            case FASTER -> 1;
+            case UNDECIDED -> 2;
+            default -> 3;
+        };
     }
 
     /** Returns whether the variant came out worse, be it by chance or not. */
@@ -96,6 +104,17 @@ public final class Finding {
             return 1;
         }
         return Double.isNaN(gain.factor()) ? 0 : gain.factor();
+    }
+
+    /** An open result weighs as much as the worse end of its interval, because its ratio may hide a collapse. */
+    private double weight() {
+        return verdict == RatioVerdict.UNDECIDED && gain.hasInterval() ? 1 / gain.low() : size();
+    }
+
+    /** Returns whether it would have a verdict if it were the only comparison. */
+    boolean isOpenAmongMany() {
+        return comparison.shownVerdict() == RatioVerdict.UNDECIDED
+                && comparison.atLevel(Holm.SIGNIFICANCE).shownVerdict() != RatioVerdict.UNDECIDED;
     }
 
     /** Returns whether the sides differ by more than the threshold, be it by chance or not. */

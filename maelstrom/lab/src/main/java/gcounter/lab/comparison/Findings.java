@@ -40,9 +40,13 @@ public record Findings(QualityGate gate, List<Finding> all, Function<Coordinates
         return all.stream().sorted(Finding.LARGEST_FIRST).toList();
     }
 
-    /** Returns the findings that enter the outcome and have this verdict, the largest first. */
+    public List<Finding> failuresFirst() {
+        return all.stream().sorted(Finding.FAILURES_FIRST).toList();
+    }
+
+    /** Returns the findings that enter the outcome and have this verdict, the weightiest first. */
     public List<Finding> counted(RatioVerdict verdict) {
-        return only(finding -> finding.counts() && finding.verdict() == verdict).largestFirst();
+        return only(finding -> finding.counts() && finding.verdict() == verdict).failuresFirst();
     }
 
     public String label(Pair pair) {

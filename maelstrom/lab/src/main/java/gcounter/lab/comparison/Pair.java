@@ -3,6 +3,8 @@ package gcounter.lab.comparison;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Measurement;
 import gcounter.lab.program.Conditions;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +15,10 @@ import java.util.stream.Stream;
 /**
  * A variant and its reference in one case. Immutable.
  *
- * @param judged  the figures that must not get worse, the decisive one first; empty if the pair is only shown
- * @param watched the figures that are compared too
+ * @param counted the figures that count for a gate by default, the decisive one first; empty for a baseline's pair
+ * @param shown   further figures that get a verdict
  */
-public record Pair(Case<?> inCase, Member variant, Member reference, List<String> judged, List<String> watched) {
+public record Pair(Case<?> inCase, Member variant, Member reference, List<String> counted, List<String> shown) {
     /**
      * One side of a pair.
      *
@@ -37,8 +39,8 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
     }
 
     /** Returns the same pair with other figures. */
-    public Pair comparing(List<String> otherJudged, List<String> otherWatched) {
-        return new Pair(inCase, variant, reference, otherJudged, otherWatched);
+    public Pair comparing(List<String> otherCounted, List<String> otherShown) {
+        return new Pair(inCase, variant, reference, otherCounted, otherShown);
     }
 
     /** Returns a measurement to ask what the figures mean: the reference, unless it is missing. */
@@ -58,6 +60,17 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
     public List<String> selectors(String figure) {
         boolean isOnlyTheVariants = !reference.figure(figure).isMeasured() && variant.figure(figure).isMeasured();
         return (isOnlyTheVariants ? variant.measurement : anySide()).selectors(figure);
+    }
+
+    /** Returns the figures that any of these words select. A flag selects none of a baseline's pair. */
+    List<String> selectedBy(Collection<String> words) {
+        return figures().stream().filter(figure -> isOfVariants() && !Collections.disjoint(selectors(figure), words))
+                .toList();
+    }
+
+    /** Returns false for the product and a baseline, because a loss to a baseline fails no gate. */
+    public boolean isOfVariants() {
+        return !counted.isEmpty();
     }
 
     public boolean isComplete() {
@@ -86,7 +99,7 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
 
     /** Returns whether a figure is the one that ends the rounds, and that the last sentence is about. */
     public boolean isDecisive(String figure) {
-        return judged.indexOf(figure) == 0;
+        return counted.indexOf(figure) == 0;
     }
 
     /** Returns the unit in which a figure is compared. */

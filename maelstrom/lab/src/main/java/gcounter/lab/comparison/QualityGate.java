@@ -3,6 +3,7 @@ package gcounter.lab.comparison;
 import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.stats.Holm;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,11 +11,12 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 
 /**
  * The user's choice of what is too slow. It compares the figures of pairs, and judges them.
+ *
+ * <p>A figure either counts for the exit status, or is only shown. For example, JMH's score counts, and the allocation
+ * is shown. With {@code --fail-on alloc}, both count.
  *
  * <p>A figure is slower if its cost has grown by more than the threshold, and that is significant at 5 %, with Holm's
  * correction for the number of figures that count. It is not slower if its interval rules out such a loss. Otherwise
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  * <p>So a larger threshold never makes the exit status worse. Multiplying all times of a variant by a factor above 1
  * never makes the status better. Immutable.
  *
- * @param threshold    by how many percent a cost may grow. Without one, only the decisive figure of a pair counts
+ * @param threshold    by how many percent a cost may grow. Without one, only one figure of a pair counts
  * @param failOn       selects further figures that count
  * @param moreIsBetter the direction of figures, by selector, where the user knows better than their units
  */
@@ -35,21 +37,28 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
         return threshold.isPresent();
     }
 
-    /** @param labels names the cases */
+    /**
+     * Judges pairs for an exit status. The figures that count are corrected among themselves, so that a profiler's
+     * extra figures can't change the status. The others are corrected among all.
+     *
+     * @param labels names the cases
+     */
     public Findings judge(List<Pair> pairs, Function<Coordinates, String> labels) {
-        List<Finding> single = pairs.stream().flatMap(pair -> compare(pair, Holm.SIGNIFICANCE).stream()).toList();
-        Standard forLosses = corrected(single, Finding::leansToALoss);
-        Standard forWins = corrected(single, one -> !one.leansToALoss());
-        List<Finding> all = single.stream().map(one -> one.judgedBy(one.leansToALoss() ? forLosses : forWins)).toList();
-        List<String> unmatched = unmatchedIn(pairs);
-        return new Findings(this, all, labels, Remarks.on(pairs, all, unmatched, labels), unmatched.isEmpty());
+        return judge(pairs, labels, Finding::counts);
     }
 
-    /** Holm's level rises with each clear difference. Only those in one direction count, or a win could fail a loss. */
-    private Standard corrected(List<Finding> findings, Predicate<Finding> isInDirection) {
-        DoubleStream probabilities = findings.stream().filter(one -> one.counts() && one.gain().hasInterval())
-                .mapToDouble(one -> isInDirection.test(one) ? one.comparison().p() : 1);
-        return new Standard(threshold, Holm.level(probabilities));
+    /** Judges pairs for a table that shows all figures alike. Each verdict is corrected among all. */
+    public Findings judgeAlike(List<Pair> pairs, Function<Coordinates, String> labels) {
+        return judge(pairs, labels, finding -> false);
+    }
+
+    private Findings judge(List<Pair> pairs, Function<Coordinates, String> labels, Predicate<Finding> standsApart) {
+        List<Finding> single = pairs.stream().flatMap(pair -> compare(pair, Holm.SIGNIFICANCE).stream()).toList();
+        Correction apart = Correction.among(single.stream().filter(standsApart).toList());
+        Correction together = Correction.among(single.stream().filter(one -> one.pair().isOfVariants()).toList());
+        List<Finding> all = single.stream().map(one -> (standsApart.test(one) ? apart : together).apply(one)).toList();
+        List<String> unmatched = unmatchedIn(pairs);
+        return new Findings(this, all, labels, Remarks.on(pairs, all, unmatched, labels), unmatched.isEmpty());
     }
 
     /**
@@ -59,45 +68,44 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
      */
     public List<Finding> compare(Pair pair, double level) {
         Standard standard = new Standard(threshold, level);
+        Set<String> counted = counted(pair);
         List<Finding> findings = new ArrayList<>();
-        for (String figure : figures(pair)) {
+        for (String figure : compared(pair)) {
             Comparison comparison = directed(pair, figure).judgedBy(standard);
-            findings.add(new Finding(pair, figure, comparison, counts(pair, figure)));
+            findings.add(new Finding(pair, figure, comparison, counted.contains(figure)));
         }
         return findings;
     }
 
-    private List<String> figures(Pair pair) {
+    private Set<String> counted(Pair pair) {
+        Set<String> figures = new HashSet<>(hasThreshold() ? pair.counted() : decisive(pair));
+        figures.addAll(pair.selectedBy(failOn));
+        return figures;
+    }
+
+    /** Returns the figures that count or are shown. A gap has one, so that it is reported once. */
+    private List<String> compared(Pair pair) {
         if (pair.isAddition()) {
             return List.of();
         }
         if (!pair.isComparable()) {
-            return pair.judged().stream().limit(1).toList();
+            return decisive(pair);
         }
-        Set<String> figures = new LinkedHashSet<>(pair.judged());
-        pair.watched().stream().filter(figure -> pair.variant().figure(figure).isMeasured()).forEach(figures::add);
-        pair.figures().stream()
-                .filter(figure -> selectors().anyMatch(word -> selects(word, pair, figure))).forEach(figures::add);
+        Set<String> figures = new LinkedHashSet<>(pair.counted());
+        pair.shown().stream().filter(figure -> pair.variant().figure(figure).isMeasured()).forEach(figures::add);
+        figures.addAll(pair.selectedBy(failOn));
+        figures.addAll(pair.selectedBy(moreIsBetter.keySet()));
         return List.copyOf(figures);
+    }
+
+    private static List<String> decisive(Pair pair) {
+        return pair.counted().stream().limit(1).toList();
     }
 
     private Comparison directed(Pair pair, String figure) {
         Comparison comparison = pair.compare(figure);
         return pair.selectors(figure).stream().filter(moreIsBetter::containsKey).findFirst()
                 .map(word -> comparison.inDirection(moreIsBetter.get(word))).orElse(comparison);
-    }
-
-    private boolean counts(Pair pair, String figure) {
-        boolean isJudged = hasThreshold() ? pair.judged().contains(figure) : pair.isDecisive(figure);
-        return isJudged || failOn.stream().anyMatch(word -> selects(word, pair, figure));
-    }
-
-    private Stream<String> selectors() {
-        return Stream.concat(failOn.stream(), moreIsBetter.keySet().stream());
-    }
-
-    private static boolean selects(String word, Pair pair, String figure) {
-        return !pair.judged().isEmpty() && pair.selectors(figure).contains(word);
     }
 
     /** Returns the flags that select no figure. */
@@ -113,7 +121,6 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
     }
 
     private static boolean selectsAny(String word, List<Pair> pairs) {
-        return pairs.stream().filter(pair -> !pair.isAddition()).anyMatch(pair ->
-                pair.figures().stream().anyMatch(figure -> selects(word, pair, figure)));
+        return pairs.stream().anyMatch(pair -> !pair.isAddition() && !pair.selectedBy(List.of(word)).isEmpty());
     }
 }

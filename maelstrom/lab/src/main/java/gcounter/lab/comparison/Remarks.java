@@ -87,6 +87,10 @@ final class Remarks {
         if (hasTicks && passesByATick && !finding.gain().isWithin(Ratio.MARGIN)) {
             list("Too small to count, because the difference is one tick of the timer at most", label);
         }
+        boolean isOfAnExperiment = pair.isOfVariants() && comparison.standard().threshold().isEmpty();
+        if ((finding.counts() || isOfAnExperiment) && finding.isOpenAmongMany()) {
+            list("Significant alone, but not after Holm's correction for the number of comparisons", label);
+        }
         if (finding.counts()) {
             comparison.outliers().forEach(sentence -> sentences.add(label + ": " + sentence));
         }

@@ -18,9 +18,8 @@
  * <li>A <em>pair</em> is a variant and its reference in one case. A <em>gap</em> is a pair that lacks a side.
  * <li>A <em>round</em> is one fork or test of each variant of a case.
  * <li>A <em>finding</em> is the ratio of one figure of a pair, with its verdict.
- * <li>The <em>gate</em> holds the threshold, and selects the figures that count for the exit status.
- * <li>The <em>decisive</em> figure of a pair ends the rounds, and always counts. The other <em>judged</em> figures
- *     count if there is a threshold. <em>Watched</em> figures are shown, and count only with {@code --fail-on}.
+ * <li>The <em>gate</em> holds the threshold. A figure either <em>counts</em> for its exit status, or is only
+ *     <em>shown</em>. The first that counts is <em>decisive</em>: it ends the rounds.
  * <li>A <em>scale</em> is a numeric coordinate along which a report presents several cases together. A <em>step</em>
  *     is one of its values.
  * </ul>

@@ -86,7 +86,7 @@ public final class Page {
         return add("<div class=\"table\">%s</div>\n", new DataTable(head, rows).html());
     }
 
-    /** Adds a table that the reader can sort and copy. Its cells don't wrap: it scrolls on a narrow screen. */
+    /** Adds a table that the reader can sort and copy. On a narrow screen, its text wraps, and it scrolls. */
     public Page table(DataTable table) {
         return add("<div class=\"data\"><div class=\"table\">%s</div></div>\n", table.html());
     }

@@ -16,14 +16,11 @@ public interface Measurement {
     /** Returns the measured figures, by name. */
     Map<String, Figure> figures();
 
-    /**
-     * Returns the names of the figures that a gate judges by default. There is at least one. The first decides when an
-     * experiment ends.
-     */
-    List<String> judged();
+    /** Returns the figures that count for a gate by default. There is at least one, and the first is decisive. */
+    List<String> counted();
 
-    /** Returns the names of further figures that reports compare. A gate judges them only with {@code --fail-on}. */
-    List<String> watched();
+    /** Returns further figures that reports show with a verdict. */
+    List<String> shown();
 
     Quantity quantity(String figure);
 

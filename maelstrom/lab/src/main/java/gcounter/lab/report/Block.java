@@ -3,7 +3,9 @@ package gcounter.lab.report;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.experiment.Explanation;
+import gcounter.lab.run.Environment;
 import java.util.List;
+import java.util.Optional;
 
 /** A part of a report. A report is a list of blocks, which {@link TextRenderer} and {@link HtmlRenderer} render. */
 public sealed interface Block {
@@ -20,7 +22,13 @@ public sealed interface Block {
     record Footnote(String text) implements Block {}
 
     /** A reason to doubt the figures of a subject. */
-    record Warning(String subject, String text) implements Block {}
+    record Warning(String subject, String text) implements Block {
+        /** Returns a warning if other programs, or a quota, took much of the machine during a run. */
+        public static Optional<Block> ofBusyMachine(Environment run) {
+            String reasons = String.join(" ", run.disturbances());
+            return reasons.isEmpty() ? Optional.empty() : Optional.of(new Warning("A busy machine", reasons));
+        }
+    }
 
     /** A command for the reader to run. */
     record ShellCommand(String text) implements Block {}

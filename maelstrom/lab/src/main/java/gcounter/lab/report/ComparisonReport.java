@@ -1,9 +1,9 @@
 package gcounter.lab.report;
 
 import com.google.common.base.Ascii;
-import com.google.common.collect.Sets;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
+import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.comparison.Pair;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.experiment.Explanation;
@@ -48,40 +48,47 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
         return findings.gate().hasThreshold();
     }
 
-    /** Returns whether a few sentences can lead. They would mislead if a figure fails that none of them is about. */
+    /** Returns whether a few sentences can lead. If a gate does not pass, only the finding that decided it leads. */
     private boolean areSentencesEnough(int most) {
-        return sentences.size() <= most && findings.counted(RatioVerdict.SLOWER).stream().allMatch(Sentences::isStated);
+        return sentences.size() <= most && (!hasThreshold() || findings.outcome() == OverallVerdict.NOT_SLOWER);
     }
 
     /**
-     * Returns the text for a terminal. The deciding sentence, its explanation or the count of the verdicts comes last.
+     * Returns the text for a terminal. What decided the answer comes last, with its explanation.
      *
      * @param listsAll whether the table has every finding
      */
     public String terminal(boolean listsAll) {
         FindingSummary summary = summary();
-        List<Finding> rows = hasThreshold() ? summary.leading() : notImpliedBySentences(summary.notable());
-        List<Block> blocks = new ArrayList<>(summary.table(listsAll ? findings.largestFirst() : rows));
-        int hidden = Sets.difference(Set.copyOf(findings.counted(RatioVerdict.UNDECIDED)), Set.copyOf(rows)).size();
-        if (hasThreshold() && !listsAll && hidden > 0) {
-            blocks.add(new Block.Paragraph("Can't tell for " + hidden + " more; --all lists them."));
+        boolean isTallied = hasThreshold() || Sentences.of(findings).size() > FindingSummary.MAX_ROWS;
+        List<Block> blocks = new ArrayList<>();
+        if (listsAll) {
+            blocks.addAll(summary.table(findings.failuresFirst()));
+        } else if (isTallied) {
+            blocks.addAll(summary.leadingTable());
+        } else {
+            blocks.addAll(summary.table(notImpliedBySentences(summary.notable())));
         }
         blocks.addAll(paragraphs(findings.remarks()));
         summary.uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
-        if (!hasThreshold() || areSentencesEnough(MAX_LEADS)) {
+        if (!isTallied || areSentencesEnough(MAX_LEADS)) {
             blocks.addAll(paragraphs(sentences));
+        } else if (findings.outcome() != OverallVerdict.NOT_SLOWER) {
+            summary.headline().map(Block.Lead::new).ifPresent(blocks::add);
         }
         blocks.addAll(reasons());
-        summary.tally().map(Block.Lead::new).ifPresent(blocks::add);
+        if (isTallied) {
+            blocks.add(new Block.Lead(summary.tally()));
+        }
         return TextRenderer.render(blocks);
     }
 
-    /** A figure with a sentence needs no row. Neither does a judged figure that has the verdict of the decisive one. */
+    /** A figure with a sentence needs no row. Neither does one that counts and agrees with the decisive one. */
     private List<Finding> notImpliedBySentences(List<Finding> some) {
         Map<Pair, RatioVerdict> decisive = new HashMap<>();
         findings.only(Finding::isDecisive).all().forEach(one -> decisive.put(one.pair(), one.verdict()));
         Predicate<Finding> followsTheDecisive =
-                one -> one.pair().judged().contains(one.figure()) && one.verdict() == decisive.get(one.pair());
+                one -> one.pair().counted().contains(one.figure()) && one.verdict() == decisive.get(one.pair());
         return some.stream().filter(followsTheDecisive.or(Sentences::isStated).negate()).toList();
     }
 
@@ -106,7 +113,7 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
         boolean isBrief = areSentencesEnough(MAX_LEADS);
         if (hasThreshold()) {
             summary().headline().map(Block.Lead::new).ifPresent(blocks::add);
-            summary().tally().map(Block.Lead::new).ifPresent(blocks::add);
+            blocks.add(new Block.Lead(summary().tally()));
             summary().uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
         }
         if (isBrief) {
@@ -163,7 +170,7 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
     public List<Block> details() {
         List<Section> sections = Section.of(findings.all());
         if (sections.size() > MAX_DRAWN || findings.all().size() > MAX_DETAILED) {
-            List<Finding> all = findings.all().stream().sorted(Finding.FAILURES_FIRST).toList();
+            List<Finding> all = findings.failuresFirst();
             return List.of(new Block.Folded("All " + all.size() + " comparisons", summary().table(all)));
         }
         boolean folds = hasThreshold() && sections.size() > MAX_OPEN_SECTIONS;
@@ -189,7 +196,9 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
         List<Block> blocks = new ArrayList<>();
         String verdict = findings.outcome().words() + ": ";
         blocks.add(new Block.Heading(hasThreshold() ? verdict + Ascii.toLowerCase(title) : title));
-        summary().tally().map(Block.Paragraph::new).ifPresent(blocks::add);
+        if (hasThreshold()) {
+            blocks.add(new Block.Paragraph(summary().tally()));
+        }
         summary().headline().map(Block.Lead::new).ifPresent(blocks::add);
         if (areSentencesEnough(MAX_BRIEF_SENTENCES)) {
             blocks.addAll(leads());

@@ -1,5 +1,6 @@
 package gcounter.lab.report;
 
+import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Finding;
@@ -13,27 +14,29 @@ import gcounter.lab.stats.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Presents findings in brief: it counts them, picks those that matter, and puts them into one table. Immutable. */
 public record FindingSummary(Findings findings) {
     /** More rows would bury the rest of a pull request. */
     public static final int MAX_ROWS = 20;
-    /** So many undecided findings are always shown, because a collapse may hide behind too few forks. */
+    /** So many open findings are always shown, because a collapse may hide behind too few forks. */
     private static final int SUSPECTS = 3;
 
-    /** Counts the verdicts against the threshold; empty without one. */
-    Optional<String> tally() {
+    /** Counts the verdicts, against the threshold if there is one. */
+    String tally() {
         if (!findings.gate().hasThreshold()) {
-            return Optional.empty();
+            return shown(RatioVerdict.WORSE) + " worse, " + shown(RatioVerdict.BETTER) + " better, "
+                    + shown(RatioVerdict.EQUAL) + " equal, " + shown(RatioVerdict.UNDECIDED) + " can't tell.";
         }
         if (findings.all().stream().noneMatch(finding -> finding.pair().isComplete())) {
-            return Optional.of("The sides have no benchmark in common: can't tell.");
+            return "The sides have no benchmark in common: can't tell.";
         }
-        return Optional.of(count(RatioVerdict.SLOWER) + " slower, " + count(RatioVerdict.FASTER) + " faster, "
+        return count(RatioVerdict.SLOWER) + " slower, " + count(RatioVerdict.FASTER) + " faster, "
                 + count(RatioVerdict.NOT_SLOWER) + " not slower by more than "
                 + Numbers.format(findings.gate().threshold().orElseThrow()) + " %, " + count(RatioVerdict.UNDECIDED)
-                + " can't tell.");
+                + " can't tell.";
     }
 
     /** Names the finding that decides the exit status, or the largest change if all pass; empty without a threshold. */
@@ -57,6 +60,10 @@ public record FindingSummary(Findings findings) {
         return findings.counted(verdict).size();
     }
 
+    private long shown(RatioVerdict verdict) {
+        return findings.all().stream().filter(one -> one.counts() && one.comparison().verdict() == verdict).count();
+    }
+
     /** Returns the large changes that don't count, if they are decided or striking. */
     List<Finding> notable() {
         return findings.only(finding -> !finding.counts() && finding.isLarge() && standsOut(finding)).largestFirst();
@@ -66,17 +73,31 @@ public record FindingSummary(Findings findings) {
         return finding.verdict().isWin() || finding.verdict().isLoss() || finding.isStriking();
     }
 
-    /** Returns the changes that are decided or striking, the largest undecided ones and the notable ones. */
+    /** Returns the changes that are decided or striking, the worst open ones and the notable ones. */
     List<Finding> leading() {
         Stream<Finding> clear = findings.all().stream().filter(finding -> finding.counts() && standsOut(finding));
         Stream<Finding> suspects = findings.counted(RatioVerdict.UNDECIDED).stream().limit(SUSPECTS);
         return Streams.concat(clear, suspects, notable().stream()).distinct().sorted(Finding.FAILURES_FIRST).toList();
     }
 
+    /** Returns the table of the {@link #leading} findings for a terminal. A gate's is never cut off. */
+    List<Block> leadingTable() {
+        boolean isGate = findings.gate().hasThreshold();
+        List<Finding> rows = isGate ? leading() : leading().stream().limit(MAX_ROWS).toList();
+        List<Finding> wanted = isGate ? findings.counted(RatioVerdict.UNDECIDED) : findings.all();
+        int hidden = Sets.difference(Set.copyOf(wanted), Set.copyOf(rows)).size();
+        List<Block> blocks = new ArrayList<>(table(rows));
+        if (hidden > 0) {
+            String leftOut = isGate ? "Can't tell for " + hidden + " more" : "Comparisons left out: " + hidden;
+            blocks.add(new Block.Paragraph(leftOut + "; --all lists them."));
+        }
+        return blocks;
+    }
+
     /** Names the figures that got worse but don't count, if the verdict would be different with them. */
     Optional<String> uncountedLosses() {
         List<String> selectors = notable().stream().filter(finding -> finding.verdict().isLoss())
-                .filter(finding -> !finding.pair().judged().isEmpty() && !Sentences.isStated(finding))
+                .filter(finding -> finding.pair().isOfVariants() && !Sentences.isStated(finding))
                 .map(finding -> finding.pair().selectors(finding.figure()).get(0)).distinct().toList();
         if (selectors.isEmpty() || findings.outcome() == OverallVerdict.SLOWER) {
             return Optional.empty();
@@ -114,8 +135,8 @@ public record FindingSummary(Findings findings) {
     /** Returns a short table of the findings that count or are large. A slowdown is never cut off for anything else. */
     public List<Block> shortTable() {
         boolean countsNone = findings.all().stream().noneMatch(Finding::counts);
-        List<Finding> wanted = findings.only(one -> countsNone || one.counts() || one.isLarge()).all();
-        List<Finding> shown = wanted.stream().sorted(Finding.FAILURES_FIRST).limit(MAX_ROWS).toList();
+        List<Finding> wanted = findings.only(one -> countsNone || one.counts() || one.isLarge()).failuresFirst();
+        List<Finding> shown = wanted.stream().limit(MAX_ROWS).toList();
         List<Block> blocks = new ArrayList<>(table(shown));
         if (wanted.size() > shown.size()) {
             blocks.add(moreRows(wanted.size() - shown.size()));

@@ -32,7 +32,7 @@ public final class ForkPlots {
     public static DotPlot.Row row(ForkValues forks, String label, String color) {
         double mean = forks.mean();
         String text = Numbers.brief(mean);
-        return new DotPlot.Row(label, color, Double.NaN, mean, Double.NaN, forks.points(), text, text);
+        return new DotPlot.Row(label, color, Double.NaN, mean, Double.NaN, forks.points(), text);
     }
 
     /** Returns the means behind a verdict, if a side has further forks. The machine may have drifted during those. */

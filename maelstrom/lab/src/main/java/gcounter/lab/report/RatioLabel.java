@@ -8,8 +8,10 @@ import gcounter.lab.document.text.Numbers;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.Samples;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * The one form in which a comparison is written: {@code speed 0.83× (0.82 to 0.84), worse}. The number is always the
@@ -20,25 +22,46 @@ public record RatioLabel(Comparison comparison) {
     public static final String CAPTION = "A dot is a ratio, and its bar is the 95 % confidence interval."
             + " Dashes and arrows mark values outside the axis.";
 
-    /** Ratios in this range get two decimals, and the others up to three significant digits. */
+    /** Ratios in this range get a number of decimals, and the others up to three significant digits. */
     private static final Range<Double> USUAL = Range.closedOpen(0.1, 9.995);
+    private static final int DECIMALS = 2;
+    private static final int MAX_DECIMALS = 9;
 
     /** Writes a bare ratio, such as {@code 0.83×}. */
     public static String times(double ratio) {
-        return Double.isFinite(ratio) ? number(ratio) + "×" : "–";
+        return times(ratio, DECIMALS);
+    }
+
+    private static String times(double ratio, int decimals) {
+        return Double.isFinite(ratio) ? number(ratio, decimals) + "×" : "–";
     }
 
     /** Writes a ratio with its interval, such as {@code 0.83× (0.82 to 0.84)}. */
     public static String times(Ratio ratio) {
-        String interval = ratio.hasInterval() ? number(ratio.low()) + " to " + number(ratio.high()) : "no interval";
-        return times(ratio.value()) + " (" + interval + ")";
+        return times(ratio, DECIMALS);
     }
 
-    private static String number(double ratio) {
+    private static String times(Ratio ratio, int decimals) {
+        String interval = ratio.hasInterval() ? number(ratio.low(), decimals) + " to " + number(ratio.high(), decimals)
+                : "no interval";
+        return times(ratio.value(), decimals) + " (" + interval + ")";
+    }
+
+    private static String number(double ratio, int decimals) {
         if (Double.isInfinite(ratio)) {
             return "∞";
         }
-        return USUAL.contains(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : Numbers.format(ratio);
+        if (!USUAL.contains(ratio)) {
+            return Numbers.format(ratio);
+        }
+        return BigDecimal.valueOf(ratio).setScale(decimals, RoundingMode.HALF_UP).toPlainString();
+    }
+
+    /** Returns as many decimals as it takes to see the reason for the verdict: 1.003×, and not 1.00×, is worse. */
+    private int decimals() {
+        return IntStream.rangeClosed(DECIMALS, MAX_DECIMALS)
+                .filter(decimals -> comparison.isEvidentFrom(comparison.ratio().rounded(decimals)))
+                .findFirst().orElse(DECIMALS);
     }
 
     /**
@@ -62,8 +85,9 @@ public record RatioLabel(Comparison comparison) {
     /** @param caseName may be empty */
     public DotPlot.Row row(String caseName) {
         Ratio ratio = isTooSmallToDivide() ? Ratio.withoutInterval(1, 0) : comparison.ratio();
-        return new DotPlot.Row(withQuantity(caseName), color(), ratio.low(), ratio.value(), ratio.high(), List.of(),
-                toString(), text(times(ratio.value())));
+        DotPlot.Better better = comparison.quantity().moreIsBetter() ? DotPlot.Better.MORE : DotPlot.Better.LESS;
+        return new DotPlot.Row(withQuantity(caseName), color(), better, ratio.low(), ratio.value(), ratio.high(),
+                List.of(), toString(), text(times(ratio.value(), decimals())));
     }
 
     /** Returns a cell for a table that names the quantity. Its column sorts from the worst result to the best. */
@@ -74,7 +98,7 @@ public record RatioLabel(Comparison comparison) {
     /** Returns the form without the quantity. */
     @Override
     public String toString() {
-        return text(times(comparison.ratio()));
+        return text(times(comparison.ratio(), decimals()));
     }
 
     private String text(String ratio) {

@@ -1,5 +1,6 @@
 package gcounter.lab.stats;
 
+import com.google.common.primitives.Doubles;
 import gcounter.lab.document.text.Numbers;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  */
 public final class ForkValues {
     /** Explains the mark of {@link #isWide()}. */
-    public static final String FOOTNOTE = "† The forks differ by more than 1.5×. Rely on the ratio, not on the mean.";
+    public static final String FOOTNOTE = "† The forks differ by more than 1.5×.";
 
     private static final double WIDE = 1.5;
     /** The id of a fork that took no turns with others. */
@@ -24,16 +25,19 @@ public final class ForkValues {
     private final double[] values;
     private final List<String> roundIds;
     private final double tick;
+    /** The iterations of all forks; empty if they are unknown. */
+    private final double[] iterations;
 
     /** Makes the values of the rounds of one experiment. */
     public ForkValues(double... values) {
-        this(values.clone(), ids(values.length, Integer::toString), 0);
+        this(values.clone(), ids(values.length, Integer::toString), 0, new double[0]);
     }
 
-    private ForkValues(double[] values, List<String> roundIds, double tick) {
+    private ForkValues(double[] values, List<String> roundIds, double tick, double[] iterations) {
         this.values = values;
         this.roundIds = roundIds;
         this.tick = tick;
+        this.iterations = iterations;
     }
 
     private static List<String> ids(int count, IntFunction<String> id) {
@@ -42,33 +46,45 @@ public final class ForkValues {
 
     /** Returns the same values as those of the rounds of a named experiment. */
     public ForkValues inRoundsOf(String experiment) {
-        return new ForkValues(values, ids(values.length, round -> experiment + "#" + round), tick);
+        return new ForkValues(values, ids(values.length, round -> experiment + "#" + round), tick, iterations);
     }
 
     /** Returns the same values as those of forks that took no turns with others. */
     public ForkValues withoutRounds() {
-        return new ForkValues(values, ids(values.length, fork -> NO_ROUND), tick);
+        return new ForkValues(values, ids(values.length, fork -> NO_ROUND), tick, iterations);
     }
 
     /** Returns the same values as readings of a timer that advances in steps of this size. */
     public ForkValues withTick(double size) {
-        return new ForkValues(values, roundIds, size);
+        return new ForkValues(values, roundIds, size, iterations);
+    }
+
+    /** Returns the same values, with the iterations of which they are the means. */
+    public ForkValues withIterations(DoubleStream all) {
+        return new ForkValues(values, roundIds, tick, all.filter(Double::isFinite).toArray());
+    }
+
+    /** Returns what shows how much the figure varies: its forks, or the iterations of the only one. */
+    ForkValues spread() {
+        return forks() == 1 && iterations.length > 0 ? new ForkValues(iterations) : this;
     }
 
     /** Returns the values of exactly so many rounds: later ones are cut off, and missing ones are NaN. */
     public ForkValues resized(int rounds) {
         double[] resized = IntStream.range(0, rounds).mapToDouble(this::inRound).toArray();
-        return new ForkValues(resized, ids(rounds, i -> i < values.length ? roundIds.get(i) : NO_ROUND), tick);
+        List<String> ids = ids(rounds, i -> i < values.length ? roundIds.get(i) : NO_ROUND);
+        return new ForkValues(resized, ids, tick, iterations);
     }
 
     public ForkValues followedBy(ForkValues later) {
-        return new ForkValues(DoubleStream.concat(observations(), later.observations()).toArray(),
-                Stream.concat(roundIds.stream(), later.roundIds.stream()).toList(), Math.max(tick, later.tick));
+        List<String> ids = Stream.concat(roundIds.stream(), later.roundIds.stream()).toList();
+        return new ForkValues(Doubles.concat(values, later.values), ids, Math.max(tick, later.tick),
+                Doubles.concat(iterations, later.iterations));
     }
 
     public ForkValues map(DoubleUnaryOperator conversion) {
         return new ForkValues(observations().map(conversion).toArray(), roundIds,
-                tick == 0 ? 0 : conversion.applyAsDouble(tick));
+                tick == 0 ? 0 : conversion.applyAsDouble(tick), Arrays.stream(iterations).map(conversion).toArray());
     }
 
     /** Returns the ids of the rounds in which both sides ran. */
@@ -78,14 +94,15 @@ public final class ForkValues {
 
     /** Returns the values of these rounds, in their order. */
     ForkValues select(List<String> ids) {
-        return new ForkValues(ids.stream().mapToDouble(id -> values[roundIds.indexOf(id)]).toArray(), ids, tick);
+        double[] selected = ids.stream().mapToDouble(id -> values[roundIds.indexOf(id)]).toArray();
+        return new ForkValues(selected, ids, tick, iterations);
     }
 
     /** Returns the same values, with NaN in each round in which the other side has none. */
     ForkValues whereKnown(ForkValues other) {
         double[] known = IntStream.range(0, values.length)
                 .mapToDouble(round -> Double.isFinite(other.inRound(round)) ? values[round] : Double.NaN).toArray();
-        return new ForkValues(known, roundIds, tick);
+        return new ForkValues(known, roundIds, tick, iterations);
     }
 
     /** Returns the step of the timer, if the values are percentiles of its readings; otherwise 0. */

@@ -1,8 +1,8 @@
 package gcounter.lab.stats;
 
 import com.google.common.math.Quantiles;
+import com.google.common.primitives.Doubles;
 import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
  * a JIT compiler that sometimes produces bad code does not. Immutable.
  *
  * @param positions in the list, from 0; empty if no value is far off, or if some are on each side
- * @param areAbove  whether they lie above the median
+ * @param factors   each of them, divided by the median
  */
-public record Outliers(List<Integer> positions, boolean areAbove) {
+public record Outliers(List<Integer> positions, List<Double> factors) {
     private static final double FAR = Math.log(1.5);
     /** With fewer values, the median says too little. */
     private static final int LEAST_VALUES = 5;
-    private static final Outliers NONE = new Outliers(List.of(), false);
+    private static final Outliers NONE = new Outliers(List.of(), List.of());
 
     /** Ignores values that are not finite and positive. */
     public static Outliers of(List<Double> values) {
@@ -30,9 +30,9 @@ public record Outliers(List<Integer> positions, boolean areAbove) {
         double median = Quantiles.median().compute(known);
         List<Integer> far = IntStream.range(0, logarithms.length)
                 .filter(i -> Double.isFinite(logarithms[i]) && Math.abs(logarithms[i] - median) > FAR).boxed().toList();
-        DoubleSummaryStatistics distances = far.stream().mapToDouble(i -> logarithms[i] - median).summaryStatistics();
-        boolean isOneSided = distances.getMin() > 0 || distances.getMax() < 0;
-        return !far.isEmpty() && isOneSided ? new Outliers(far, distances.getMin() > 0) : NONE;
+        List<Double> factors = far.stream().map(i -> Math.exp(logarithms[i] - median)).toList();
+        boolean isOneSided = factors.stream().map(factor -> factor > 1).distinct().count() == 1;
+        return isOneSided ? new Outliers(far, factors) : NONE;
     }
 
     /**
@@ -48,7 +48,7 @@ public record Outliers(List<Integer> positions, boolean areAbove) {
         int last = numbers.size() - 1;
         String places = last == 0 ? noun + " " + numbers.get(0)
                 : noun + "s " + String.join(", ", numbers.subList(0, last)) + " and " + numbers.get(last);
-        String side = areAbove ? "above" : "below";
-        return Optional.of("In " + places + ", " + subject + " is far " + side + " its median.");
+        String times = new ForkValues(Doubles.toArray(factors)).range();
+        return Optional.of("In " + places + ", " + subject + " is " + times + " times its median.");
     }
 }

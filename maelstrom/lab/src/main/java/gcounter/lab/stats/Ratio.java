@@ -1,5 +1,7 @@
 package gcounter.lab.stats;
 
+import org.apache.commons.math3.util.Precision;
+
 /**
  * One figure divided by another, with the 95 % confidence interval. {@link PairedRounds} estimates it within a run, and
  * {@link Welch} between two runs. Immutable.
@@ -64,6 +66,12 @@ public record Ratio(double value, double low, double high, int rounds) {
     /** Returns the same ratio with an interval that holds a further value. */
     Ratio covering(double other) {
         return new Ratio(value, Math.min(low, other), Math.max(high, other), rounds);
+    }
+
+    /** Returns the ratio as it is written with so many decimals. */
+    public Ratio rounded(int decimals) {
+        return new Ratio(Precision.round(value, decimals), Precision.round(low, decimals),
+                Precision.round(high, decimals), rounds);
     }
 
     /** Returns the ratio with its sides swapped. */

@@ -33,13 +33,14 @@ public record Samples(ForkValues variant, ForkValues reference, boolean isPaired
 
     /**
      * Returns the same for allocation, which often has no noise. If a side has one fork, or is constant and lies
-     * more than 5 % from each fork of the other, the interval is the range of the ratios between any two forks.
+     * more than 5 % from each fork of the other, the interval is the range of the ratios between any two forks. The
+     * iterations of a single fork take the place of its forks, so they all have to agree on a difference.
      */
     public Estimate estimateOfBytes() {
         Estimate tested = estimate();
         Ratio usual = tested.ratio();
-        double low = Ratio.divide(variant.min(), reference.max());
-        double high = Ratio.divide(variant.max(), reference.min());
+        double low = Ratio.divide(variant.spread().min(), reference.spread().max());
+        double high = Ratio.divide(variant.spread().max(), reference.spread().min());
         boolean areApart = Math.max(low, 1 / high) > 1 + Ratio.MARGIN;
         boolean hasOneFork = usual.rounds() == 1;
         boolean isCertain = hasOneFork || (areApart && (isConstant(variant) || isConstant(reference)));

@@ -54,6 +54,19 @@ class QualityGateTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            0 | 1.003 1.003   | 1.003× (1.003 to 1.003), worse
+            5 | 1.0504 1.0504 | 1.0504× (1.0504 to 1.0504), worse
+            5 | 1.02 1.02     | 1.02× (1.02 to 1.02), passes
+            """)
+    void aResultHasTheDigitsThatShowItsVerdict(double threshold, String ratios, String form) {
+        QualityGate gate = new QualityGate(OptionalDouble.of(threshold), List.of(), Map.of());
+        Finding finding = TwoSides.judge(gate, TwoSides.CPU, Phase.UNNAMED, numbers(ratios)).all().get(0);
+
+        assertThat(new RatioLabel(finding.comparison())).hasToString(form);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             0.9 1.1 1.2     | 1.06× (0.73 to 1.53), can't tell
             1.02 1.02       | 1.02× (1.02 to 1.02), equal
             1.03 1.03       | 1.03× (1.03 to 1.03), better

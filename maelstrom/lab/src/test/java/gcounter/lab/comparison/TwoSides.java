@@ -32,12 +32,12 @@ public final class TwoSides {
         }
 
         @Override
-        public List<String> judged() {
+        public List<String> counted() {
             return List.of("main");
         }
 
         @Override
-        public List<String> watched() {
+        public List<String> shown() {
             return List.of("cold");
         }
 

@@ -45,7 +45,12 @@ public final class Browser implements AutoCloseable {
             for (const cell of all(".data td, .data:not(:has(.links)) th")) {
               const range = new Range();
               range.selectNodeContents(cell);
-              check(range.getBoundingClientRect().height < 30, "wrapped", cell);
+              const mayWrap = innerWidth < 700 && !cell.matches("td.n");
+              check(mayWrap || range.getBoundingClientRect().height < 30, "wrapped", cell);
+            }
+            for (const table of all(".data table")) {
+              const lefts = all("td [data-order], td.n", table).map(number => number.getBoundingClientRect().left);
+              check(!lefts.length || lefts.some(left => left + 50 < innerWidth), "no number in sight", table);
             }
             const drawings = all("svg").filter(svg => svg.checkVisibility());
             check(drawings.length > 0 && all(".data td").length > 0, "no plot or no table", document.body);

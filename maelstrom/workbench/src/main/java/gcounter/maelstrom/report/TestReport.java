@@ -140,7 +140,7 @@ public record TestReport(Page page, TestResults results, History history, OwnDel
         for (NetResult.TypeCount type : results.net().types()) {
             double each = (double) type.msgCount() / Math.max(1, history.size());
             String text = perOperation(each) + " (" + Numbers.format(type.msgCount()) + ")";
-            plot.add(type.link(), new DotPlot.Row(type.type(), "blue", 0, each, each, List.of(), text, text));
+            plot.add(type.link(), new DotPlot.Row(type.type(), "blue", 0, each, each, List.of(), text));
         }
         page.drawing(plot, "");
     }

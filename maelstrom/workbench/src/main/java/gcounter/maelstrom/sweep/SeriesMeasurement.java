@@ -38,12 +38,12 @@ record SeriesMeasurement(String label, RateStep step) implements Measurement {
 
     /** {@link SeriesComparison} picks a cost in its place if both sides have kept up with the rate. */
     @Override
-    public List<String> judged() {
+    public List<String> counted() {
         return List.of(SweepFigure.THROUGHPUT.name());
     }
 
     @Override
-    public List<String> watched() {
+    public List<String> shown() {
         return List.copyOf(figures().keySet());
     }
 

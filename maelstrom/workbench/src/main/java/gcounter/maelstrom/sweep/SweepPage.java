@@ -35,7 +35,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             + "counts from when an operation was due, so it includes the wait for a free client.";
     private static final String RATIOS =
             "The series are compared round by round. In parentheses is the 95 % confidence interval.";
-    private static final String TRADE = "A dot is the median latency of a series' adds, and its line reaches up to "
+    private static final String TRADE = "A dot is the median latency of a series' adds, and a ring is "
             + "their 99th percentile. Lower and further left is better. Repeated tests are summarised by medians. "
             + "The other latencies on this page include the reads.";
     private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
@@ -48,7 +48,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
     void write(String command) throws IOException {
         Page page = new Page(grid.hasOneRate() ? "At " + Numbers.format(grid.rates().get(0)) + " operations per second"
                 : "Throughput against latency");
-        report.ignoredOptions().forEach(page::paragraph);
+        HtmlRenderer.append(page, report.notes());
         curves.stream().filter(curve -> curve.says() != null)
                 .forEach(curve -> page.paragraph(curve.label() + " " + curve.says() + "."));
         Optional<Environment> environment = new SweepDirectory(links.directory()).run().earlier();
@@ -68,16 +68,13 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 .paragraph(grid.isSearch() ? "One test for each line, and medians of " + repetitions
                         + " next to the knee." : repetitions == 1 ? "One test for each line."
                         : "Medians of up to " + repetitions + " tests for each line.")
-                .table(new DataTable(head, figures()))
+                .table(new DataTable(head, figures()).withoutEmptyColumns())
                 .paragraph("Under \"tests\", a number links to a test, and a name to a flame graph.")
                 .section("How it was measured")
                 .listing(command)
                 .paragraph("Nodes and workbench shared the machine. Each test has a JVM of its own. sweep.csv has "
                         + "every test.");
-        environment.ifPresent(run -> {
-            run.description().forEach(page::paragraph);
-            run.disturbances().forEach(page::paragraph);
-        });
+        environment.ifPresent(run -> run.description().forEach(page::paragraph));
         page.write(links.directory().resolve("report.html"));
     }
 
@@ -106,9 +103,9 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             double p50 = step.ofAdds(Percentiles::p50);
             double p99 = step.ofAdds(Percentiles::p99);
             String verdict = step.valid() == Verdict.VALID ? "" : ", " + step.verdict();
-            String label = curve.label() + ": " + Numbers.format(messages) + " messages, add p50 "
-                    + Numbers.format(p50) + " ms, p99 " + Numbers.format(p99) + " ms" + verdict;
-            plot.add(label, messages, p50, p99);
+            String details = Numbers.format(messages) + " messages, add p50 " + Numbers.format(p50) + " ms, p99 "
+                    + Numbers.format(p99) + " ms" + verdict;
+            plot.add(curve.label(), details, messages, p50, p99);
         }
         if (plot.size() > 1) {
             page.section("Latency against messages").drawing(plot, TRADE);

@@ -8,12 +8,13 @@ import gcounter.lab.comparison.Pair;
 import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.text.Numbers;
-import gcounter.lab.document.text.TextTable;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.measurement.Phase;
+import gcounter.lab.report.Block;
 import gcounter.lab.report.ComparisonReport;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.Sentences;
+import gcounter.lab.report.TextRenderer;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import java.io.IOException;
@@ -43,17 +44,20 @@ public final class SweepReport {
     /** The figures that some test measured. */
     private final List<SweepFigure> columns;
     private final int repetitions;
-    private final List<String> ignoredOptions;
+    private final List<Block> warnings;
 
-    /** @param ignoredOptions the warnings of baselines that have ignored options */
-    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<String> ignoredOptions) {
-        this.ignoredOptions = ignoredOptions;
+    /**
+     * @param tests    at least one
+     * @param warnings on ignored options, and on a busy machine
+     */
+    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<Block> warnings) {
+        this.warnings = warnings;
         this.grid = grid;
         this.tests = tests;
         this.curves = Curve.of(grid, tests);
         this.comparisons = SeriesComparison.all(grid, tests);
         List<Pair> pairs = comparisons.stream().map(SeriesComparison::pair).toList();
-        Findings findings = QualityGate.USUAL.judge(pairs, SeriesComparison::label);
+        Findings findings = QualityGate.USUAL.judgeAlike(pairs, SeriesComparison::label);
         this.answers = answers(findings, comparisons, explanations);
         this.columns = Stream.of(SweepFigure.values())
                 .filter(figure -> tests.values().stream().anyMatch(test -> !Double.isNaN(test.get(figure)))).toList();
@@ -102,7 +106,7 @@ public final class SweepReport {
                 new ArrayList<>(List.of("series", "#asked/s", "#achieved/s", "#p50 ms", "#p99 ms", "#p99 range"));
         costs().map(SweepFigure::figure).map(figure -> "#" + figure.withUnit(figure.heading()))
                 .forEach(heading -> head.add(heading.replace("/op µs", " µs/op")));
-        head.addAll(List.of("limit", "verdict", ""));
+        head.addAll(List.of("limit", "verdict", "remark"));
         return head;
     }
 
@@ -131,8 +135,9 @@ public final class SweepReport {
 
     /** Returns the table of figures, followed by the knees that a search found. */
     public String table() {
-        return TextTable.of(head(), rows()) + curves.stream().filter(curve -> curve.says() != null)
+        String knees = curves.stream().filter(curve -> curve.says() != null)
                 .map(curve -> "\n" + curve.label() + " " + curve.says() + ".").collect(Collectors.joining());
+        return new DataTable(head(), rows()).withoutEmptyColumns().text() + knees;
     }
 
     /** Returns a row for each quantity of each comparison. */
@@ -151,18 +156,20 @@ public final class SweepReport {
         return comparisons.isEmpty() ? "" : "\n" + ratioTable().text();
     }
 
-    /** Returns the warnings, the sentences and the explanations, or an empty string if there are none. */
+    /** Returns the notes, the sentences and the explanations. */
     public String answer() {
-        List<String> lines = new ArrayList<>(ignoredOptions);
+        List<String> lines = new ArrayList<>(List.of(TextRenderer.render(notes())));
         if (!comparisons.isEmpty()) {
             coldWarning().ifPresent(lines::add);
             lines.add(answers.answer());
         }
-        return lines.isEmpty() ? "" : "\n" + String.join("\n", lines) + "\n";
+        return "\n" + String.join("\n", lines) + "\n";
     }
 
-    List<String> ignoredOptions() {
-        return ignoredOptions;
+    /** Returns what the figures rest on: the seconds that the latencies cover, and the warnings. */
+    List<Block> notes() {
+        TestFigures any = tests.values().iterator().next();
+        return Stream.concat(Stream.of(any.latencySpan()), warnings.stream()).toList();
     }
 
     /** One round gives no interval, so the comparisons that have only one share a sentence. */
@@ -170,7 +177,8 @@ public final class SweepReport {
             List<Explanation> explanations) {
         Set<Pair> lackRounds = comparisons.stream().filter(comparison -> comparison.rounds() == 1)
                 .map(SeriesComparison::pair).collect(Collectors.toSet());
-        List<String> sentences = new ArrayList<>(Sentences.of(findings.only(one -> !lackRounds.contains(one.pair()))));
+        Findings withIntervals = findings.only(one -> !lackRounds.contains(one.pair()));
+        List<String> sentences = new ArrayList<>(Sentences.withAllDifferences(withIntervals));
         if (lackRounds.isEmpty()) {
             return new ComparisonReport(findings, sentences, explanations);
         }

@@ -1,6 +1,8 @@
 package gcounter.maelstrom.sweep;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.report.Block;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.results.LatencyResult;
@@ -53,6 +55,18 @@ record TestFigures(TestResults results) {
 
     boolean hasLatencies() {
         return !Double.isNaN(get(SweepFigure.P99));
+    }
+
+    /** Says which seconds its latencies cover, and warns if that is under half of the test. */
+    Block latencySpan() {
+        double start = results.test().warmUp();
+        double end = results.test().timeLimit().doubleValue();
+        String seconds = "seconds " + Numbers.format(start) + " to " + Numbers.format(end) + " of each test.";
+        if (start <= end / 2) {
+            return new Block.Paragraph("Latencies cover " + seconds);
+        }
+        return new Block.Warning("A long warm-up",
+                "Latencies cover only " + seconds + " Lower --warm-up, or raise --time-limit.");
     }
 
     /** The columns of {@code sweep.csv} whose positions scripts may rely on. Latencies are in milliseconds. */

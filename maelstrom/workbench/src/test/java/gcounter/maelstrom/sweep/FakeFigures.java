@@ -40,6 +40,7 @@ final class FakeFigures {
 
     private static TestFigures read(Map<String, Object> results) {
         ObjectNode tree = new ObjectMapper().valueToTree(results);
+        tree.putObject("test").put("warm-up", 4).put("time-limit", 10);
         try {
             return new TestFigures(ResultsJson.read(tree, TestResults.class));
         } catch (JsonProcessingException e) {

@@ -26,7 +26,7 @@ final class SampleSweep {
                     {"valid?": true, "rate": {"asked": 20000, "achieved": 20000, "missing": 0},
                      "latency": {"all": {"count": 9, "p50": %1$s, "p99": %2$s},
                                  "add": {"count": 3, "p50": 7, "p99": %2$s}}, "stats": {"ok-count": 9},
-                     "net": {"servers": {"msgs-per-op": 0.5}}, "test": {},
+                     "net": {"servers": {"msgs-per-op": 0.5}}, "test": {"warm-up": 4, "time-limit": 5},
                      "node-cpu": {"us-per-op": %1$s, "cold-us-per-op": %2$s, "warm-us-per-op": %1$s}}
                     """.formatted(isFirst ? 1 : 2.69, isFirst ? 10 : 61 + point.repetition()));
             tests.put(point, store.end(point));

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,8 @@ class SeriesComparisonTest {
                 "At 1,000/s | now against before | median latency | 1.00× (1.00 to 1.00), equal | 3",
                 "At 1,000/s | now against before | 99th percentile latency | 1.00× (1.00 to 1.00), equal | 3",
                 "At 1,000/s | now against before | messages per operation | 1.00× (1.00 to 1.00), equal | 3",
-                "", "now against before: CPU per operation 1.20× (1.20 to 1.20), worse");
+                "", "Latencies cover seconds 4 to 10 of each test.",
+                "now against before: CPU per operation 1.20× (1.20 to 1.20), worse");
     }
 
     @Test
@@ -75,6 +77,28 @@ class SeriesComparisonTest {
         round(cpu(100, 1), cpu(80, 1.5));
         assertThat(answer()).endsWith("now against before: CPU per operation while cold 0.80× (0.80 to 0.80), better",
                 "now against before: CPU per operation once warm 1.50× (1.50 to 1.50), worse");
+    }
+
+    private void roundWithLatency(double latency) {
+        Map<String, Double> cpu = Map.of("us-per-op", 100.0);
+        round(FakeFigures.of(Verdict.VALID, 0, 1, cpu), FakeFigures.of(Verdict.VALID, 0, latency, cpu));
+    }
+
+    @Test
+    void theLastLinesNameEachQuantityThatDiffers() {
+        roundWithLatency(2);
+        roundWithLatency(2);
+        assertThat(answer()).endsWith("now against before: median latency 2.00× (2.00 to 2.00), worse",
+                "now against before: 99th percentile latency 2.00× (2.00 to 2.00), worse",
+                "now against before: CPU per operation 1.00× (1.00 to 1.00), equal");
+    }
+
+    /** Alone, this difference has a p of 0.03. The table has five verdicts. */
+    @Test
+    void holmsCorrectionCountsEveryVerdictOfTheTable() {
+        DoubleStream.of(1.1, 1.3, 1.5, 1.4).forEach(this::roundWithLatency);
+        assertThat(answer()).anyMatch(line -> line.contains("median latency | 1.32× (1.06 to 1.63), can't tell"))
+                .anyMatch(line -> line.endsWith("the number of comparisons: At 1,000/s p50, At 1,000/s p99."));
     }
 
     @Test

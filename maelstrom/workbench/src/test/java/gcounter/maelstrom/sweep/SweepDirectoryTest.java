@@ -50,7 +50,8 @@ class SweepDirectoryTest {
                 {"valid?": %s, "rate": {"asked": %f, "achieved": %f, "missing": %f, "limit": %s},
                  "latency": {"all": {"count": %d, "p50": 1.5, "p95": 2, "p99": %f, "p99.9": 8, "max": 9}},
                  "stats": {"ok-count": 7, "fail-count": 1, "info-count": 2},
-                 "net": {"servers": {"msgs-per-op": 0.5}}, "test": {}%s}
+                 "net": {"servers": {"msgs-per-op": 0.5}},
+                 "test": {"warm-up": 4, "time-limit": 10}%s}
                 """.formatted(valid, point.rate(), achieved, 1 - achieved / point.rate(),
                 achieved < point.rate() ? "\"node\"" : "null", answers, p99,
                 answers == 0 ? "" : ", \"node-cpu\": {\"us-per-op\": " + 100 * point.repetition() + "}"));
@@ -137,7 +138,8 @@ class SweepDirectoryTest {
         SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
         assertThat(report.valid()).isEqualTo(Verdict.VALID);
         assertThat(report.table().replaceAll(" {2,}", " | ")).isEqualTo("""
-            series | asked/s | achieved/s | p50 ms | p99 ms | p99 range | node CPU µs/op | messages/op | limit | verdict
+            series | asked/s | achieved/s | p50 ms | p99 ms | p99 range | node CPU µs/op | messages/op \
+            | limit | verdict | remark
             one, 1 node, 0 ms latency | 1,000 | 1,000 | 1.5 | 3 | 2 – 4 | 150 | 0.5 | valid
             one, 1 node, 0 ms latency | 2,000 | 2,000 | 1.5 | 30 | 20 – 40 | 150 | 0.5 | valid | knee or more
             two, quick, 3 nodes, 10 ms latency | 1,000 | 1,000 | 1.5 | 4 | 3 – 5 | 150 | 0.5 | valid | knee

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,22 @@ class SweepPageTest {
 
         assertThat(directory.resolve("report.html")).content().contains("Latency against messages",
                 "counter: 0.5 messages, add p50 7 ms, p99 10 ms",
-                "cas-per-add-node: 0.5 messages, add p50 7 ms, p99 63 ms");
+                "cas-per-add-node: 0.5 messages, add p50 7 ms, p99 63 ms", ">counter p50<", ">counter p99<");
+    }
+
+    @Test
+    void warnsIfTheLatenciesCoverUnderHalfOfATest(@TempDir Path directory) throws IOException {
+        SampleSweep.write(directory);
+
+        assertThat(List.of("report.html", "table.txt")).allSatisfy(file -> assertThat(directory.resolve(file))
+                .content().contains("A long warm-up", "Latencies cover only seconds 4 to 5 of each test."));
+    }
+
+    @Test
+    void hasNoEmptyColumn(@TempDir Path directory) throws IOException {
+        SampleSweep.write(directory);
+
+        assertThat(directory.resolve("report.html")).content().contains("<th>verdict</th></tr>")
+                .doesNotContain("<th>limit</th>");
     }
 }

@@ -15,6 +15,8 @@ final class Canvas {
     static final int MARGIN = 4;
 
     private static final double BOLD_LETTER = 7.6;
+    /** A line ends at a space, or after a dot in a name. A number stays whole, and beside its unit of time. */
+    private static final String LINE_END = "(?: (?![µm]s\\b)|$|(?<=\\.)(?!\\d))";
 
     private final List<Html> elements = new ArrayList<>();
 
@@ -31,7 +33,8 @@ final class Canvas {
 
     int paragraph(String style, int left, int top, double width, String text) {
         int letters = Math.max(1, (int) (width / (style.equals("head") ? BOLD_LETTER : LETTER)));
-        Matcher line = Pattern.compile("(.{1," + letters + "})(?: |$|(?<=\\.))|.{1," + letters + "}").matcher(text);
+        String fitting = ".{1," + letters + "}";
+        Matcher line = Pattern.compile(fitting + LINE_END + "|" + fitting).matcher(text);
         int height = 0;
         for (; line.find(); height += LINE) {
             text(style, left, top + height + LINE / 2.0, line.group().strip());
@@ -46,6 +49,11 @@ final class Canvas {
 
     void dot(String color, double x, double y) {
         circle(color, x, y, 4);
+    }
+
+    /** A hollow dot. */
+    void ring(String color, double x, double y) {
+        circle(color + " hollow thick", x, y, 3.5);
     }
 
     /** A small, pale dot for a single measurement. */

@@ -18,7 +18,23 @@ public final class DotPlot implements Drawing {
 
     private final String title;
     private final double limit;
-    private final Map<String, List<Row>> groups = new LinkedHashMap<>();
+    /** The rows of each part, by their headings. */
+    private final Map<Better, Map<String, List<Row>>> parts = new LinkedHashMap<>();
+
+    /** The good side of a ratio. A plot has a part for each, so that "better" lies on one side of 1 in a part. */
+    public enum Better {
+        MORE("More is better", "← worse", "better →"), LESS("Less is better", "← better", "worse →");
+
+        private final String title;
+        private final String left;
+        private final String right;
+
+        Better(String title, String left, String right) {
+            this.title = title;
+            this.left = left;
+            this.right = right;
+        }
+    }
 
     /**
      * One value.
@@ -28,8 +44,14 @@ public final class DotPlot implements Drawing {
      * @param text   the value in words
      * @param brief  takes the place of the text on narrow screens
      */
-    public record Row(String label, String color, double low, double value, double high, List<Double> points,
-            String text, String brief) {
+    public record Row(String label, String color, Better better, double low, double value, double high,
+            List<Double> points, String text, String brief) {
+        /** A row for a plot of absolute values, which has one part. */
+        public Row(String label, String color, double low, double value, double high, List<Double> points,
+                String text) {
+            this(label, color, Better.MORE, low, value, high, points, text, text);
+        }
+
         private String text(Screen screen) {
             return screen == Screen.WIDE ? text : brief;
         }
@@ -56,6 +78,7 @@ public final class DotPlot implements Drawing {
 
     /** @param group the heading above the row; may be empty */
     public void add(String group, Row row) {
+        Map<String, List<Row>> groups = parts.computeIfAbsent(row.better, unseen -> new LinkedHashMap<>());
         groups.computeIfAbsent(group, unseen -> new ArrayList<>()).add(row);
     }
 
@@ -64,7 +87,7 @@ public final class DotPlot implements Drawing {
     }
 
     private Stream<Row> rows() {
-        return groups.values().stream().flatMap(List::stream);
+        return parts.values().stream().flatMap(groups -> groups.values().stream()).flatMap(List::stream);
     }
 
     private Ruler ruler() {
@@ -110,25 +133,40 @@ public final class DotPlot implements Drawing {
         }
 
         Html draw() {
-            int width = screen.width - 2 * Canvas.MARGIN;
+            if (!hasRatios()) {
+                top += canvas.paragraph("head", top, textWidth(), title) + ROW_GAP;
+            }
+            parts.forEach((better, groups) -> {
+                if (parts.size() > 1) {
+                    top += canvas.paragraph("title", top + Canvas.LINE, textWidth(), better.title) + Canvas.LINE;
+                }
+                drawAxis(better);
+                groups.forEach(this::drawGroup);
+            });
+            return canvas.svg(title, screen.width, top + Canvas.MARGIN);
+        }
+
+        private int textWidth() {
+            return screen.width - 2 * Canvas.MARGIN;
+        }
+
+        private void drawAxis(Better better) {
             if (hasRatios()) {
-                canvas.text("quiet end", x(1) - COLUMN_GAP, top + 7, "← less");
-                canvas.text("quiet", x(1) + COLUMN_GAP, top + 7, "more →");
+                canvas.text("quiet end", x(1) - COLUMN_GAP, top + 7, better.left);
+                canvas.text("quiet", x(1) + COLUMN_GAP, top + 7, better.right);
                 top += Canvas.LINE;
-            } else {
-                top += canvas.paragraph("head", top, width, title) + ROW_GAP;
             }
             for (double tick : ticks) {
                 canvas.text("quiet middle", x(tick), top + 7, Ruler.label(tick) + (hasRatios() ? "×" : ""));
             }
             top += Canvas.LINE;
-            groups.forEach((heading, rows) -> {
-                if (!heading.isEmpty()) {
-                    top += canvas.paragraph("head", top + 2 * ROW_GAP, width, heading) + 3 * ROW_GAP;
-                }
-                rows.forEach(this::drawRow);
-            });
-            return canvas.svg(title, screen.width, top + Canvas.MARGIN);
+        }
+
+        private void drawGroup(String heading, List<Row> rows) {
+            if (!heading.isEmpty()) {
+                top += canvas.paragraph("head", top + 2 * ROW_GAP, textWidth(), heading) + 3 * ROW_GAP;
+            }
+            rows.forEach(this::drawRow);
         }
 
         private void drawRow(Row row) {

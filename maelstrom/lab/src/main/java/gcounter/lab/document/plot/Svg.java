@@ -20,7 +20,7 @@ public final class Svg {
             .drawing line,.drawing path{stroke:var(--c,var(--frame));fill:none}
             .drawing rect,.drawing circle,.drawing .tip{fill:var(--c)}
             .drawing .thick{stroke-width:2px}.drawing .pale,.drawing .faint{opacity:.4}
-            .drawing .dashed{stroke-dasharray:4 2}
+            .drawing .dashed{stroke-dasharray:4 2}.drawing .hollow{fill:var(--paper);stroke:var(--c)}
             .drawing .green{--c:var(--green)}.drawing .orange{--c:var(--orange)}.drawing .ochre{--c:var(--ochre)}
             .drawing .blue{--c:var(--blue)}.drawing .teal{--c:var(--teal)}.drawing .purple{--c:var(--purple)}
             .drawing .red{--c:var(--red)}.drawing .slate{--c:var(--slate)}.drawing .ink{--c:var(--ink)}

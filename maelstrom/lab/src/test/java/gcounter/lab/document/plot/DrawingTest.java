@@ -16,7 +16,7 @@ class DrawingTest {
     private static final String HOSTILE = "</text>\"'><script>&";
 
     private static DotPlot.Row row(double value) {
-        return new DotPlot.Row(HOSTILE, "blue", Double.NaN, value, Double.NaN, List.of(), HOSTILE, HOSTILE);
+        return new DotPlot.Row(HOSTILE, "blue", Double.NaN, value, Double.NaN, List.of(), HOSTILE);
     }
 
     /** The coordinate {@code cx} or {@code cy} of each large dot. */
@@ -40,6 +40,25 @@ class DrawingTest {
         DotPlot plot = DotPlot.ofRatios("", 4);
         DoubleStream.of(2, 160).forEach(ratio -> plot.add("", row(ratio)));
         assertThat(dots(plot, "cx")).hasSize(1);
+    }
+
+    @Test
+    void eachPartOfAPlotNamesItsGoodSide() {
+        DotPlot plot = DotPlot.ofRatios("", 4);
+        for (DotPlot.Better better : List.of(DotPlot.Better.LESS, DotPlot.Better.MORE, DotPlot.Better.LESS)) {
+            plot.add("", new DotPlot.Row("row " + better, "green", better, 1, 2, 3, List.of(), "", ""));
+        }
+        assertThat(plot.svg(Drawing.Screen.NARROW).text())
+                .containsSubsequence("← better", "row LESS", "row LESS", "better →", "row MORE");
+    }
+
+    @Test
+    void aLineBreakLeavesANumberWithItsUnit() {
+        for (int letters = 7; letters < 30; letters++) {
+            Canvas canvas = new Canvas();
+            canvas.paragraph("", 0, letters * Canvas.LETTER + 1, "add p50 0.32 ms, p99 2.53 ms");
+            assertThat(canvas.svg("", 0, 0).text()).as("%d letters", letters).contains("2.53 ms");
+        }
     }
 
     @Test

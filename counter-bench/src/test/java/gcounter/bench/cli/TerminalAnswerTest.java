@@ -1,0 +1,136 @@
+package gcounter.bench.cli;
+
+import static gcounter.bench.jmh.results.JmhJson.forks;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.bench.jmh.results.JmhJson;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The terminal shows what decided the answer, once and briefly. */
+class TerminalAnswerTest {
+    private static final String ALLOC = "gc.alloc.rate.norm";
+
+    @TempDir
+    private Path directory;
+
+    private record Answer(int status, List<String> lines) {}
+
+    private Answer bench(List<String> command, String... flags) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        List<String> arguments = new ArrayList<>(command);
+        arguments.addAll(List.of("--out", directory.toString()));
+        arguments.addAll(List.of(flags));
+        int status = Bench.execute(directory, out, out, arguments.toArray(String[]::new));
+        return new Answer(status, output.toString(StandardCharsets.UTF_8).replaceAll(" +", " ").lines().toList());
+    }
+
+    private Answer compare(List<JmhJson> old, List<JmhJson> now, String... flags) throws IOException {
+        return bench(List.of("compare", file("old.json", old), file("new.json", now)), flags);
+    }
+
+    private Answer report(List<JmhJson> entries, String... flags) throws IOException {
+        return bench(List.of("report", file("results.json", entries)), flags);
+    }
+
+    private String file(String name, List<JmhJson> entries) throws IOException {
+        return Files.writeString(directory.resolve(name), entries.toString()).toString();
+    }
+
+    private static double[][] eachFork(double... values) {
+        return DoubleStream.of(values).mapToObj(value -> new double[] {value}).toArray(double[][]::new);
+    }
+
+    private static JmhJson time(String benchmark, double... nanos) {
+        return new JmhJson(benchmark, eachFork(nanos)).field("rounds", null);
+    }
+
+    @Test
+    void aCollapseInOneForkLeadsTheOpenResults() throws IOException {
+        List<JmhJson> old = new ArrayList<>(List.of(time("a.Suite.hot", 99, 100, 100, 101, 100)));
+        List<JmhJson> now = new ArrayList<>(List.of(time("a.Suite.hot", 99, 100, 100, 101, 1000)));
+        for (int i = 0; i < 10; i++) {
+            old.add(time("a.Suite.m" + i, 92, 96, 100, 104, 108));
+            now.add(time("a.Suite.m" + i, 95, 99, 103, 107, 111));
+        }
+        List<String> lines = compare(old, now).lines();
+
+        assertThat(lines.get(2)).startsWith("Suite.hot time per operation 1.00× (0.99 to ");
+        assertThat(lines).contains("Suite.hot: In fork 5, the time per operation of new is 10 times its median.");
+        assertThat(lines.get(lines.size() - 2)).startsWith("There is no verdict on Suite.hot,");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            160 164 158 161 162 | 161 159 163 160 310 | 2 | 1.18× (no interval), can't tell
+            160 164 158 161 162 | 190 191 189 192 191 | 1 | 1.18× (no interval), worse
+            160 164 158 161 162 | 162 159 163 160 161 | 2 | 1.00× (no interval), passes
+            0 0 0               | 0 0 72              | 2 | 24 B/op against 0, can't tell
+            0 0 0               | 24 24 24            | 1 | 24 B/op against 0, worse
+            0 0 0               | 0.3 0.3 0.3         | 2 | 0.3 B/op against 0, passes
+            """)
+    void oneForkFailsOnlyIfItsIterationsAgree(String old, String now, int status, String result) throws IOException {
+        Answer answer = compare(oneFork(old), oneFork(now), "--fail-on", "alloc", "--all");
+
+        assertThat(answer.status()).isEqualTo(status);
+        assertThat(answer.lines()).anyMatch(line -> line.startsWith("B.c allocation " + result));
+    }
+
+    private static List<JmhJson> oneFork(String bytes) {
+        double[] iterations = Stream.of(bytes.split(" ")).mapToDouble(Double::parseDouble).toArray();
+        return List.of(time("a.B.c", 500).secondary(ALLOC, "B/op", new double[][] {iterations}));
+    }
+
+    @Test
+    void theLastLinesAreAboutWhatDecidedTheStatus() throws IOException {
+        JmhJson old = time("a.B.c", 99, 100, 100, 101, 100).secondary(ALLOC, "B/op", eachFork(24, 24, 24, 24, 96));
+        JmhJson now = time("a.B.c", 99, 100, 100, 101, 100).secondary(ALLOC, "B/op", eachFork(96, 96, 96, 96, 96));
+
+        assertThat(compare(List.of(old), List.of(now), "--fail-on", "alloc").lines())
+                .anyMatch(line -> line.endsWith("Holm's correction for the number of comparisons: B.c allocation."))
+                .endsWith("There is no verdict on B.c, new against old: allocation 4.00× (1.25 to 4.00), can't tell.",
+                        "0 slower, 0 faster, 1 not slower by more than 5 %, 1 can't tell.");
+    }
+
+    @Test
+    void manyComparisonsGetAShortTable() throws IOException {
+        List<JmhJson> entries = new ArrayList<>();
+        for (int i = 0; i < 60; i++) {
+            entries.add(new JmhJson("a.Map.m" + i, forks(100)).param("impl", "old"));
+            entries.add(new JmhJson("a.Map.m" + i, forks(200 + i)).param("impl", "new"));
+        }
+
+        assertThat(report(entries, "--by", "impl").lines()).hasSizeLessThan(30)
+                .anyMatch(line -> line.startsWith("Map.m59 "))
+                .endsWith("Comparisons left out: 40; --all lists them.", "60 worse, 0 better, 0 equal, 0 can't tell.");
+        assertThat(report(entries, "--by", "impl", "--all").lines()).filteredOn(line -> line.startsWith("Map.m"))
+                .hasSize(60);
+    }
+
+    @Test
+    void aBaselineThatIsAVariantIsComparedInOneDirection() throws IOException {
+        List<JmhJson> entries = List.of(addPath("node", 40), addPath("lock", 50));
+
+        assertThat(report(entries, "--by", "path").lines()).filteredOn(line -> line.contains("×"))
+                .containsExactly("lock against node: speed 1.25× (1.25 to 1.25), better");
+        assertThat(directory.resolve("report.html")).content().doesNotContain("0.80×");
+    }
+
+    private static JmhJson addPath(String path, double rate) {
+        return new JmhJson("gcounter.bench.addpath.AddPathBenchmark.handlers1", forks(rate)).field("mode", "thrpt")
+                .unit("ops/us").param("path", path).param("burst", "64");
+    }
+}
