@@ -249,8 +249,9 @@ final class SweepCommand implements Callable<Integer> {
         report.write(sweep, CommandText.of(typed));
         PrintWriter out = spec.commandLine().getOut();
         out.println(report.table() + report.ratios());
-        out.println("Report: " + sweep.resolve("report.html"));
-        out.print(report.answer());
+        String page = "Report: " + sweep.resolve("report.html") + "\n";
+        boolean hasVerdicts = !report.answers().findings().all().isEmpty();
+        out.print(hasVerdicts ? page + report.answer() : report.answer().stripLeading() + page);
         out.flush();
         if (profile == null) {
             Explanation.hint(report.answers().findings(), "maelstrom/maelstrom", typed).ifPresent(console::line);
