@@ -248,10 +248,9 @@ final class SweepCommand implements Callable<Integer> {
         List<String> typed = spec.commandLine().getParseResult().originalArgs();
         report.write(sweep, CommandText.of(typed));
         PrintWriter out = spec.commandLine().getOut();
-        out.println(report.table() + report.ratios());
-        String page = "Report: " + sweep.resolve("report.html") + "\n";
-        boolean hasVerdicts = !report.answers().findings().all().isEmpty();
-        out.print(hasVerdicts ? page + report.answer() : report.answer().stripLeading() + page);
+        out.println(report.figures(sweep));
+        out.println("Report: " + sweep.resolve("report.html"));
+        out.print(report.answer());
         out.flush();
         if (profile == null) {
             Explanation.hint(report.answers().findings(), "maelstrom/maelstrom", typed).ifPresent(console::line);

@@ -8,7 +8,6 @@ import gcounter.lab.experiment.Group;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.CpuQuota;
-import gcounter.lab.report.Block;
 import gcounter.lab.run.Environment;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
@@ -116,15 +115,9 @@ public final class Sweep {
 
     /** Returns the report on the tests that have finished so far, or null if none has. */
     public SweepReport report() {
-        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, warnings());
-    }
-
-    private List<Block> warnings() {
-        List<Block> warnings = new ArrayList<>();
-        finished.keySet().stream().flatMap(point -> tests.store().ignoredOptions(point).stream()).distinct()
-                .forEach(line -> warnings.add(new Block.Paragraph(line)));
-        tests.store().run().earlier().flatMap(Block.Warning::ofBusyMachine).ifPresent(warnings::add);
-        return warnings;
+        List<String> ignoredOptions = finished.keySet().stream()
+                .flatMap(point -> tests.store().ignoredOptions(point).stream()).distinct().toList();
+        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, ignoredOptions);
     }
 
     /** All series at one rate. */

@@ -44,14 +44,11 @@ public final class SweepReport {
     /** The figures that some test measured. */
     private final List<SweepFigure> columns;
     private final int repetitions;
-    private final List<Block> warnings;
+    private final List<String> ignoredOptions;
 
-    /**
-     * @param tests    at least one
-     * @param warnings on ignored options, and on a busy machine
-     */
-    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<Block> warnings) {
-        this.warnings = warnings;
+    /** @param ignoredOptions the warnings of baselines that have ignored options */
+    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<String> ignoredOptions) {
+        this.ignoredOptions = ignoredOptions;
         this.grid = grid;
         this.tests = tests;
         this.curves = Curve.of(grid, tests);
@@ -75,7 +72,7 @@ public final class SweepReport {
      * @param command the sweep's command line
      */
     public void write(Path directory, String command) throws IOException {
-        Files.writeString(directory.resolve("table.txt"), table() + ratios() + answer());
+        Files.writeString(directory.resolve("table.txt"), figures(directory) + answer());
         Files.writeString(directory.resolve("sweep.csv"), csv());
         Map<String, Object> results = new LinkedHashMap<>();
         results.put("command", command);
@@ -156,20 +153,30 @@ public final class SweepReport {
         return comparisons.isEmpty() ? "" : "\n" + ratioTable().text();
     }
 
-    /** Returns the notes, the sentences and the explanations. */
+    /** Returns both tables, and the notes on them. */
+    public String figures(Path directory) {
+        return table() + ratios() + "\n" + TextRenderer.render(notes(directory)) + "\n";
+    }
+
+    /** Returns what the figures rest on: the seconds that the latencies cover, and a busy machine. */
+    List<Block> notes(Path directory) {
+        TestFigures any = tests.values().iterator().next();
+        Optional<Block> busy = new SweepDirectory(directory).run().earlier().flatMap(Block.Warning::ofBusyMachine);
+        return Stream.concat(Stream.of(any.latencySpan()), busy.stream()).toList();
+    }
+
+    /** Returns the warnings, the sentences and the explanations, or an empty string if there are none. */
     public String answer() {
-        List<String> lines = new ArrayList<>(List.of(TextRenderer.render(notes())));
+        List<String> lines = new ArrayList<>(ignoredOptions);
         if (!comparisons.isEmpty()) {
             coldWarning().ifPresent(lines::add);
             lines.add(answers.answer());
         }
-        return "\n" + String.join("\n", lines) + "\n";
+        return lines.isEmpty() ? "" : "\n" + String.join("\n", lines) + "\n";
     }
 
-    /** Returns what the figures rest on: the seconds that the latencies cover, and the warnings. */
-    List<Block> notes() {
-        TestFigures any = tests.values().iterator().next();
-        return Stream.concat(Stream.of(any.latencySpan()), warnings.stream()).toList();
+    List<String> ignoredOptions() {
+        return ignoredOptions;
     }
 
     /** One round gives no interval, so the comparisons that have only one share a sentence. */

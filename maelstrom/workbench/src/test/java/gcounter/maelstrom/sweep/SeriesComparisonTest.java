@@ -60,8 +60,7 @@ class SeriesComparisonTest {
                 "At 1,000/s | now against before | median latency | 1.00× (1.00 to 1.00), equal | 3",
                 "At 1,000/s | now against before | 99th percentile latency | 1.00× (1.00 to 1.00), equal | 3",
                 "At 1,000/s | now against before | messages per operation | 1.00× (1.00 to 1.00), equal | 3",
-                "", "Latencies cover seconds 4 to 10 of each test.",
-                "now against before: CPU per operation 1.20× (1.20 to 1.20), worse");
+                "", "now against before: CPU per operation 1.20× (1.20 to 1.20), worse");
     }
 
     @Test
