@@ -1,5 +1,6 @@
 package gcounter.lab.comparison;
 
+import com.google.common.collect.Sets;
 import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.stats.Holm;
 import java.util.ArrayList;
@@ -93,8 +94,7 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
         }
         Set<String> figures = new LinkedHashSet<>(pair.counted());
         pair.shown().stream().filter(figure -> pair.variant().figure(figure).isMeasured()).forEach(figures::add);
-        figures.addAll(pair.selectedBy(failOn));
-        figures.addAll(pair.selectedBy(moreIsBetter.keySet()));
+        figures.addAll(pair.selectedBy(Sets.union(Set.copyOf(failOn), moreIsBetter.keySet())));
         return List.copyOf(figures);
     }
 

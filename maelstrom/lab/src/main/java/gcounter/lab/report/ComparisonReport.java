@@ -60,7 +60,8 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
      */
     public String terminal(boolean listsAll) {
         FindingSummary summary = summary();
-        boolean isTallied = hasThreshold() || Sentences.of(findings).size() > FindingSummary.MAX_ROWS;
+        long stated = findings.all().stream().filter(Sentences::isStated).count();
+        boolean isTallied = hasThreshold() || stated > FindingSummary.MAX_ROWS;
         List<Block> blocks = new ArrayList<>();
         if (listsAll) {
             blocks.addAll(summary.table(findings.failuresFirst()));

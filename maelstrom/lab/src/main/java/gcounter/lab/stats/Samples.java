@@ -39,8 +39,10 @@ public record Samples(ForkValues variant, ForkValues reference, boolean isPaired
     public Estimate estimateOfBytes() {
         Estimate tested = estimate();
         Ratio usual = tested.ratio();
-        double low = Ratio.divide(variant.spread().min(), reference.spread().max());
-        double high = Ratio.divide(variant.spread().max(), reference.spread().min());
+        ForkValues own = variant.spread();
+        ForkValues theirs = reference.spread();
+        double low = Ratio.divide(own.min(), theirs.max());
+        double high = Ratio.divide(own.max(), theirs.min());
         boolean areApart = Math.max(low, 1 / high) > 1 + Ratio.MARGIN;
         boolean hasOneFork = usual.rounds() == 1;
         boolean isCertain = hasOneFork || (areApart && (isConstant(variant) || isConstant(reference)));
