@@ -81,7 +81,7 @@ final class NodeOptions {
     int lookupMillis = FlusherSettings.LOOKUP_MILLIS;
 
     @Option(names = "--rehearsal", paramLabel = "MILLIS", description = {
-        "The longest time for which the node warms up in memory before it answers init; 0 for none. It ends sooner"
+        "The longest time for which the node rehearses in memory before it answers init; 0 for none. It ends sooner"
             + " when it is warm, or when another message arrives. A cluster with more than 4 nodes for each processor"
             + " does not rehearse."})
     int rehearsalMillis = Rehearsal.MILLIS;

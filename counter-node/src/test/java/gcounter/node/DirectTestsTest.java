@@ -66,13 +66,13 @@ class DirectTestsTest {
             case SLOTS_USED_BEFORE_THEY_ARE_ANNOUNCED, SLOTS_ANNOUNCED_IN_THE_OLD_FORM ->
                     "flusher.FurtherSlotsTest#announcesItsSlotsBeforeItUsesThem";
             case SLOTS_USED_WHILE_THE_MAIN_SLOT_TAKES_OVER ->
-                    "flusher.FurtherSlotsTest#usesNoFurtherSlotOnceItHasSentTheEndOfTheAnnouncement";
+                    "flusher.FurtherSlotsTest#usesNoExtraSlotOnceItHasSentTheEndOfTheAnnouncement";
             case MAIN_SLOT_STAYS_BEHIND, MAIN_SLOT_KEEPS_ITS_ANNOUNCEMENT ->
                     "flusher.FurtherSlotsTest#commitsTheNewestTotalToTheMainSlotWhenAddsStop";
             case SURVEY_READS_MAIN_SLOTS_ALONE ->
                     "flusher.FurtherSlotsTest#includesNewlyAnnouncedSlotsOfAPeerInAFreshRead";
             case OTHER_SLOTS_TAKEN_FROM_A_SUCCESSOR ->
-                    "flusher.FurtherSlotsTest#stopsWhenItTookAFurtherSlotFromItsSuccessor";
+                    "flusher.FurtherSlotsTest#stopsWhenItTookAnExtraSlotFromItsSuccessor";
             case SLOTS_USED_BESIDE_EARLIER_VERSIONS ->
                     "flusher.FurtherSlotsTest#usesOneSlotWhileAPeerOfAnEarlierVersionIsThere";
             case LAST_TURN_LEAVES_REQUESTS -> "flusher.DutyCycleTurnsTest#endsAtOnceWithoutInput";

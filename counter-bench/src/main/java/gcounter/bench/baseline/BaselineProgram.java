@@ -59,7 +59,7 @@ record BaselineProgram(String name, String summary, PrintStream out) {
                 Usage: %1$s [--help] [--version] [--rehearsal=MILLIS]
                 %1$s %2$s
 
-                      --rehearsal=MILLIS   The longest time for which it warms up before it
+                      --rehearsal=MILLIS   The longest time for which it rehearses before it
                                              answers init; 0 for none. Default: %3$d
                   -h, --help               Show this help message and exit.
                       --version            Print version information and exit.

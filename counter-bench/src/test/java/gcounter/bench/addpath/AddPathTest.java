@@ -28,13 +28,13 @@ class AddPathTest {
     private long adds;
 
     /** With the small capacity, handlers often wait for room, also in the middle of a burst. */
-    static Stream<Arguments> contenders() throws ReflectiveOperationException {
+    static Stream<Arguments> variants() throws ReflectiveOperationException {
         return Stream.of(AddPathBenchmark.class.getField("path").getAnnotation(Param.class).value())
                 .flatMap(name -> Stream.of(arguments(name, AddPath.CAPACITY), arguments(name, SMALL_CAPACITY)));
     }
 
     @ParameterizedTest
-    @MethodSource("contenders")
+    @MethodSource("variants")
     void theTotalCoversEveryDrainedAdd(String name, int capacity) throws InterruptedException {
         assertContract(AddPath.named(name, HANDLERS, capacity));
     }

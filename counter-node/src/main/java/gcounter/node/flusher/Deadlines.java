@@ -32,8 +32,8 @@ public final class Deadlines {
     }
 
     /** Sets the timers of a program that runs its own turns. */
-    public void watch(Gossip gossip, Lookups lookups, FurtherSlots further) {
-        timers = new Timer[] {gossip, lookups, further};
+    public void watch(Gossip gossip, Lookups lookups, FurtherSlots extraSlots) {
+        timers = new Timer[] {gossip, lookups, extraSlots};
     }
 
     void add(Timer timer) {

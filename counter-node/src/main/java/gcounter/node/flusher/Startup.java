@@ -11,34 +11,34 @@ final class Startup {
 
     private final Replica replica;
     private final Slot main;
-    private final FurtherSlots further;
+    private final FurtherSlots extraSlots;
     /** Null if there is none. */
     private final Extension extension;
     private final boolean listsSlots;
 
-    Startup(Replica replica, Slot main, FurtherSlots further, Extension extension, boolean listsSlots) {
+    Startup(Replica replica, Slot main, FurtherSlots extraSlots, Extension extension, boolean listsSlots) {
         this.replica = replica;
         this.main = main;
-        this.further = further;
+        this.extraSlots = extraSlots;
         this.extension = extension;
         this.listsSlots = listsSlots;
     }
 
     void claimMainSlot() {
-        main.claim(further.announcement(main), new Runnable() { // a lambda would delay init_ok
+        main.claim(extraSlots.announcement(main), new Runnable() { // a lambda would delay init_ok
             @Override
             public void run() {
-                claimFurtherSlots();
+                claimExtraSlots();
             }
         });
     }
 
-    private void claimFurtherSlots() {
-        further.claimAnnounced(extension == null ? this::catchUp : this::claimExtensionsSlot);
+    private void claimExtraSlots() {
+        extraSlots.claimAnnounced(extension == null ? this::catchUp : this::claimExtensionsSlot);
     }
 
     private void claimExtensionsSlot() {
-        extension.claim(() -> main.confirm(total -> catchUp())); // as for a further slot
+        extension.claim(() -> main.confirm(total -> catchUp())); // as for an extra slot
     }
 
     /** Reads the other slots if an earlier process, under any name, may have answered reads with their totals. */

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * Runs a node's code before the first client does. A JVM loads, links, interprets and compiles code when it is first
  * used, and that makes the slowest replies of a fast test. A test starts its clients after {@code init_ok}. So a
  * private instance first serves a {@link Script} of about 2,500 requests in memory. It shares nothing with the real
- * instance but its classes. The manual calls this the <em>warm-up</em>.
+ * instance but its classes.
  *
  * <pre>{@code
  * Rehearsal.run(stdin, Rehearsal.MILLIS, MyNode::serve);
@@ -118,7 +118,7 @@ public final class Rehearsal {
 
         @Override
         public void uncaughtException(Thread thread, Throwable bug) {
-            err.println("counter: the rehearsal has failed, so the node warms up under load: " + bug);
+            err.println("counter: the rehearsal has failed, so the first requests will be slow: " + bug);
             script.close();
         }
     }

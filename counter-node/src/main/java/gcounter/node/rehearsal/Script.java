@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * read. It repeats one scene, on a clock that advances with the batches, so the node's timers need no real time.
  *
  * <p>A scene starts after a pause, in which gossip, a look-up and the repetition of a lost call fall due. Most of its
- * batches are as small as under Maelstrom. A few have enough adds for further slots, and some scenes have a flood.
+ * batches are as small as under Maelstrom. A few have enough adds for extra slots, and some scenes have a flood.
  *
  * <p>The private instance's handler reads it. Any thread may read the clock or close the script.
  */
@@ -24,7 +24,7 @@ final class Script extends InputStream {
     private static final int SCENES = 10;
     private static final int BATCHES_PER_SCENE = 60;
     private static final int SCENES_PER_FLOOD = 5;
-    /** Enough requests for further slots. */
+    /** Enough requests for extra slots. */
     private static final int BURST = 30;
     /** Enough requests for the shape scanner, the reply encoder and the flusher's own thread. */
     private static final int FLOOD = 250;

@@ -2,7 +2,7 @@ package gcounter.node.store;
 
 import java.util.concurrent.TimeUnit;
 
-/** Decides when further slots pay, and spreads their commits over a round trip. It affects speed alone. */
+/** Decides when extra slots pay, and spreads their commits over a round trip. It affects speed alone. */
 final class Pacing {
     /** When a round trip is shorter than this, waiting for it costs less than further messages. */
     private static final long LONG_ROUND_TRIP = TimeUnit.MILLISECONDS.toNanos(1);

@@ -2,7 +2,7 @@ package gcounter.node.store;
 
 import gcounter.node.wire.Outbox;
 
-/** Names the slots in the store: {@code g-counter/n0} is a main slot, and {@code g-counter/n0/1} a further one. */
+/** Names the slots in the store: {@code g-counter/n0} is a main slot, and {@code g-counter/n0/1} an extra one. */
 public final class SlotKeys {
     private static final String PREFIX = "g-counter/";
 

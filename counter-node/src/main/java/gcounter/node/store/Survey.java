@@ -92,7 +92,7 @@ public final class Survey implements SlotReader {
             for (String peer : peers()) {
                 int known = Math.max(1, announced.getOrDefault(peer, 0));
                 readMain(peer, known);
-                readFurther(peer, 1, known);
+                readExtraSlots(peer, 1, known);
             }
         }
 
@@ -101,12 +101,12 @@ public final class Survey implements SlotReader {
             read(peer, 0, value -> {
                 int slots = SlotValue.slotsOf(value);
                 announced.put(peer, slots);
-                readFurther(peer, known, slots);
+                readExtraSlots(peer, known, slots);
             });
         }
 
         @Safeguard("announced slots are read")
-        private void readFurther(String peer, int from, int to) {
+        private void readExtraSlots(String peer, int from, int to) {
             for (int slot = from; slot < to; slot++) {
                 read(peer, slot, value -> { });
             }

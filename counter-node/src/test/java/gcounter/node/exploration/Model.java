@@ -117,10 +117,10 @@ final class Model {
         return settled(world, bounds.prompt());
     }
 
-    /** An earlier process of n0 has acknowledged the first add, which a further slot holds. */
+    /** An earlier process of n0 has acknowledged the first add, which an extra slot holds. */
     private void inherit(World world) {
         world.histories[0] = new int[] {vocabulary.announcement(bounds.slots())};
-        world.histories[2] = new int[] {vocabulary.further((int) Input.delta(0))};
+        world.histories[2] = new int[] {vocabulary.inExtraSlot((int) Input.delta(0))};
         world.adds = 1;
         world.invoked[0] = 1;
         world.acknowledged = 1;

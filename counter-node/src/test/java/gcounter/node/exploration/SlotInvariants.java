@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 
 /**
- * What must hold of the slots at all times. The first two keys are the nodes' main slots, the next two their further
+ * What must hold of the slots at all times. The first two keys are the nodes' main slots, the next two their extra
  * ones. Sets of adds are masks; each add has a decimal digit of its own.
  */
 final class SlotInvariants {

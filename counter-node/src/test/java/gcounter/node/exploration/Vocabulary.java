@@ -49,8 +49,8 @@ final class Vocabulary {
         return values.of(JSON.createObjectNode().put("owner", "earlier").put("atLeast", 0).put("slots", slots));
     }
 
-    /** The number of the value that an earlier process has left in a further slot. */
-    int further(int total) {
+    /** The number of the value that an earlier process has left in an extra slot. */
+    int inExtraSlot(int total) {
         return values.of(JSON.createObjectNode().put("owner", "earlier").put("total", total));
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests when a node commits to further slots, how it returns to its main slot, and how it reads a peer's slots. */
+/** Tests when a node commits to extra slots, how it returns to its main slot, and how it reads a peer's slots. */
 class FurtherSlotsTest extends ProtocolTest {
     private static final int ROUND_TRIP = 24;
     private static final int SLOTS = 2;
@@ -83,9 +83,9 @@ class FurtherSlotsTest extends ProtocolTest {
         assertThat(node.flusher().isSettled()).isTrue();
     }
 
-    /** The commit in flight may have happened. Then no reader and no successor would look at a further slot. */
+    /** The commit in flight may have happened. Then no reader and no successor would look at an extra slot. */
     @Test
-    void usesNoFurtherSlotOnceItHasSentTheEndOfTheAnnouncement() {
+    void usesNoExtraSlotOnceItHasSentTheEndOfTheAnnouncement() {
         JsonNode main = mainUnderWay();
         reply(call(OTHER, claimedOther(main)), ok());
         reply(main, ok());
@@ -138,7 +138,7 @@ class FurtherSlotsTest extends ProtocolTest {
     }
 
     @Test
-    void stopsWhenItTookAFurtherSlotFromItsSuccessor() {
+    void stopsWhenItTookAnExtraSlotFromItsSuccessor() {
         mainUnderWay();
         JsonNode read = call(reply(call(reply(claimOther(), error(22))), found("successor", 9)));
         assertThat(reply(call(reply(read, ok())), found("successor", 9))).isEmpty();
@@ -217,7 +217,7 @@ class FurtherSlotsTest extends ProtocolTest {
         return reply(first, ok());
     }
 
-    /** A commit to the main slot with adds 4 and 5, while another could use a further slot. */
+    /** A commit to the main slot with adds 4 and 5, while another could use an extra slot. */
     private JsonNode mainUnderWay() {
         JsonNode announcement = announcement();
         add(4, 1);
@@ -226,14 +226,14 @@ class FurtherSlotsTest extends ProtocolTest {
         return call(reply(announcement, ok()));
     }
 
-    /** Add 6 waits, and when its time has come the node claims a further slot. */
+    /** Add 6 waits, and when its time has come the node claims an extra slot. */
     private JsonNode claimOther() {
         assertThat(allTo("seq-kv", add(6, 1))).as("too soon").isEmpty();
         clock.advanceMillis(APART);
         return call(OTHER, node.turn());
     }
 
-    /** The node has claimed the further slot, and reads that the main slot is still its own. */
+    /** The node has claimed the extra slot, and reads that the main slot is still its own. */
     private List<JsonNode> claimedOther(JsonNode main) {
         return reply(call(MAIN, reply(claimOther(), ok())), found(main.get("from")));
     }

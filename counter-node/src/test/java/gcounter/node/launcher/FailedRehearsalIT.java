@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A bug in the rehearsal costs the node its warm-up, and nothing else. */
+/** A bug in the rehearsal only slows the first requests. */
 class FailedRehearsalIT {
     @TempDir
     Path dir;

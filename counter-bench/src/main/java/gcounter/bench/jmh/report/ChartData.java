@@ -199,11 +199,11 @@ public final class ChartData {
     }
 
     /**
-     * The subject against the best of these rivals; empty if none was measured. Ratios decide which is best. Means
+     * The subject against the best of these baselines; empty if none was measured. Ratios decide which is best. Means
      * would mislead, because the variants have run in different numbers of rounds.
      */
-    private Optional<Comparison> againstBest(List<String> rivals, String caseName) {
-        List<Comparison> ranked = rivals.stream().flatMap(rival -> comparison(rival, caseName).stream())
+    private Optional<Comparison> againstBest(List<String> baselines, String caseName) {
+        List<Comparison> ranked = baselines.stream().flatMap(baseline -> comparison(baseline, caseName).stream())
                 .sorted(Comparator.comparingDouble(pair -> pair.gain().value())).toList();
         if (ranked.isEmpty()) {
             return Optional.empty();

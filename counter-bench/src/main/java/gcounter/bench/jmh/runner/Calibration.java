@@ -146,7 +146,7 @@ public record Calibration(Kind kind, int percent, String control) {
     private List<String> row(List<Score> experiments) {
         List<Ratio> ratios = experiments.stream().map(Calibration::ratio).toList();
         List<String> row = new ArrayList<>();
-        row.add(rival());
+        row.add(variant());
         row.add(right(experiments) + " of " + experiments.size());
         row.add(required(experiments) + " of " + experiments.size());
         for (Direction direction : List.of(Direction.EQUAL, Direction.MORE, Direction.LESS, Direction.UNDECIDED)) {
@@ -157,7 +157,7 @@ public record Calibration(Kind kind, int percent, String control) {
         return row;
     }
 
-    private String rival() {
+    private String variant() {
         String slower = "one that takes " + percent + " % more";
         return switch (kind) {
             case STEADY -> percent == 0 ? "itself" : slower + " CPU time";

@@ -175,7 +175,7 @@ final class EtcdModel {
         return erased;
     }
 
-    /** The total in a slot; 0 if there is none. A restore may bring back a value that announces further slots. */
+    /** The total in a slot; 0 if there is none. A restore may bring back a value that announces extra slots. */
     long total(String key) throws IOException {
         KeyValue slot = values.get(key);
         if (slot == null) {
