@@ -142,7 +142,7 @@ class ReadmeCommandTest {
         speed("counter", "one_slot", "own_thread", "locked", "mutex", "no_groups", "cas_per_add");
 
         assertThat(readme("--from", results())).as(err::toString).isZero();
-        assertThat(file).content().containsSubsequence("lack 1 of 9 rows.", "lack 3 of 16 rows.");
+        assertThat(file).content().containsSubsequence("lack 2 of 10 rows.", "lack 3 of 16 rows.");
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .containsPattern("left out of the picture ideas: A flood .*, counter against queue");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
@@ -168,6 +168,17 @@ class ReadmeCommandTest {
                         | node | 60 | 1 |
                         | lock | 20 | 1 |
                         """);
+    }
+
+    @Test
+    void printsATableThatNoPageQuotes() throws Exception {
+        Path file = write("README.md", place("ideas"));
+        flood("counter", "mixed", "all");
+        flood("mutex", "mixed", "all");
+
+        assertThat(readme("--from", results(), "--table", "questions")).as(err::toString).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("| A flood through a whole node: mixed, all cores |");
+        assertThat(file).content().isEqualTo(place("ideas"));
     }
 
     @Test
@@ -283,7 +294,6 @@ class ReadmeCommandTest {
         scores.clear();
         add("NodeBenchmark.request", 1, Map.of("node", "floor", "mix", "adds", "window", "64"), Map.of());
         fails("there are no figures for the table questions", "--from", results());
-        fails("no page has a line <!-- figures: speed -->", "--from", results, "--table", "speed");
         fails("nothing.json can't be read", "--from", "nothing.json");
         assertThat(readme("--table", "fast")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("--table is \"fast\", which is none of");

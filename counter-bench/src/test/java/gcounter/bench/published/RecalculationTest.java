@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holds the figures in the pages and in the committed report to a second calculation from the raw data. */
 @Thorough
@@ -38,51 +37,30 @@ class RecalculationTest {
     private static final Pattern WORD = Pattern.compile("better|worse|equal|can't tell");
     private static final String LABEL = "[\\d.,]+× \\([^)]*\\), (?:" + WORD + ")";
 
-    /** A pattern for each question of the tables, and then its benchmark, figure, our variant, and parameters. */
-    private static final List<List<String>> QUESTIONS = rows("""
-            The contended add path: (\\d+) handlers?        | handlers$1 mean node burst=1 sink=
-            The add path, with 64 .*: (\\d+) handlers?      | handlers$1 mean node burst=64 sink=
-            An add's way to the flusher.*: (.*)            | DelayBenchmark.add $1 node
-            A flood through .*, (all|one) cores?           | FloodBenchmark.requests mean counter cores=$1 compiler=
-            .* time in a flood: .*, (all|one) cores?       | FloodBenchmark.requests nodeCpu counter cores=$1 compiler=
-            A flood with the optimising .*                 | FloodBenchmark.requests mean counter compiler=c2
-            .* time in a flood, with the optimising .*     | FloodBenchmark.requests nodeCpu counter compiler=c2
-            Requests through .*: adds, 64 in flight        | NodeBenchmark.request mean counter mix=adds window=64
-            .* time for a request: adds, 64 in flight      | NodeBenchmark.request nodeCpu counter mix=adds window=64
-            128 adds in flight.*: (\\d+) µs                 | StoreBenchmark.add mean counter storeMicros=$1
-            Independent clients and a slow store: (.*)     | ArrivalBenchmark.adds $1 counter
-            One add at a time: (.*)                        | OneAddBenchmark.add $1 counter
-            A cold node at 900 requests/s                  | ColdBenchmark.requests cpu counter
-            A cold node, including its start               | ColdBenchmark.requests started counter
-            From the start to init_ok                      | ColdBenchmark.requests start counter
-            Latency of a cold node                         | ColdBenchmark.requests p50 counter
-            Parsing a request                              | ParserBenchmark.lines mean shapes
-            An add that finds the node idle: (.*)          | IdleBenchmark.add $1 park
-            The cost of an idle node                       | IdleBenchmark.nap cpu park
-            """);
-
-    /** The rows of the large picture from the top: the same description of one side, and then the other side. */
-    private static final List<List<String>> LADDER = rows("""
+    /** The rows of the picture from the top: our side's benchmark, figure, variant and parameters, and the other. */
+    private static final List<List<String>> IDEAS = rows("""
             StoreBenchmark.add mean no_groups storeMicros=1000          | cas_per_add
             StoreBenchmark.add mean mutex storeMicros=1000              | no_groups
             handlers4 mean node burst=1 sink=                           | adder+queue
             FloodBenchmark.requests mean counter cores=all compiler=    | queue
             FloodBenchmark.requests mean counter compiler=c2            | queue
             FloodBenchmark.requests mean counter cores=all compiler=    | locked
-            FloodBenchmark.requests mean counter compiler=c2            | locked
             FloodBenchmark.requests mean counter cores=all compiler=    | mutex
-            FloodBenchmark.requests mean counter compiler=c2            | mutex
-            FloodBenchmark.requests mean counter cores=one              | mutex
             ArrivalBenchmark.adds p50 counter storeMicros=20000         | one_slot
             ColdBenchmark.requests cpu counter                          | own_thread
-            FloodBenchmark.requests nodeCpu counter cores=all compiler= | queue
-            DelayBenchmark.add p99 node                                 | striped
             FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
-            ColdBenchmark.requests cpu counter                          | mutex
             """);
 
-    /** The rows of {@link #LADDER} that the README's picture repeats. */
-    private static final List<Integer> HEADLINES = List.of(0, 1, 2, 3, 5, 7, 10, 11, 14);
+    /** The rows of the README's table, in the same form. */
+    private static final List<List<String>> MUTEX = rows("""
+            FloodBenchmark.requests mean counter cores=all compiler=    | mutex
+            FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
+            FloodBenchmark.requests mean counter cores=one              | mutex
+            NodeBenchmark.request mean counter mix=adds window=64       | mutex
+            OneAddBenchmark.add p50 counter                             | mutex
+            ArrivalBenchmark.adds p50 counter storeMicros=20000         | mutex
+            ColdBenchmark.requests started counter                      | mutex
+            """);
 
     private final RawResults raw = new RawResults(RESULTS.resolve(Results.FILE));
 
@@ -93,66 +71,37 @@ class RecalculationTest {
 
     @Test
     void thePictureHasTheRatiosOfTheRawData() throws IOException {
-        List<String> labels = matches(LABEL, between(FIGURES, "speed"));
-
-        assertThat(labels).hasSameSizeAs(LADDER);
-        for (int row = 0; row < labels.size(); row++) {
-            assertLabel(labels.get(row), sides(LADDER.get(row).get(0), LADDER.get(row).get(1)));
-        }
+        assertLabels(between(FIGURES, "ideas"), IDEAS);
     }
 
     @Test
-    void theReadmeRepeatsRowsOfThatPicture() throws IOException {
-        List<String> labels = matches(LABEL, between(FIGURES, "speed"));
+    void theReadmeHasTheRatiosOfTheRawData() throws IOException {
+        assertLabels(between("README.md", "mutex"), MUTEX);
+    }
 
-        assertThat(matches(LABEL, between("README.md", "ideas")))
-                .isEqualTo(HEADLINES.stream().map(labels::get).toList());
+    private void assertLabels(String text, List<List<String>> expected) {
+        assertThat(matches(LABEL, text))
+                .zipSatisfy(expected, (label, row) -> assertLabel(label, sides(row.get(0), row.get(1))));
     }
 
     @ParameterizedTest
-    @CsvSource({FIGURES + ", speed, overview.svg, true", FIGURES + ", speed, overview-narrow.svg, false",
-        "README.md, ideas, ideas.svg, true", "README.md, ideas, ideas-narrow.svg, false"})
-    void aPictureShowsWhatItsTextSays(String page, String name, String file, boolean hasIntervals) throws IOException {
-        List<String> labels = matches(LABEL, between(page, name));
+    @CsvSource({"ideas.svg, true", "ideas-narrow.svg, false"})
+    void thePictureShowsWhatItsTextSays(String file, boolean hasIntervals) throws IOException {
+        List<String> labels = matches(LABEL, between(FIGURES, "ideas"));
         List<String> parts = labels.stream().map(label -> hasIntervals ? label : label.replaceFirst(" \\(.*\\)", ""))
                 .toList();
 
         assertThat(RESULTS.resolve("plots").resolve(file)).content().containsSubsequence(parts);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"questions", "options"})
-    void eachComparisonInATableIsThatOfTheRawData(String name) throws IOException {
-        assertThat(table(FIGURES, name)).isNotEmpty().allSatisfy(row -> {
-            List<String> question = QUESTIONS.stream().filter(one -> row.get(0).matches(one.get(0))).findFirst()
-                    .orElseThrow(() -> new AssertionError("QUESTIONS lacks " + row.get(0)));
-            Sides sides = sides(row.get(0).replaceFirst(question.get(0), question.get(1)), row.get(2).replace("`", ""));
-            assertLabel(matches(LABEL, row.get(1)).get(0), sides);
-            assertRange(row.get(3), sides.ours);
-            assertThat(row.get(4)).isEqualTo("" + Math.min(sides.ours.length, sides.theirs.length));
-        });
-    }
-
     @Test
     void eachSinkHasTheRatiosOfTheRawData() throws IOException {
-        List<String> rivals = List.of("adder+queue", "striped", "lock");
+        List<String> baselines = List.of("adder+queue", "striped", "lock");
 
         assertThat(table(FIGURES, "sinks")).hasSize(8).allSatisfy(row -> {
             String ours = row.get(0).replaceFirst("(.*), (.*), (replies)?", "handlers$1 mean node burst=$2 sink=");
-            for (int column = 0; column < rivals.size(); column++) {
-                assertLabel(row.get(column + 1), sides(ours, rivals.get(column)));
-            }
-        });
-    }
-
-    @Test
-    void theAddPathsHaveTheRangesOfTheRawData() throws IOException {
-        List<Integer> handlers = List.of(1, 2, 4, 16);
-
-        assertThat(table(FIGURES, "add-path")).isNotEmpty().allSatisfy(row -> {
-            for (int column = 0; column < handlers.size(); column++) {
-                JsonNode entry = raw.entry("handlers" + handlers.get(column), List.of("burst=1", "sink="), row.get(0));
-                assertRange(row.get(column + 1), RawResults.forks(entry, "mean"));
+            for (int column = 0; column < baselines.size(); column++) {
+                assertLabel(row.get(column + 1), sides(ours, baselines.get(column)));
             }
         });
     }

@@ -19,7 +19,7 @@ public record PictureRow(Step step, String label, Question question, String figu
             new Step("No read before the CAS: no-groups-node against the usual solution", "no_groups", "cas_per_add");
     private static final Step GROUP_COMMIT =
             new Step("Group commit: mutex-node against itself with a CAS for each add", "mutex", "no_groups");
-    private static final Step FURTHER_SLOTS =
+    private static final Step EXTRA_SLOTS =
             new Step("Extra slots: our node against itself with one slot", "counter", "one_slot");
     private static final Step FLAT_COMBINING =
             new Step("Flat combining: our node against itself with --flusher thread", "counter", "own_thread");
@@ -39,11 +39,11 @@ public record PictureRow(Step step, String label, Question question, String figu
     private static final Map<String, String> ALL_CORES = Map.of("mix", "mixed", "cores", "all");
     private static final Map<String, String> ONE_CORE = Map.of("mix", "mixed", "cores", "one");
 
-    /** The rows of the large picture, in {@code figures.md}. */
+    /** The rows of the large picture. */
     public static final List<PictureRow> ALL = List.of(
             NO_READ.row("Store 1 ms away", Questions.STORE, STORE_AT_1_MS),
             GROUP_COMMIT.row("128 adds in flight", Questions.STORE, STORE_AT_1_MS),
-            FURTHER_SLOTS.row("Store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
+            EXTRA_SLOTS.row("Store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
             FLAT_COMBINING.row("First requests", Questions.COLD, Map.of()),
             RINGS_ALONE.row("4 handlers, single adds", Questions.ADD_PATH, FOUR_HANDLERS),
             RINGS.row("Flood", Questions.FLOOD, ALL_CORES),
@@ -59,7 +59,7 @@ public record PictureRow(Step step, String label, Question question, String figu
             ALL_TOGETHER.row("First requests", Questions.COLD, Map.of()));
 
     /**
-     * The rows of the README's picture: one for each idea, and two where one figure would mislead. They have the
+     * The rows of the manual's picture: one for each idea, and more where one figure would mislead. They have the
      * sides of rows of {@link #ALL}, so they need no measurement of their own.
      */
     public static final List<PictureRow> HEADLINES = List.of(
@@ -67,14 +67,25 @@ public record PictureRow(Step step, String label, Question question, String figu
                     .row("Adds", Questions.STORE, STORE_AT_1_MS),
             GROUP_COMMIT.titled("Group commit: one CAS for all waiting adds")
                     .row("128 adds in flight", Questions.STORE, STORE_AT_1_MS),
-            FURTHER_SLOTS.titled("Pipelining: several CAS in flight")
+            EXTRA_SLOTS.titled("Pipelining: several CAS in flight")
                     .row("Slow store", Questions.ARRIVAL, STORE_AT_20_MS),
             FLAT_COMBINING.titled("Flat combining").row("Low rate", Questions.COLD, Map.of()),
             RINGS_ALONE.titled(RING_BUFFERS).row("Hand-over alone, 4 handlers", Questions.ADD_PATH, FOUR_HANDLERS),
             RINGS.titled(RING_BUFFERS).row("Whole node, flood", Questions.FLOOD, ALL_CORES),
+            RINGS.titled(RING_BUFFERS).row("The same, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
             NO_LOCK.titled("No lock between handler and flusher").row("Flood", Questions.FLOOD, ALL_CORES),
             ALL_TOGETHER.row("Flood", Questions.FLOOD, ALL_CORES),
             ALL_TOGETHER.row("Flood", Questions.FLOOD_CPU, ALL_CORES));
+
+    /** The rows of the README's table. */
+    public static final List<PictureRow> AGAINST_MUTEX = List.of(
+            ALL_TOGETHER.row("a flood, all cores", Questions.FLOOD, ALL_CORES),
+            ALL_TOGETHER.row("a flood, all cores", Questions.FLOOD_CPU, ALL_CORES),
+            ALL_TOGETHER.row("a flood, one core", Questions.FLOOD, ONE_CORE),
+            ALL_TOGETHER.row("64 adds in flight", Questions.NODE, Map.of("mix", "adds", "window", "64")),
+            ALL_TOGETHER.row("one add at a time", Questions.ONE_ADD, Map.of()),
+            ALL_TOGETHER.row("a store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
+            ALL_TOGETHER.row("the first 3,000 requests", Questions.COLD_WITH_START, Map.of("requests", "3000")));
 
     /**
      * A comparison of two programs, which has one row or more.
@@ -93,11 +104,11 @@ public record PictureRow(Step step, String label, Question question, String figu
     }
 
     /** Compares our add path with another, in one case of {@code AddPathBenchmark}. */
-    public static PictureRow ofAddPath(String rival, int handlers, int burst, String sink) {
+    public static PictureRow ofAddPath(String baseline, int handlers, int burst, String sink) {
         Question withReplies = burst == 1 ? Questions.ADD_PATH : Questions.BURSTS;
         Question question = sink.equals("checksum") ? Questions.CHECKSUM : withReplies;
         Map<String, String> params = Map.of("threads", Integer.toString(handlers), "burst", Integer.toString(burst));
-        return new Step("", "node", rival).row(handlers + ", " + burst + ", " + sink, question, params);
+        return new Step("", "node", baseline).row(handlers + ", " + burst + ", " + sink, question, params);
     }
 
     /** Names the row and its sides, for a message. */

@@ -51,7 +51,11 @@ public final class Questions {
             Cases.named("{storeMicros} µs").headline(Map.of("storeMicros", "1000")));
     static final Question ARRIVAL = new Question("slow-store", "Independent clients and a slow store",
             "Slow store", Catalog.ARRIVAL, List.of(Description.P50, Description.P99), "", Cases.ONE);
+    static final Question ONE_ADD = new Question("one-add", "One add at a time", "One add",
+            Catalog.ONE_ADD, TAIL, "us/op", Cases.ONE);
     static final Question COLD = cold("cold", "A cold node at 900 requests/s", AuxCounter.CPU);
+    static final Question COLD_WITH_START =
+            cold("cold-started", "A cold node, including its start", AuxCounter.STARTED);
 
     /** The questions for which the overview shows every baseline. */
     public static final List<Question> KEY = List.of(ADD_PATH, FLOOD, NODE, COLD);
@@ -71,10 +75,9 @@ public final class Questions {
                     Catalog.NODE, NODE_CPU, "", WINDOWS),
             STORE,
             ARRIVAL,
-            new Question("one-add", "One add at a time", "One add",
-                    Catalog.ONE_ADD, TAIL, "us/op", Cases.ONE),
+            ONE_ADD,
             COLD,
-            cold("cold-started", "A cold node, including its start", AuxCounter.STARTED),
+            COLD_WITH_START,
             cold("cold-start", "From the start to init_ok", AuxCounter.START),
             cold("cold-latency", "Latency of a cold node", Description.P50),
             new Question("parser", "Parsing a request", "One line",

@@ -28,28 +28,31 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The list of the tables that the manual quotes. Each names the benchmarks it needs and turns them into Markdown. */
+/** The tables that the manual can quote. Each names the benchmarks that it needs, and turns them into Markdown. */
 public enum FigureTable {
     /** A picture in place of a table. */
     SPEED("gcounter.bench"),
     ADD_PATH("AddPathBenchmark"),
-    /** The product against the best baseline. */
+    /** The product against the best of its usual baselines, which leave out the queues and the minimal nodes. */
     QUESTIONS("gcounter.bench"),
     /** The product against itself in another mode. */
     OPTIONS("gcounter.bench"),
     WORKBENCH(WorkbenchRuns.TEST),
     DAEMON(WorkbenchRuns.LOAD),
     CALIBRATION(Calibration.NAME),
-    /** The README's picture, which has some of the rows of {@link #SPEED}. */
+    /** The manual's picture, which has some of the rows of {@link #SPEED}. */
     IDEAS("gcounter.bench"),
-    /** Our add path against its rivals, with each sink. */
-    SINKS("AddPathBenchmark");
+    /** Our add path against its baselines, with each sink. */
+    SINKS("AddPathBenchmark"),
+    /** The whole node against {@code mutex-node}. */
+    MUTEX("gcounter.bench.wholenode");
 
     private static final String FLOOD = "FloodBenchmark -p cores=all -p mix=mixed -p node=counter,locked,queue,mutex";
     private static final String C2_FLOOD = FLOOD + " -p compiler=c2";
     private static final String ONE_CORE_FLOOD = "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex";
-    private static final List<String> RIVALS = List.of("adder+queue", "striped", "lock");
-    private static final String PATHS = "AddPathBenchmark.handlers(1|4)$ -p path=node," + String.join(",", RIVALS);
+    private static final List<String> BASELINE_PATHS = List.of("adder+queue", "striped", "lock");
+    private static final String PATHS =
+            "AddPathBenchmark.handlers(1|4)$ -p path=node," + String.join(",", BASELINE_PATHS);
 
     /** A pattern for the benchmarks that it needs. */
     private final String benchmarks;
@@ -73,6 +76,9 @@ public enum FigureTable {
     public boolean isIn(List<Results> results) {
         if (this == SPEED || this == IDEAS) {
             return scores(results).stream().map(Score::key).anyMatch(FigureTable::isPicturedFlood);
+        }
+        if (this == MUTEX) {
+            return PictureRow.AGAINST_MUTEX.stream().allMatch(row -> ratio(row, scores(results)).isPresent());
         }
         if (this == SINKS) {
             return scores(results).stream().anyMatch(score -> score.param("sink").equals("checksum"));
@@ -106,6 +112,9 @@ public enum FigureTable {
             case OPTIONS -> List.of("ArrivalBenchmark -p node=counter,one_slot",
                     "ColdBenchmark -p requests=3000 -p node=counter,own_thread", "ParserBenchmark", "IdleBenchmark");
             case SINKS -> List.of(PATHS, PATHS + " -p sink=checksum");
+            case MUTEX -> List.of(FLOOD, ONE_CORE_FLOOD, "ArrivalBenchmark -p node=counter,mutex",
+                    "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex",
+                    "OneAddBenchmark -p node=counter,mutex", "ColdBenchmark -p requests=3000 -p node=counter,mutex");
             case WORKBENCH, DAEMON, CALIBRATION -> List.of();
         };
     }
@@ -130,6 +139,7 @@ public enum FigureTable {
             case QUESTIONS -> table(comparisons(scores, FigureTable::againstBestBaseline));
             case OPTIONS -> table(comparisons(scores, FigureTable::againstOwnOptions));
             case SINKS -> table(sinks(scores));
+            case MUTEX -> table(againstMutex(scores));
             case WORKBENCH -> table(WorkbenchRuns.testRows(scores));
             case DAEMON -> table(WorkbenchRuns.daemonRows(scores));
             case CALIBRATION -> table(Calibration.rows(scores));
@@ -163,9 +173,19 @@ public enum FigureTable {
                 .filter(Comparison::hasBothSides).findFirst().map(RatioLabel::new);
     }
 
+    private List<List<String>> againstMutex(List<Score> scores) throws IOException {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("load", "our node, divided by `mutex-node`", "rounds"));
+        for (PictureRow row : PictureRow.AGAINST_MUTEX) {
+            RatioLabel ratio = ratio(row, scores).orElseThrow(() -> missing(row.describe()));
+            rows.add(row(row.label(), Stream.of(ratio.after(""), ratio.comparison().ratio().rounds())));
+        }
+        return rows;
+    }
+
     private List<List<String>> sinks(List<Score> scores) throws IOException {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(row("handlers, burst, sink", Stream.concat(RIVALS.stream(), Stream.of("rounds"))));
+        rows.add(row("handlers, burst, sink", Stream.concat(BASELINE_PATHS.stream(), Stream.of("rounds"))));
         for (int handlers : List.of(1, 4)) {
             for (int burst : List.of(1, 64)) {
                 rows.add(sinkRow(scores, handlers, burst, "replies"));
@@ -177,7 +197,7 @@ public enum FigureTable {
 
     private List<String> sinkRow(List<Score> scores, int handlers, int burst, String sink) throws IOException {
         List<PictureRow> cells =
-                RIVALS.stream().map(rival -> PictureRow.ofAddPath(rival, handlers, burst, sink)).toList();
+                BASELINE_PATHS.stream().map(baseline -> PictureRow.ofAddPath(baseline, handlers, burst, sink)).toList();
         List<RatioLabel> ratios = new ArrayList<>();
         for (PictureRow cell : cells) {
             ratios.add(ratio(cell, scores).orElseThrow(() -> missing(cell.describe())));

@@ -68,23 +68,24 @@ public final class Readmes {
         return '"' + name + "\", which is none of " + List.of(FigureTable.values());
     }
 
-    /** The tables with these names, or all that the manual quotes if there are no names. */
+    /** Returns the tables with these names, or all that the manual quotes if there are no names. */
     public List<FigureTable> tables(List<String> names) throws IOException {
-        List<FigureTable> all = quoted.values().stream().flatMap(List::stream).distinct().toList();
-        for (String name : names) {
-            FigureTable table = table(name)
-                    .orElseThrow(() -> new OptionRules.InvalidOptionException("--table is " + unknown(name)));
-            if (!all.contains(table)) {
-                throw new IOException("no page has a line <!-- figures: " + name + " --> to put the table behind");
-            }
-        }
-        if (all.isEmpty()) {
+        List<FigureTable> named = names.stream().map(name -> table(name).orElseThrow(
+                () -> new OptionRules.InvalidOptionException("--table is " + unknown(name)))).distinct().toList();
+        if (quoted.isEmpty()) {
             throw new IOException("no page has a line <!-- figures: NAME --> to put a table behind");
         }
-        return all.stream().filter(table -> names.isEmpty() || names.contains(table.toString())).toList();
+        return named.isEmpty() ? quotedTables() : named;
     }
 
-    /** Rewrites these tables, and prints the files that changed. Changes nothing if one can't be drawn. */
+    private List<FigureTable> quotedTables() {
+        return quoted.values().stream().flatMap(List::stream).distinct().toList();
+    }
+
+    /**
+     * Rewrites these tables, and prints the files that changed. It prints a table that no page quotes. It changes
+     * nothing if one can't be drawn.
+     */
     public void draw(List<FigureTable> tables, List<Results> results, PrintStream out) throws IOException {
         Map<Path, String> texts = new TreeMap<>();
         for (Path file : quoted.keySet()) {
@@ -96,6 +97,11 @@ public final class Readmes {
                         marker.group(1).equals(table.toString()) ? Matcher.quoteReplacement(drawn) : "$0");
             }
             texts.put(file, text);
+        }
+        for (FigureTable table : tables) {
+            if (!quotedTables().contains(table)) {
+                out.print(table.markdown(results, Path.of(RESULTS, "plots")));
+            }
         }
         for (SpeedPicture picture : List.of(SpeedPicture.LARGE, SpeedPicture.SMALL)) {
             if (tables.contains(picture.table())) {

@@ -27,6 +27,15 @@ class SelectionsIT {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"MUTEX", "QUESTIONS"})
+    void eachSideOfTheReadmesTableIsMeasuredOnce(FigureTable table) throws Exception {
+        List<ResultKey> keys = keys(table.selections());
+        for (PictureRow row : PictureRow.AGAINST_MUTEX) {
+            assertThat(keys).filteredOn(row::needs).as(row.label()).hasSize(2);
+        }
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"SPEED", "QUESTIONS"})
     void eachSideOfThePictureIsMeasuredOnce(FigureTable table) throws Exception {
         List<ResultKey> keys = keys(table.selections());
