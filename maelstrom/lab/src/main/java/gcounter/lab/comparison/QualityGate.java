@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The user's choice of what is too slow. It compares the figures of pairs, and judges them.
@@ -39,25 +38,16 @@ public record QualityGate(OptionalDouble threshold, List<String> failOn, Map<Str
     }
 
     /**
-     * Judges pairs for an exit status. The figures that count are corrected among themselves, so that a profiler's
+     * Judges pairs. The figures that count are corrected among themselves, so that a profiler's
      * extra figures can't change the status. The others are corrected among all.
      *
      * @param labels names the cases
      */
     public Findings judge(List<Pair> pairs, Function<Coordinates, String> labels) {
-        return judge(pairs, labels, Finding::counts);
-    }
-
-    /** Judges pairs for a table that shows all figures alike. Each verdict is corrected among all. */
-    public Findings judgeAlike(List<Pair> pairs, Function<Coordinates, String> labels) {
-        return judge(pairs, labels, finding -> false);
-    }
-
-    private Findings judge(List<Pair> pairs, Function<Coordinates, String> labels, Predicate<Finding> standsApart) {
         List<Finding> single = pairs.stream().flatMap(pair -> compare(pair, Holm.SIGNIFICANCE).stream()).toList();
-        Correction apart = Correction.among(single.stream().filter(standsApart).toList());
+        Correction apart = Correction.among(single.stream().filter(Finding::counts).toList());
         Correction together = Correction.among(single.stream().filter(one -> one.pair().isOfVariants()).toList());
-        List<Finding> all = single.stream().map(one -> (standsApart.test(one) ? apart : together).apply(one)).toList();
+        List<Finding> all = single.stream().map(one -> (one.counts() ? apart : together).apply(one)).toList();
         List<String> unmatched = unmatchedIn(pairs);
         return new Findings(this, all, labels, Remarks.on(pairs, all, unmatched, labels), unmatched.isEmpty());
     }

@@ -155,8 +155,7 @@ public final class Sweep {
 
         @Override
         public boolean isDecided(Series series, StoppingRule rule) {
-            int pairs = grid.rates().size() * (grid.series().size() - 1);
-            return comparison(series).isDecided(rule, pairs);
+            return comparison(series).isDecided(rule);
         }
 
         SeriesComparison comparison(Series series) {

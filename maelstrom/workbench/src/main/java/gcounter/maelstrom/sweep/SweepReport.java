@@ -54,7 +54,7 @@ public final class SweepReport {
         this.curves = Curve.of(grid, tests);
         this.comparisons = SeriesComparison.all(grid, tests);
         List<Pair> pairs = comparisons.stream().map(SeriesComparison::pair).toList();
-        Findings findings = QualityGate.USUAL.judgeAlike(pairs, SeriesComparison::label);
+        Findings findings = QualityGate.USUAL.judge(pairs, SeriesComparison::label);
         this.answers = answers(findings, comparisons, explanations);
         this.columns = Stream.of(SweepFigure.values())
                 .filter(figure -> tests.values().stream().anyMatch(test -> !Double.isNaN(test.get(figure)))).toList();

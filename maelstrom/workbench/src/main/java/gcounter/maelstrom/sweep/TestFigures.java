@@ -65,8 +65,8 @@ record TestFigures(TestResults results) {
         if (start <= end / 2) {
             return new Block.Paragraph("Latencies cover " + seconds);
         }
-        return new Block.Warning("A long warm-up",
-                "Latencies cover only " + seconds + " Lower --warm-up, or raise --time-limit.");
+        String span = start < end ? "Latencies cover only " + seconds : "The warm-up leaves no latencies.";
+        return new Block.Warning("A long warm-up", span + " Lower --warm-up, or raise --time-limit.");
     }
 
     /** The columns of {@code sweep.csv} whose positions scripts may rely on. Latencies are in milliseconds. */

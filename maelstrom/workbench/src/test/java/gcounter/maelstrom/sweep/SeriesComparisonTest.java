@@ -100,6 +100,13 @@ class SeriesComparisonTest {
                 .anyMatch(line -> line.endsWith("the number of comparisons: At 1,000/s p50, At 1,000/s p99."));
     }
 
+    /** The same ratios as above. Otherwise the latencies could change the status of {@code --bisect}. */
+    @Test
+    void theDecisiveFigureIsNotCorrectedForTheOthers() {
+        DoubleStream.of(110, 130, 150, 140).forEach(warm -> round(cpu(100, 100), cpu(100, warm)));
+        assertThat(answer()).last().asString().endsWith("1.32× (1.06 to 1.63), worse");
+    }
+
     @Test
     void warnsIfNoNodeGotWarm() {
         round(cpu(100, Double.NaN), cpu(80, Double.NaN));
