@@ -1,5 +1,6 @@
 package gcounter.bench.wholenode;
 
+import gcounter.bench.BadParameterException;
 import gcounter.bench.Mix;
 import gcounter.lab.measurement.Phase;
 import java.io.IOException;
@@ -97,6 +98,9 @@ public class NodeBenchmark extends DrivenBenchmark {
 
     @Override
     Driver start(NodeSettings settings) throws IOException {
+        if (window < 1) {
+            throw new BadParameterException("the window must be at least 1 request, not " + window);
+        }
         return new Driver(settings.kind(node).start(settings), window, 0);
     }
 
