@@ -41,7 +41,7 @@ final class GateFlags {
                 + " Default: none")
     private List<Pattern> excluded = List.of();
 
-    @Option(names = "--all", description = "List every benchmark, also those that are not slower or undecided.")
+    @Option(names = "--all", description = "List every comparison, and not only the largest differences.")
     private boolean listsAll;
 
     /** Parses a percentage, with or without its sign. */

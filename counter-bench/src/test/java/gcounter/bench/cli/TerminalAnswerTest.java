@@ -76,6 +76,7 @@ class TerminalAnswerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             160 164 158 161 162 | 161 159 163 160 310 | 2 | 1.18× (no interval), can't tell
+            160 160 160 160 160 | 161 161 161 161 310 | 2 | 1.19× (no interval), can't tell
             160 164 158 161 162 | 190 191 189 192 191 | 1 | 1.18× (no interval), worse
             160 164 158 161 162 | 162 159 163 160 161 | 2 | 1.00× (no interval), passes
             0 0 0               | 0 0 72              | 2 | 24 B/op against 0, can't tell
@@ -87,6 +88,8 @@ class TerminalAnswerTest {
 
         assertThat(answer.status()).isEqualTo(status);
         assertThat(answer.lines()).anyMatch(line -> line.startsWith("B.c allocation " + result));
+        assertThat(answer.lines().contains("The iterations of the only fork disagree: B.c allocation."))
+                .isEqualTo(result.endsWith("can't tell"));
     }
 
     private static List<JmhJson> oneFork(String bytes) {
@@ -118,6 +121,38 @@ class TerminalAnswerTest {
                 .endsWith("Comparisons left out: 40; --all lists them.", "60 worse, 0 better, 0 equal, 0 can't tell.");
         assertThat(report(entries, "--by", "impl", "--all").lines()).filteredOn(line -> line.startsWith("Map.m"))
                 .hasSize(60);
+    }
+
+    @Test
+    void noWinDisplacesACollapse() throws IOException {
+        List<JmhJson> entries = new ArrayList<>(List.of(time("a.Map.hot", 99, 100, 100, 101, 100).param("impl", "old"),
+                time("a.Map.hot", 99, 100, 100, 101, 1000).param("impl", "new")));
+        for (int i = 0; i < 25; i++) {
+            entries.add(time("a.Map.m" + i, 99, 100, 100, 101, 100).param("impl", "old"));
+            entries.add(time("a.Map.m" + i, 49, 50, 50, 51, 50).param("impl", "new"));
+        }
+
+        assertThat(report(entries, "--by", "impl").lines()).anyMatch(line -> line.startsWith("Map.hot time per"));
+    }
+
+    @Test
+    void withOneForkALossLeadsTheLargerWins() throws IOException {
+        List<JmhJson> old = new ArrayList<>(List.of(time("a.Suite.loss", 100)));
+        List<JmhJson> now = new ArrayList<>(List.of(time("a.Suite.loss", 170)));
+        for (int i = 0; i < 5; i++) {
+            old.add(time("a.Suite.m" + i, 100));
+            now.add(time("a.Suite.m" + i, 55));
+        }
+
+        assertThat(compare(old, now).lines()).anyMatch(line -> line.startsWith("There is no verdict on Suite.loss,"));
+    }
+
+    @Test
+    void aMissingBenchmarkIsNamedWithoutARatio() throws IOException {
+        JmhJson kept = time("a.B.kept", 99, 100, 100, 101, 100);
+
+        assertThat(compare(List.of(kept, time("a.B.gone", 99, 100, 101)), List.of(kept)).lines())
+                .contains("There is no verdict on B.gone.");
     }
 
     @Test

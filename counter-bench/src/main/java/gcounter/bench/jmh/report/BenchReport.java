@@ -58,7 +58,7 @@ public final class BenchReport {
 
     public BenchReport(ComparedResults compared, List<Explanation> explanations) {
         this.compared = compared;
-        charts = ChartData.of(compared.besideBaselines());
+        charts = ChartData.of(compared.scoresToChart());
         overview = new Overview(charts);
         Findings ofVariants = compared.findings().only(finding -> finding.pair().inCase().hasVariants());
         List<String> sentences = new ArrayList<>(overview.sentences());

@@ -144,7 +144,7 @@ public final class ComparedResults {
     }
 
     /** Returns the scores, except those that {@code --by} already compares with their baselines. */
-    public List<Score> besideBaselines() {
+    public List<Score> scoresToChart() {
         Set<Score> compared = cases.stream().filter(ComparedResults::hasBaselinesAsVariants)
                 .flatMap(one -> one.measurements().stream()).collect(Collectors.toSet());
         return scores.stream().filter(score -> !compared.contains(score)).toList();

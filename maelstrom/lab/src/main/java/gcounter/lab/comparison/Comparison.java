@@ -208,7 +208,13 @@ public final class Comparison {
         if (standard.threshold().isEmpty()) {
             return verdict().isWin() || verdict().isLoss();
         }
-        return p() <= standard.level() && cost().factor() > standard.limit();
+        return p() <= standard.level() && agreedFactor() > standard.limit();
+    }
+
+    /** Returns the factor between the sides. For one fork, it is the largest on which all iterations agree. */
+    private double agreedFactor() {
+        Ratio cost = cost();
+        return cost.rounds() == 1 ? Math.max(cost.low(), 1 / cost.high()) : cost.factor();
     }
 
     /** Allocation jumps between a few levels with the compiler's choices, so its interval may never get narrow. */

@@ -108,7 +108,8 @@ public final class Finding {
 
     /** An open result weighs as much as the worse end of its interval, because its ratio may hide a collapse. */
     private double weight() {
-        return verdict == RatioVerdict.UNDECIDED && gain.hasInterval() ? 1 / gain.low() : size();
+        double worstGain = gain.hasInterval() ? gain.low() : gain.value();
+        return verdict == RatioVerdict.UNDECIDED ? 1 / worstGain : size();
     }
 
     /** Returns whether it would have a verdict if it were the only comparison. */

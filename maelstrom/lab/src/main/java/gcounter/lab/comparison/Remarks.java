@@ -87,8 +87,11 @@ final class Remarks {
         if (hasTicks && passesByATick && !finding.gain().isWithin(Ratio.MARGIN)) {
             list("Too small to count, because the difference is one tick of the timer at most", label);
         }
-        boolean isOfAnExperiment = pair.isOfVariants() && comparison.standard().threshold().isEmpty();
-        if ((finding.counts() || isOfAnExperiment) && finding.isOpenAmongMany()) {
+        boolean restsOnIterations = comparison.quantity().isExact() && comparison.ratio().rounds() == 1;
+        if (restsOnIterations && finding.counts() && finding.needsForks()) {
+            list("The iterations of the only fork disagree", label);
+        }
+        if (pair.isOfVariants() && finding.isOpenAmongMany()) {
             list("Significant alone, but not after Holm's correction for the number of comparisons", label);
         }
         if (finding.counts()) {

@@ -1,7 +1,6 @@
 package gcounter.lab.report;
 
 import com.google.common.collect.Sets;
-import com.google.common.collect.Streams;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
@@ -27,8 +26,9 @@ public record FindingSummary(Findings findings) {
     /** Counts the verdicts, against the threshold if there is one. */
     String tally() {
         if (!findings.gate().hasThreshold()) {
-            return shown(RatioVerdict.WORSE) + " worse, " + shown(RatioVerdict.BETTER) + " better, "
-                    + shown(RatioVerdict.EQUAL) + " equal, " + shown(RatioVerdict.UNDECIDED) + " can't tell.";
+            return countPlain(RatioVerdict.WORSE) + " worse, " + countPlain(RatioVerdict.BETTER) + " better, "
+                    + countPlain(RatioVerdict.EQUAL) + " equal, " + countPlain(RatioVerdict.UNDECIDED)
+                    + " can't tell.";
         }
         if (findings.all().stream().noneMatch(finding -> finding.pair().isComplete())) {
             return "The sides have no benchmark in common: can't tell.";
@@ -52,15 +52,20 @@ public record FindingSummary(Findings findings) {
     }
 
     private Optional<String> first(List<Finding> some, String start) {
-        return some.stream().findFirst()
-                .map(one -> start + new RatioLabel(one.comparison()).line(findings.label(one.pair())) + ".");
+        return some.stream().findFirst().map(one -> start + describe(one) + ".");
+    }
+
+    private String describe(Finding finding) {
+        String label = findings.label(finding.pair());
+        return finding.pair().isComplete() ? new RatioLabel(finding.comparison()).line(label) : label;
     }
 
     private int count(RatioVerdict verdict) {
         return findings.counted(verdict).size();
     }
 
-    private long shown(RatioVerdict verdict) {
+    /** Counts a verdict that ignores the threshold. */
+    private long countPlain(RatioVerdict verdict) {
         return findings.all().stream().filter(one -> one.counts() && one.comparison().verdict() == verdict).count();
     }
 
@@ -75,15 +80,21 @@ public record FindingSummary(Findings findings) {
 
     /** Returns the changes that are decided or striking, the worst open ones and the notable ones. */
     List<Finding> leading() {
+        return leading(Integer.MAX_VALUE);
+    }
+
+    /** @param limit the most changes. The worst open results come on top, so that no win displaces them */
+    private List<Finding> leading(int limit) {
         Stream<Finding> clear = findings.all().stream().filter(finding -> finding.counts() && standsOut(finding));
+        Stream<Finding> changes = Stream.concat(clear, notable().stream()).sorted(Finding.FAILURES_FIRST).limit(limit);
         Stream<Finding> suspects = findings.counted(RatioVerdict.UNDECIDED).stream().limit(SUSPECTS);
-        return Streams.concat(clear, suspects, notable().stream()).distinct().sorted(Finding.FAILURES_FIRST).toList();
+        return Stream.concat(changes, suspects).distinct().sorted(Finding.FAILURES_FIRST).toList();
     }
 
     /** Returns the table of the {@link #leading} findings for a terminal. A gate's is never cut off. */
     List<Block> leadingTable() {
         boolean isGate = findings.gate().hasThreshold();
-        List<Finding> rows = isGate ? leading() : leading().stream().limit(MAX_ROWS).toList();
+        List<Finding> rows = isGate ? leading() : leading(MAX_ROWS);
         List<Finding> wanted = isGate ? findings.counted(RatioVerdict.UNDECIDED) : findings.all();
         int hidden = Sets.difference(Set.copyOf(wanted), Set.copyOf(rows)).size();
         List<Block> blocks = new ArrayList<>(table(rows));
