@@ -89,6 +89,28 @@ public abstract class HandOverContract {
         assertThat(events).isEqualTo(offered);
     }
 
+    /** Both arrive during a drain, as init and the first request may. */
+    @Test
+    protected void letsNoRequestOvertakeAnEvent() {
+        Event earlier = gossip("n1");
+        Event awaited = gossip("n2");
+        handOver.offer(earlier);
+
+        handOver.drain(event -> {
+            events.add(event);
+            if (event.equals(earlier)) {
+                handOver.offer(awaited);
+                add(1);
+                writer.publish();
+            }
+        }, this::onRequest, 4);
+
+        assertThat(requests.isEmpty() || events.contains(awaited)).as("%s before %s", awaited, requests).isTrue();
+        handOver.release();
+        turn(4);
+        assertThat(requests).hasSize(1);
+    }
+
     @Test
     protected void includesDeferredAddsInTheSum() {
         handOver.addToSum(30);

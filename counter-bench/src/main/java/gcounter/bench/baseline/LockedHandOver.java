@@ -36,11 +36,12 @@ final class LockedHandOver extends HandOver {
 
     @Override
     public int drain(MessagePassingQueue.Consumer<Event> onEvent, Lane.Sink onRequest, int atMost) {
+        boolean hasRequests = !lane.isEmpty(); // before the events are counted, or a request could overtake init
         int count = Math.min(events.size(), atMost);
         for (int i = 0; i < count; i++) {
             onEvent.accept(events.remove());
         }
-        return count + lane.drain(onRequest, atMost);
+        return hasRequests ? count + lane.drain(onRequest, atMost) : count;
     }
 
     @Override
