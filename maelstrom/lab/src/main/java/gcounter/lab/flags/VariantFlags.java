@@ -42,7 +42,7 @@ public final class VariantFlags {
             variants.add(new Variant(one.name(), now.revision(), "", one.value()));
         }
         Set<String> names = new HashSet<>();
-        variants.forEach(one -> OptionRules.require(names.add(one.name()), "Two series have the same name, '"
+        variants.forEach(one -> OptionRules.require(names.add(one.name()), "Two variants have the same name, '"
                 + one.name() + "': put another name and '=' before the value of one"));
         return variants.size() == 1 && revisions.isEmpty() ? List.of(Variant.NONE) : variants;
     }

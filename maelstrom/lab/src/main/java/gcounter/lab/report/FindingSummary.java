@@ -83,7 +83,7 @@ public record FindingSummary(Findings findings) {
         return leading(Integer.MAX_VALUE);
     }
 
-    /** @param limit the most changes. The worst open results come on top, so that no win displaces them */
+    /** @param limit the most changes. The worst open results don't count for it, so no win displaces them */
     private List<Finding> leading(int limit) {
         Stream<Finding> clear = findings.all().stream().filter(finding -> finding.counts() && standsOut(finding));
         Stream<Finding> changes = Stream.concat(clear, notable().stream()).sorted(Finding.FAILURES_FIRST).limit(limit);

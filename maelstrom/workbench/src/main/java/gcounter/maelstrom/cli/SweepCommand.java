@@ -53,12 +53,12 @@ import picocli.CommandLine.Spec;
             "continues where it stopped. It repeats tests whose program, JDK or environment",
             "has changed since.", "",
             "To find out whether a change matters, compare with the revision before it. The",
-            "series take turns, and the answer is a ratio with its confidence interval:",
+            "variants take turns, and the answer is a ratio with its confidence interval:",
             "  maelstrom sweep --bin maelstrom/counter --rev HEAD~1 --budget 5m",
             "      " + SweepReport.WARM_FLAGS, "",
             "The knee is the highest rate at which every test is valid, 99 %% of the",
             "operations start, and the 99th percentile of the latency is within ten times",
-            "the best of the series. --find-knee searches for it and gives its interval. If",
+            "the variant's best. --find-knee searches for it and gives its interval. If",
             "the workbench or the machine gives out before the nodes, it says \"at least\":",
             "  maelstrom sweep --bin maelstrom/counter --rate 10000 --find-knee", "",
             "To compare this node with one of your own:",
@@ -100,7 +100,7 @@ final class SweepCommand implements Callable<Integer> {
     private int repetitions;
 
     @Option(names = "--budget", paramLabel = "TIME", converter = TimeSpan.class,
-            description = "Add rounds until the differences between the series are clear, or this much time is spent: "
+            description = "Add rounds until the differences between the variants are clear, or this time is spent: "
                 + "90s, 5m, 1h. Default: only the rounds of --repeat")
     private Duration budget;
 
@@ -110,7 +110,7 @@ final class SweepCommand implements Callable<Integer> {
     private boolean again;
 
     @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
-            description = "Draw flame graphs: cpu, alloc or lock. Series that are compared are profiled after the "
+            description = "Draw flame graphs: cpu, alloc or lock. Compared variants are profiled after the "
                 + "rounds, and cpu lists the functions that changed most. Otherwise each node of each test gets a "
                 + "graph. Default: none")
     private Profile profile;
@@ -278,7 +278,7 @@ final class SweepCommand implements Callable<Integer> {
         OptionRules.require(name == null || NAME.matcher(name).matches(), "--name is '" + name
                 + "', but has to be of letters, digits, '_', '.' and '-'");
         OptionRules.require(!bisect || grid.compares() && (budget != null || repetitions > 1),
-                "--bisect needs two series to compare, as with --rev, and --budget or --repeat");
+                "--bisect needs two variants to compare, as with --rev, and --budget or --repeat");
         for (Point point : grid.points()) {
             OptionRules.require(point.rate() > 0 && point.rate() <= MOST_RATE, "--rate is "
                     + OptionRules.plain(point.rate()) + ", but has to be more than 0 and at most "

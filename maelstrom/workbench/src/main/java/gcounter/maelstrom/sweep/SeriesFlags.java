@@ -50,9 +50,9 @@ public final class SeriesFlags {
             }
         }
         OptionRules.require(series.stream().map(Series::toString).distinct().count() == series.size(),
-                "Two series of the sweep are the same");
+                "Two variants of the sweep are the same");
         OptionRules.require(series.stream().map(one -> one.label(series)).distinct().count() == series.size(),
-                "Two series have the same name: put a name and '=' before their values to set them apart");
+                "Two variants have the same name: put a name and '=' before their values to set them apart");
         return series;
     }
 

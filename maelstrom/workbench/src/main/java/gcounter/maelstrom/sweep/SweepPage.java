@@ -30,12 +30,12 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
     private static final String CAPTION = "Lines are the 99th percentile, dashes the median. Each dot is one rate. "
             + "Where tests were repeated, dots are medians, and upright lines reach from the best repetition to the "
             + "worst. A ring marks the knee: the highest rate at which 99 % of the operations that were due began, the "
-            + "99th percentile was within ten times the best of its series, or within the bound of a search, and every "
+            + "99th percentile was within ten times the variant's best, or within the bound of a search, and every "
             + "test was valid. A red cross marks a rate at which a test was not valid or came to no verdict. Latency "
             + "counts from when an operation was due, so it includes the wait for a free client.";
     private static final String RATIOS =
-            "The series are compared round by round. In parentheses is the 95 % confidence interval.";
-    private static final String TRADE = "A dot is the median latency of a series' adds, and a ring is "
+            "The variants are compared round by round. In parentheses is the 95 % confidence interval.";
+    private static final String TRADE = "A dot is the median latency of a variant's adds, and a ring is "
             + "their 99th percentile. Lower and further left is better. Repeated tests are summarised by medians. "
             + "The other latencies on this page include the reads.";
     private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
@@ -57,7 +57,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         if (grid.hasOneRate()) {
             latencyOverMessages(page);
         } else {
-            page.table(List.of("series", "#knee, operations/s", "#p50 ms there", "#p99 ms there"), knees())
+            page.table(List.of("variant", "#knee, operations/s", "#p50 ms there", "#p99 ms there"), knees())
                     .chart(latency(), CAPTION + withoutLatencies())
                     .chart(throughput(), "The achieved rate against the requested one. On the dashed line they are "
                             + "equal.");

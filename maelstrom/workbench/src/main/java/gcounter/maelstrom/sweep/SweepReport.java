@@ -100,7 +100,7 @@ public final class SweepReport {
 
     List<String> head() {
         List<String> head =
-                new ArrayList<>(List.of("series", "#asked/s", "#achieved/s", "#p50 ms", "#p99 ms", "#p99 range"));
+                new ArrayList<>(List.of("variant", "#asked/s", "#achieved/s", "#p50 ms", "#p99 ms", "#p99 range"));
         costs().map(SweepFigure::figure).map(figure -> "#" + figure.withUnit(figure.heading()))
                 .forEach(heading -> head.add(heading.replace("/op µs", " µs/op")));
         head.addAll(List.of("limit", "verdict", "remark"));
@@ -139,7 +139,7 @@ public final class SweepReport {
 
     /** Returns a row for each quantity of each comparison. */
     DataTable ratioTable() {
-        List<String> head = List.of("rate", "series", "quantity", "ratio", "#rounds");
+        List<String> head = List.of("rate", "variant", "quantity", "ratio", "#rounds");
         return new DataTable(head, answers.findings().all().stream().map(SweepReport::ratioRow).toList());
     }
 
@@ -189,7 +189,7 @@ public final class SweepReport {
         if (lackRounds.isEmpty()) {
             return new ComparisonReport(findings, sentences, explanations);
         }
-        sentences.add("Can't tell from one round whether the series differ: add --repeat "
+        sentences.add("Can't tell from one round whether the variants differ: add --repeat "
                 + StoppingRule.RELIABLE_ROUNDS + ", or --budget 5m.");
         return new ComparisonReport(findings.withoutAdvice(), sentences, explanations);
     }

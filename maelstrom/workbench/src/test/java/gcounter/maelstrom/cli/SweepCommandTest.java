@@ -60,7 +60,7 @@ class SweepCommandTest {
     @CsvSource(delimiter = '|', value = {
         "--jdk=none=/no/such/jdk | --jdk is '/no/such/jdk', and there is no JDK",
         "--java-opts=empty= | --java-opts is empty",
-        "--java-opts=now=-Xint | Two series have the same name",
+        "--java-opts=now=-Xint | Two variants have the same name",
     })
     void rejectsWhatIsNoVariant(String flag, String sentence) {
         assertThatThrownBy(() -> points(flag)).isInstanceOf(OptionRules.InvalidOptionException.class)

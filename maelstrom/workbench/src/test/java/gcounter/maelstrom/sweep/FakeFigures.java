@@ -38,9 +38,14 @@ final class FakeFigures {
                 "latency", Map.of("all", Map.of("count", 1, "p99", 50), "workbench", own)));
     }
 
+    /** A test with a warm-up of 4 s. */
+    static TestFigures lasting(int seconds) {
+        return read(Map.of("test", Map.of("warm-up", 4, "time-limit", seconds)));
+    }
+
     private static TestFigures read(Map<String, Object> results) {
         ObjectNode tree = new ObjectMapper().valueToTree(results);
-        tree.putObject("test").put("warm-up", 4).put("time-limit", 10);
+        tree.putIfAbsent("test", tree.objectNode().put("warm-up", 4).put("time-limit", 10));
         try {
             return new TestFigures(ResultsJson.read(tree, TestResults.class));
         } catch (JsonProcessingException e) {

@@ -54,7 +54,7 @@ class SeriesComparisonTest {
         round(3, 0);
         round(2, 0);
         assertThat(answer()).containsExactly(
-                "rate | series | quantity | ratio | rounds",
+                "rate | variant | quantity | ratio | rounds",
                 "At 1,000/s | now against before | CPU per operation | 1.20× (1.20 to 1.20), worse | 3",
                 "At 1,000/s | now against before | throughput | 1.00× (1.00 to 1.00), equal | 3",
                 "At 1,000/s | now against before | median latency | 1.00× (1.00 to 1.00), equal | 3",
@@ -129,7 +129,7 @@ class SeriesComparisonTest {
         round(1, 0);
         assertThat(answer()).element(1).asString().contains("1.20× (no interval)");
         assertThat(answer()).last()
-                .isEqualTo("Can't tell from one round whether the series differ: add --repeat 6, or --budget 5m.");
+                .isEqualTo("Can't tell from one round whether the variants differ: add --repeat 6, or --budget 5m.");
     }
 
     @Test

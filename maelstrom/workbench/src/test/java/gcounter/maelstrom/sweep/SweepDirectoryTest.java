@@ -138,7 +138,7 @@ class SweepDirectoryTest {
         SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
         assertThat(report.valid()).isEqualTo(Verdict.VALID);
         assertThat(report.table().replaceAll(" {2,}", " | ")).isEqualTo("""
-            series | asked/s | achieved/s | p50 ms | p99 ms | p99 range | node CPU µs/op | messages/op \
+            variant | asked/s | achieved/s | p50 ms | p99 ms | p99 range | node CPU µs/op | messages/op \
             | limit | verdict | remark
             one, 1 node, 0 ms latency | 1,000 | 1,000 | 1.5 | 3 | 2 – 4 | 150 | 0.5 | valid
             one, 1 node, 0 ms latency | 2,000 | 2,000 | 1.5 | 30 | 20 – 40 | 150 | 0.5 | valid | knee or more

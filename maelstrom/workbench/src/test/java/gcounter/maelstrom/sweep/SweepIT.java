@@ -101,7 +101,7 @@ class SweepIT {
         Path sweep = directory.resolve("store/sweep/variants");
         assertThat(out.toString()).contains("small against now", "Differential flame graph: ")
                 .doesNotContain("Where there is no verdict")
-                .containsOnlyOnce("Can't tell from one round whether the series differ: add --repeat 6");
+                .containsOnlyOnce("Can't tell from one round whether the variants differ: add --repeat 6");
         assertThat(sweep.resolve("002-small-100-1/results.json")).content().contains("-Xmx32m");
         assertThat(sweep.resolve("002-small-100-1/store/latest/profile")).doesNotExist();
         assertThat(sweep.resolve("report.html")).content().contains(" against now",
@@ -142,13 +142,13 @@ class SweepIT {
         "--rate 0 | --rate is 0, but has to be more than 0 and at most 1000000000.",
         "--rate 1 --repeat 0 | --repeat is 0,",
         "--rate 1,2 --find-knee | --rate has 2 values, but --find-knee takes the one to begin with",
-        "--rate 1 --bisect | --bisect needs two series to compare",
+        "--rate 1 --bisect | --bisect needs two variants to compare",
         "--rate 1 --name a/b | --name is 'a/b'",
         "--rate 1 --bin /no/such | --bin is '/no/such', and there is no such file",
         "--rate 1 --concurrency 5x | --concurrency is '5x'",
         "--rate 1 --with --frobnicate | Unknown option: '--frobnicate'",
-        "--rate 1 --node-count 1,1 | Two series of the sweep are the same",
-        "--rate 1 --node-args a=b --node-args a=c | Two series have the same name",
+        "--rate 1 --node-count 1,1 | Two variants of the sweep are the same",
+        "--rate 1 --node-args a=b --node-args a=c | Two variants have the same name",
     })
     void badArgumentsAreRefusedInASentenceBeforeAnythingRuns(String flags, String complaint) {
         assertThat(sweep(flags.split(" "))).isEqualTo(254);

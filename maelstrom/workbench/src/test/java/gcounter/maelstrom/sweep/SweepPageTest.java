@@ -2,6 +2,7 @@ package gcounter.maelstrom.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.lab.report.TextRenderer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +25,12 @@ class SweepPageTest {
 
         assertThat(List.of("report.html", "table.txt")).allSatisfy(file -> assertThat(directory.resolve(file))
                 .content().contains("A long warm-up", "Latencies cover only seconds 4 to 5 of each test."));
+    }
+
+    @Test
+    void saysIfTheWarmUpLeavesNoLatencies() {
+        assertThat(TextRenderer.render(List.of(FakeFigures.lasting(4).latencySpan())))
+                .contains("The warm-up leaves no latencies.");
     }
 
     @Test
