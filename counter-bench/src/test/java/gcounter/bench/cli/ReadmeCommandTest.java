@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Question;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.readme.Readmes;
 import gcounter.bench.jmh.readme.WorkbenchRuns;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Sample;
@@ -15,6 +16,7 @@ import gcounter.lab.program.Conditions;
 import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.Ratio;
+import gcounter.testkit.Repository;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -142,7 +144,7 @@ class ReadmeCommandTest {
         speed("counter", "one_slot", "own_thread", "locked", "mutex", "no_groups", "cas_per_add");
 
         assertThat(readme("--from", results())).as(err::toString).isZero();
-        assertThat(file).content().containsSubsequence("lack 2 of 10 rows.", "lack 3 of 16 rows.");
+        assertThat(file).content().containsSubsequence("lack 2 of 8 rows.", "lack 3 of 16 rows.");
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .containsPattern("left out of the picture ideas: A flood .*, counter against queue");
         assertThat(home.resolve("counter-bench/results/plots/overview.svg")).content()
@@ -168,6 +170,15 @@ class ReadmeCommandTest {
                         | node | 60 | 1 |
                         | lock | 20 | 1 |
                         """);
+    }
+
+    @Test
+    void drawsTheReadmesTableFromTheCommittedResults() throws Exception {
+        Path file = write("README.md", place("mutex"));
+
+        assertThat(readme("--from", Repository.path(Readmes.RESULTS).toString())).as(err::toString).isZero();
+        assertThat(file).content().containsSubsequence("| a flood, all cores | speed ", "| a flood, one core | speed ",
+                "| a store 20 ms away | p50 latency ", "Measured on");
     }
 
     @Test

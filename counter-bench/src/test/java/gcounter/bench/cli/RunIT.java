@@ -239,6 +239,8 @@ class RunIT {
                 .contains("bench: no add path is called \"none\"; bench list shows all; JMH's log is");
         assertThat(run("-p", "sink=none")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-p sink takes replies or checksum");
+        assertThat(bench("run", "NodeBenchmark", "-p", "window=0", "--out", directory.toString())).isEqualTo(254);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("the window must be at least 1 request, not 0");
         assertThat(bench("run", "NoSuchBenchmark", "--out", directory.toString())).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("NoSuchBenchmark").hasLineCount(1);
     }

@@ -45,10 +45,8 @@ class RecalculationTest {
             FloodBenchmark.requests mean counter cores=all compiler=    | queue
             FloodBenchmark.requests mean counter compiler=c2            | queue
             FloodBenchmark.requests mean counter cores=all compiler=    | locked
-            FloodBenchmark.requests mean counter cores=all compiler=    | mutex
             ArrivalBenchmark.adds p50 counter storeMicros=20000         | one_slot
             ColdBenchmark.requests cpu counter                          | own_thread
-            FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
             """);
 
     /** The rows of the README's table, in the same form. */

@@ -73,9 +73,7 @@ public record PictureRow(Step step, String label, Question question, String figu
             RINGS_ALONE.titled(RING_BUFFERS).row("Hand-over alone, 4 handlers", Questions.ADD_PATH, FOUR_HANDLERS),
             RINGS.titled(RING_BUFFERS).row("Whole node, flood", Questions.FLOOD, ALL_CORES),
             RINGS.titled(RING_BUFFERS).row("The same, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
-            NO_LOCK.titled("No lock between handler and flusher").row("Flood", Questions.FLOOD, ALL_CORES),
-            ALL_TOGETHER.row("Flood", Questions.FLOOD, ALL_CORES),
-            ALL_TOGETHER.row("Flood", Questions.FLOOD_CPU, ALL_CORES));
+            NO_LOCK.titled("No lock between handler and flusher").row("Flood", Questions.FLOOD, ALL_CORES));
 
     /** The rows of the README's table. */
     public static final List<PictureRow> AGAINST_MUTEX = List.of(

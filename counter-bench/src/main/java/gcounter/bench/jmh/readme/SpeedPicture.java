@@ -67,10 +67,11 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
     /** Returns the same figures in words, for readers who can't see the picture. */
     private static String alternativeText(List<Measured> shown) {
         List<String> sentences = new ArrayList<>();
+        String heading = "";
         for (Measured one : shown) {
-            String heading = one.row.step().heading() + ".";
-            if (!sentences.contains(heading)) {
-                sentences.add(heading);
+            if (!one.row.step().heading().equals(heading)) {
+                heading = one.row.step().heading();
+                sentences.add(heading + ".");
             }
             sentences.add(one.ratio.after(one.row.label()) + ".");
         }
