@@ -124,15 +124,20 @@ class TerminalAnswerTest {
     }
 
     @Test
-    void noWinDisplacesACollapse() throws IOException {
-        List<JmhJson> entries = new ArrayList<>(List.of(time("a.Map.hot", 99, 100, 100, 101, 100).param("impl", "old"),
-                time("a.Map.hot", 99, 100, 100, 101, 1000).param("impl", "new")));
+    void noWinDisplacesAnOpenLoss() throws IOException {
+        List<JmhJson> entries = new ArrayList<>(List.of(time("a.Map.slow", 99, 100, 100, 101, 100).param("impl", "old"),
+                time("a.Map.slow", 400, 410, 405, 400, 60).param("impl", "new")));
+        for (int i = 0; i < 3; i++) {
+            entries.add(time("a.Map.hot" + i, 99, 100, 100, 101, 100).param("impl", "old"));
+            entries.add(time("a.Map.hot" + i, 99, 100, 100, 101, 1000).param("impl", "new"));
+        }
         for (int i = 0; i < 25; i++) {
             entries.add(time("a.Map.m" + i, 99, 100, 100, 101, 100).param("impl", "old"));
             entries.add(time("a.Map.m" + i, 49, 50, 50, 51, 50).param("impl", "new"));
         }
 
-        assertThat(report(entries, "--by", "impl").lines()).anyMatch(line -> line.startsWith("Map.hot time per"));
+        assertThat(report(entries, "--by", "impl").lines())
+                .filteredOn(line -> line.matches("Map.(slow|hot.) time per operation .* can't tell .*")).hasSize(4);
     }
 
     @Test

@@ -85,7 +85,7 @@ public final class Finding {
     }
 
     /** Returns whether the variant came out worse, be it by chance or not. */
-    boolean leansToALoss() {
+    public boolean leansToALoss() {
         return gain.value() < 1;
     }
 

@@ -11,6 +11,7 @@ import gcounter.lab.measurement.Figure;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.lab.stats.Samples;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,10 +84,12 @@ public record FindingSummary(Findings findings) {
         return leading(Integer.MAX_VALUE);
     }
 
-    /** @param limit the most changes. The worst open results don't count for it, so no win displaces them */
+    /** @param limit the most changes. Wins are cut first, and the worst open results never */
     private List<Finding> leading(int limit) {
         Stream<Finding> clear = findings.all().stream().filter(finding -> finding.counts() && standsOut(finding));
-        Stream<Finding> changes = Stream.concat(clear, notable().stream()).sorted(Finding.FAILURES_FIRST).limit(limit);
+        Comparator<Finding> lossesFirst = Comparator.comparing(finding -> !finding.leansToALoss());
+        Stream<Finding> changes = Stream.concat(clear, notable().stream())
+                .sorted(lossesFirst.thenComparing(Finding.FAILURES_FIRST)).limit(limit);
         Stream<Finding> suspects = findings.counted(RatioVerdict.UNDECIDED).stream().limit(SUSPECTS);
         return Stream.concat(changes, suspects).distinct().sorted(Finding.FAILURES_FIRST).toList();
     }
