@@ -70,7 +70,7 @@ public record PictureRow(Step step, String label, Question question, String figu
             EXTRA_SLOTS.titled("Pipelining: several CAS in flight")
                     .row("Slow store", Questions.ARRIVAL, STORE_AT_20_MS),
             FLAT_COMBINING.titled("Flat combining").row("Low rate", Questions.COLD, Map.of()),
-            RINGS_ALONE.titled(RING_BUFFERS).row("Hand-over alone, 4 handlers", Questions.ADD_PATH, FOUR_HANDLERS),
+            RINGS_ALONE.titled(RING_BUFFERS).row("4 handlers, with replies", Questions.ADD_PATH, FOUR_HANDLERS),
             RINGS.titled(RING_BUFFERS).row("Whole node, flood", Questions.FLOOD, ALL_CORES),
             RINGS.titled(RING_BUFFERS).row("The same, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
             NO_LOCK.titled("No lock between handler and flusher").row("Flood", Questions.FLOOD, ALL_CORES));
