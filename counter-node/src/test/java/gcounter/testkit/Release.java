@@ -17,7 +17,8 @@ public enum Release {
     E64FC9B("e64fc9b", "g-counter/20261226T051632.115Z"),
     FD948D07("fd948d07", "g-counter/20261227T002902.955Z"),
     ACE35CF0("ace35cf0", "g-counter/20261228T115839.273Z"),
-    R31078F5F("31078f5f", "g-counter/20261230T050839.932Z");
+    R31078F5F("31078f5f", "g-counter/20261230T050839.932Z"),
+    R3BC13F3F("3bc13f3f", "g-counter/20261231T022120.419Z");
 
     /** The directory of its stored test, below the store. */
     public final String test;

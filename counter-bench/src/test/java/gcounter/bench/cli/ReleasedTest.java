@@ -65,7 +65,7 @@ class ReleasedTest {
 
     @ParameterizedTest
     @CsvSource({"b89b819,1", "ca01803,2", "20e1b48,2", "e353ec9,2", "e64fc9b,2", "fd948d07,2", "ace35cf0,2",
-        "31078f5f,2"})
+        "31078f5f,2", "3bc13f3f,2"})
     void comparesResults(String release, int slower) {
         assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
                 directory.toString())).isEqualTo(1);
@@ -74,7 +74,8 @@ class ReleasedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9", "e64fc9b", "fd948d07", "ace35cf0", "31078f5f"})
+    @ValueSource(strings = {"b89b819", "ca01803", "20e1b48", "e353ec9", "e64fc9b", "fd948d07", "ace35cf0", "31078f5f",
+        "3bc13f3f"})
     void reportsOnResults(String release) {
         assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(text.toString())
                 .isZero();
@@ -88,7 +89,8 @@ class ReleasedTest {
         "e64fc9b  | c1 against now: CPU time per request once warm 1.65×",
         "fd948d07 | c1 against now: CPU time per request once warm 1.57×",
         "ace35cf0 | c1 against now: CPU time per request once warm 1.01× (0.97 to 1.05)",
-        "31078f5f | c1 against now: CPU time per request once warm 1.00× (0.94 to 1.07)"})
+        "31078f5f | c1 against now: CPU time per request once warm 1.00× (0.94 to 1.07)",
+        "3bc13f3f | c1 against now: CPU time per request once warm 1.00× (0.97 to 1.02)"})
     void reportsOnAnExperiment(String release, String verdict) {
         int status = bench("report", "--out", directory.toString(), results(release, "experiment"));
 
@@ -100,7 +102,8 @@ class ReleasedTest {
 
     @ParameterizedTest
     @CsvSource({"e64fc9b,before", "e64fc9b,experiment", "fd948d07,before", "fd948d07,experiment",
-        "ace35cf0,before", "ace35cf0,experiment", "31078f5f,before", "31078f5f,experiment"})
+        "ace35cf0,before", "ace35cf0,experiment", "31078f5f,before", "31078f5f,experiment",
+        "3bc13f3f,before", "3bc13f3f,experiment"})
     void verdictsHaveEachKey(String release, String run) throws IOException {
         String results = results(release, run);
         assertThat(bench("report", "--out", directory.toString(), results)).as(text.toString()).isZero();

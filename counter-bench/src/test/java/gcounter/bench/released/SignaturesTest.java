@@ -19,7 +19,7 @@ class SignaturesTest {
     private static final Path RELEASES = Path.of("../maelstrom/src/test/released");
 
     @ParameterizedTest
-    @ValueSource(strings = {"20e1b48", "e353ec9", "e64fc9b", "fd948d07", "ace35cf0", "31078f5f"})
+    @ValueSource(strings = {"20e1b48", "e353ec9", "e64fc9b", "fd948d07", "ace35cf0", "31078f5f", "3bc13f3f"})
     void noneIsMissing(String release) throws IOException {
         List<String> released = Files.readAllLines(RELEASES.resolve(release).resolve("signatures.txt"));
         Set<String> today = released.stream().map(line -> line.substring(0, line.indexOf(':'))).distinct()

@@ -79,9 +79,10 @@ class StoredKeysIT {
     }
 
     private static List<Arguments> releases() {
-        return TestSize.sample(1, List.of(arguments(Release.R31078F5F, 4008), arguments(Release.ACE35CF0, 4008),
-                arguments(Release.FD948D07, 4008), arguments(Release.E64FC9B, 4008), arguments(Release.E353EC9, 4008),
-                arguments(Release.CA01803, 6008), arguments(Release.R20E1B48, 4008), arguments(Release.B89B819, 14)));
+        return TestSize.sample(1, List.of(arguments(Release.R3BC13F3F, 4008), arguments(Release.R31078F5F, 4008),
+                arguments(Release.ACE35CF0, 4008), arguments(Release.FD948D07, 4008), arguments(Release.E64FC9B, 4008),
+                arguments(Release.E353EC9, 4008), arguments(Release.CA01803, 6008), arguments(Release.R20E1B48, 4008),
+                arguments(Release.B89B819, 14)));
     }
 
     @ParameterizedTest

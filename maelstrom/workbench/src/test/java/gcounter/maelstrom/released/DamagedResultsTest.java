@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DamagedResultsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String DAMAGED = "g-counter/20260101T000000.000Z";
-    private static final Release RELEASE = Release.R31078F5F;
+    private static final Release RELEASE = Release.R3BC13F3F;
     private static final List<String> ODD_VALUES =
             List.of("null", "{}", "{\"a\":null}", "[null]", "[{}]", "\"text\"", "-1e999");
 

@@ -66,7 +66,8 @@ class ReleasedSweepTest {
     @CsvSource({"b89b819,true,0,51.5,38.6", "b89b819,false,1,51.5,38.6", "b89b819,\"unknown\",2,51.5,38.6",
         "ca01803,true,0,54.5,3.21", "ca01803,false,1,54.5,3.21", "ca01803,\"unknown\",2,54.5,3.21",
         "20e1b48,true,0,56.5,8.81", "e353ec9,true,0,53.5,6.54", "e64fc9b,true,0,49,5.11",
-        "fd948d07,true,0,50.5,7.06", "ace35cf0,true,0,57.5,6.13", "31078f5f,true,0,49.5,6.34"})
+        "fd948d07,true,0,50.5,7.06", "ace35cf0,true,0,57.5,6.13", "31078f5f,true,0,49.5,6.34",
+        "3bc13f3f,true,0,47.5,13.6"})
     void sweepKeepsThePointsThatWereRun(String release, String valid, int status, String rate, String latency)
             throws IOException, InterruptedException {
         copyStore(RELEASES.resolve(release));

@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
     "E64FC9B,g-counter/20261226T051639.294Z,load/20261226T051828.103Z,35,c3 at n1,22,10,22,17",
     "FD948D07,g-counter/20261227T002912.110Z,load/20261227T003235.734Z,8,c2 at n0,5,5,16,14",
     "ACE35CF0,g-counter/20261228T120001.215Z,load/20261228T120007.598Z,35,c3 at n1,16,3,16,17",
-    "R31078F5F,g-counter/20261230T050847.487Z,load/20261230T050903.371Z,9,c3 at n1,3,2,7,15.5"})
+    "R31078F5F,g-counter/20261230T050847.487Z,load/20261230T050903.371Z,9,c3 at n1,3,2,7,15.5",
+    "R3BC13F3F,g-counter/20261231T022130.035Z,load/20261231T022215.510Z,6,c2 at n0,2,1,2,15.5"})
 class StoredFailureTest {
     @Parameter(0)
     private Release release;

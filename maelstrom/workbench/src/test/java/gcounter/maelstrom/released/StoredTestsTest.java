@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The tests and sweeps that the released version stored still open. */
 @ParameterizedClass
 @CsvSource({"B89B819,116,22.3", "CA01803,174,18.7", "R20E1B48,220,20", "E353EC9,12.4,21.3", "E64FC9B,9.95,23",
-    "FD948D07,21.7,20", "ACE35CF0,293,21", "R31078F5F,77.2,20"})
+    "FD948D07,21.7,20", "ACE35CF0,293,21", "R31078F5F,77.2,20", "R3BC13F3F,162,19"})
 class StoredTestsTest {
     @Parameter(0)
     private Release release;
