@@ -6,7 +6,7 @@
 
   <groupId>gcounter</groupId>
   <artifactId>gcounter</artifactId>
-  <version>1.6.0</version>
+  <version>1.7.0</version>
   <packaging>pom</packaging>
   <name>gcounter</name>
   <description>A grow-only counter for Maelstrom, with its workbench and its benchmarks</description>
@@ -504,7 +504,7 @@
             </goals>
             <configuration>
               <target>
-                <!-- The programs' version, such as 1.6.0+g1a2b3c4; without a repository it has no commit. -->
+                <!-- The programs' version, such as 1.7.0+g1a2b3c4; without a repository it has no commit. -->
                 <exec executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false"
                       outputproperty="commit" errorproperty="git.error" resultproperty="git.status">
                   <env key="GIT_CEILING_DIRECTORIES" file="${maven.multiModuleProjectDirectory}/.."/>
