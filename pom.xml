@@ -46,6 +46,7 @@
     <!-- The last version for Jackson 2. -->
     <json-schema.version>2.0.8</json-schema.version>
     <assertj.version>3.27.7</assertj.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <selenium.version>4.52.0</selenium.version>
     <auto-service.version>1.1.1</auto-service.version>
 
@@ -287,6 +288,11 @@
         <version>${assertj.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
@@ -468,7 +474,7 @@
               </licenseMerge>
               <licenseMerge>Apache 2.0|Apache License Version 2.0</licenseMerge>
               <licenseMerge>BSD|BSD-2-Clause|BSD-3-Clause|The BSD License</licenseMerge>
-              <licenseMerge>MIT|MIT License|MIT license|The MIT License</licenseMerge>
+              <licenseMerge>MIT|MIT License|MIT license|The MIT License|Bouncy Castle Licence</licenseMerge>
             </licenseMerges>
           </configuration>
         </plugin>

@@ -126,6 +126,12 @@
           <artifactId>json-schema-validator</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- TestAuthority issues certificates with it. -->
+        <dependency>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>bcpkix-jdk18on</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

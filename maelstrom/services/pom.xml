@@ -88,6 +88,12 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <!-- TestAuthority issues certificates with it. -->
+        <dependency>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>bcpkix-jdk18on</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

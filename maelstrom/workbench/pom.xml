@@ -155,6 +155,12 @@
           <artifactId>auto-service-annotations</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- TestAuthority issues certificates with it. -->
+        <dependency>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>bcpkix-jdk18on</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

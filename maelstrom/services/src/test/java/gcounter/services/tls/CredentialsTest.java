@@ -3,14 +3,19 @@ package gcounter.services.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gcounter.services.Fixtures;
+import gcounter.testkit.Await;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** PEM files are read in all usual forms, and an error names the file. */
@@ -28,8 +33,7 @@ class CredentialsTest {
 
     @Test
     void goodOnesMakeBothSides() throws Exception {
-        assertThat(good.server().isServer()).isTrue();
-        assertThat(good.client().isClient()).isTrue();
+        assertUsable(good);
     }
 
     @Test
@@ -45,14 +49,35 @@ class CredentialsTest {
                 "'" + garbage + "' holds no certificate");
     }
 
-    /** Openssl writes SEC 1 with the curve before it, and PKCS#1. */
     @ParameterizedTest
-    @ValueSource(strings = {"ecparam -name prime256v1 -genkey", "ecparam -name secp384r1 -genkey",
-        "genrsa -traditional 2048", "genrsa 2048", "genpkey -algorithm ed25519"})
+    @CsvSource({"EC, EC PRIVATE KEY", "RSA, RSA PRIVATE KEY", "Ed25519, PRIVATE KEY"})
+    void acceptsEachKindOfKeyInEachForm(String algorithm, String oldestLabel) throws Exception {
+        KeyPair keys = TestAuthority.newKeys(algorithm);
+        Credentials made = authority.issue("n1", "n1", 1, keys);
+        assertThat(made.key()).content().contains("BEGIN PRIVATE KEY");
+        assertUsable(made);
+
+        assertThat(TestAuthority.write(made.key(), keys.getPrivate())).content().contains("BEGIN " + oldestLabel);
+        assertUsable(made);
+    }
+
+    /** Openssl writes the curve before an EC key. These commands work in OpenSSL and in LibreSSL. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ecparam -name prime256v1 -genkey", "ecparam -name secp384r1 -genkey", "genrsa 2048"})
     void acceptsKeysAsOpensslWritesThem(String command) throws Exception {
-        Credentials made = selfSigned(command);
-        assertThat(made.server().isServer()).isTrue();
-        assertThat(made.client().isClient()).isTrue();
+        Fixtures.require("openssl", "openssl");
+        openssl(command.replaceFirst(" ", " -out own.key "));
+        openssl("req -new -x509 -days 1 -subj /CN=own -key own.key -out own.pem");
+
+        Path certificate = directory.resolve("own.pem");
+        assertUsable(new Credentials(certificate, certificate, directory.resolve("own.key")));
+    }
+
+    private void openssl(String arguments) throws Exception {
+        Process process = new ProcessBuilder(("openssl " + arguments).split(" ")).directory(directory.toFile())
+                .redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(Await.exit(process)).as("openssl %s: %s", arguments, output).isZero();
     }
 
     @ParameterizedTest
@@ -62,8 +87,7 @@ class CredentialsTest {
             String text = "\ufeffBag Attributes: für mich\n" + Files.readString(file).replace("\n", " \r\n");
             Files.write(file, text.getBytes(charset));
         }
-        assertThat(good.server().isServer()).isTrue();
-        assertThat(good.client().isClient()).isTrue();
+        assertUsable(good);
     }
 
     @Test
@@ -73,20 +97,16 @@ class CredentialsTest {
         assertThat(new Credentials(good.authority(), both, both).server().isServer()).isTrue();
     }
 
+    /** PKCS#8 marks an encrypted key in its label, and the older forms in a header. */
     @ParameterizedTest
-    @ValueSource(strings = {"genrsa -traditional -aes128 -passout pass:secret 2048",
-        "genpkey -algorithm ed25519 -aes128 -pass pass:secret"})
-    void namesEncryptedKeysWithTheRemedy(String command) throws Exception {
-        TestAuthority.openssl(directory, command.replaceFirst(" ", " -out locked.key "));
-        assertUnusable(new Credentials(good.authority(), good.certificate(), directory.resolve("locked.key")),
+    @ValueSource(strings = {
+        "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n",
+        "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\nAAAA\n"
+            + "-----END RSA PRIVATE KEY-----\n"})
+    void namesEncryptedKeysWithTheRemedy(String pem) throws Exception {
+        Path locked = Files.writeString(directory.resolve("locked.key"), pem);
+        assertUnusable(new Credentials(good.authority(), good.certificate(), locked),
                 "locked.key' is encrypted, and there is nobody to type its password: write it without one");
-    }
-
-    private Credentials selfSigned(String command) throws Exception {
-        TestAuthority.openssl(directory, command.replaceFirst(" ", " -out own.key "));
-        TestAuthority.openssl(directory, "req -x509 -days 1 -subj /CN=own -key own.key -out own.pem");
-        Path certificate = directory.resolve("own.pem");
-        return new Credentials(certificate, certificate, directory.resolve("own.key"));
     }
 
     @Test
@@ -105,6 +125,11 @@ class CredentialsTest {
     @Test
     void anExpiredCertificateIsRefused() throws Exception {
         assertUnusable(authority.issue("n0", -1), "has expired at ");
+    }
+
+    private static void assertUsable(Credentials credentials) throws IOException {
+        assertThat(credentials.server().isServer()).isTrue();
+        assertThat(credentials.client().isClient()).isTrue();
     }
 
     private static void assertUnusable(Credentials credentials, String clause) {

@@ -1,27 +1,47 @@
 package gcounter.services.tls;
 
-import gcounter.services.Fixtures;
-import gcounter.testkit.Await;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/**
- * An authority that gives out certificates, by openssl. Where that is not installed, the test that asks for one is
- * skipped, or fails if the environment says {@code ETCD_REQUIRED}.
- */
+/** A certificate authority for tests, which writes PEM files. One thread. */
 public final class TestAuthority {
-    private static final String NEW_KEY = "req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes";
+    private static final X500Name NAME = new X500Name("CN=test");
+    private static final int AUTHORITY_DAYS = 3650;
+    private static final int USUAL_DAYS = 10;
+    /** Certificates begin this long ago, so that an expired one still ends after it begins. */
+    private static final Duration AGE = Duration.ofDays(30);
 
     private final Path directory;
-    private int issued;
+    private final KeyPair keys = newKeys("EC");
+    private int serialNumber;
 
     /** @param directory where all files go */
-    public TestAuthority(Path directory) throws IOException, InterruptedException {
-        Fixtures.require("openssl", "openssl");
+    public TestAuthority(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
-        openssl(NEW_KEY + " -x509 -days 3650 -subj /CN=test -keyout ca.key -out ca.pem");
+        X509v3CertificateBuilder own = draft(NAME, keys, AUTHORITY_DAYS)
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+        write(certificate(), sign(own));
     }
 
     /** The authority's own certificate. */
@@ -30,45 +50,74 @@ public final class TestAuthority {
     }
 
     /** A certificate of a name, with its key. */
-    public Credentials issue(String name) throws IOException, InterruptedException {
-        return issue(name, 10);
+    public Credentials issue(String name) throws IOException {
+        return issue(name, USUAL_DAYS);
     }
 
     /** @param days how long it is good for, from now on; below 0 it has expired */
-    public Credentials issue(String name, int days) throws IOException, InterruptedException {
+    public Credentials issue(String name, int days) throws IOException {
         return issue(name, name, days);
     }
 
     /** @param service another name under which its owner is asked */
-    public Credentials issue(String name, String service, int days) throws IOException, InterruptedException {
-        String file = name + "-" + issued++;
-        Files.writeString(directory.resolve("extensions"),
-                "subjectAltName=DNS:" + name + ",DNS:" + service
-                        + ",IP:127.0.0.1\nbasicConstraints=critical,CA:false\n");
-        openssl(NEW_KEY + " -subj /CN=" + name + " -keyout " + file + ".key -out " + file + ".csr");
-        openssl("x509 -req -CA ca.pem -CAkey ca.key -CAcreateserial -extfile extensions -days " + days + " -in " + file
-                + ".csr -out " + file + ".pem");
-        return new Credentials(certificate(), directory.resolve(file + ".pem"), directory.resolve(file + ".key"));
+    public Credentials issue(String name, String service, int days) throws IOException {
+        return issue(name, service, days, newKeys("EC"));
+    }
+
+    /** Certifies the owner's public key, and writes the private key as PKCS#8. */
+    Credentials issue(String name, String service, int days, KeyPair owner) throws IOException {
+        GeneralName[] names = {new GeneralName(GeneralName.dNSName, name),
+            new GeneralName(GeneralName.dNSName, service), new GeneralName(GeneralName.iPAddress, "127.0.0.1")};
+        X509v3CertificateBuilder draft = draft(new X500Name("CN=" + name), owner, days)
+                .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names))
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
+        String file = name + "-" + serialNumber;
+        Path issued = write(directory.resolve(file + ".pem"), sign(draft));
+        Path key = write(directory.resolve(file + ".key"), new JcaPKCS8Generator(owner.getPrivate(), null));
+        return new Credentials(certificate(), issued, key);
     }
 
     /** Makes a pair of RSA keys, {@code name.key} and {@code name.pub}. */
-    public static void keyPair(Path directory, String name) throws IOException, InterruptedException {
-        openssl(directory, "genrsa -out " + name + ".key 2048");
-        openssl(directory, "rsa -in " + name + ".key -pubout -out " + name + ".pub");
+    public static void keyPair(Path directory, String name) throws IOException {
+        KeyPair pair = newKeys("RSA");
+        write(directory.resolve(name + ".key"), pair.getPrivate());
+        write(directory.resolve(name + ".pub"), pair.getPublic());
     }
 
-    private void openssl(String arguments) throws IOException, InterruptedException {
-        openssl(directory, arguments);
+    /** @param algorithm EC, RSA or Ed25519 */
+    static KeyPair newKeys(String algorithm) {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+            if (algorithm.equals("EC")) {
+                generator.initialize(new ECGenParameterSpec("secp256r1")); // newer JDKs default to a slower curve
+            }
+            return generator.generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
-    /** Runs openssl, where that is installed. */
-    public static void openssl(Path directory, String arguments) throws IOException, InterruptedException {
-        Fixtures.require("openssl", "openssl");
-        Process process = new ProcessBuilder(("openssl " + arguments).split(" ")).directory(directory.toFile())
-                .redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (Await.exit(process) != 0) {
-            throw new IOException("openssl " + arguments + ": " + said);
+    /** Writes a PEM file. A plain private key gets the older form of its kind: SEC 1 or PKCS#1. */
+    static Path write(Path file, Object content) throws IOException {
+        try (JcaPEMWriter pem = new JcaPEMWriter(Files.newBufferedWriter(file))) {
+            pem.writeObject(content);
+        }
+        return file;
+    }
+
+    private X509v3CertificateBuilder draft(X500Name subject, KeyPair owner, int days) {
+        serialNumber++;
+        Date begin = Date.from(Instant.now().minus(AGE));
+        Date end = Date.from(Instant.now().plus(Duration.ofDays(days)));
+        return new JcaX509v3CertificateBuilder(NAME, BigInteger.valueOf(serialNumber), begin, end, subject,
+                owner.getPublic());
+    }
+
+    private X509CertificateHolder sign(X509v3CertificateBuilder draft) {
+        try {
+            return draft.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
+        } catch (OperatorCreationException e) {
+            throw new IllegalStateException(e);
         }
     }
 }
