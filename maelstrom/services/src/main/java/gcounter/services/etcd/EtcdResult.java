@@ -7,6 +7,7 @@ import gcounter.services.etcd.EtcdError.Action;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Status;
+import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
 
 /**
@@ -74,7 +75,8 @@ record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
     String text() {
         Throwable cause = status.getCause();
         Throwable root = cause == null ? null : Throwables.getRootCause(cause);
-        if (root instanceof ConnectException && String.valueOf(root.getMessage()).contains("refused")) {
+        // The system translates its messages, so only the type shows a refusal. Netty times out before the system does.
+        if (root instanceof ConnectException && !(root instanceof ConnectTimeoutException)) {
             return "nothing listens there";
         }
         if (isTooLate()) {
