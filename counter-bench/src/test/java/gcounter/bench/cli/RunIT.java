@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -94,8 +93,9 @@ class RunIT {
         List<Score> scores = Results.read(directory).scores();
         assertThat(scores).extracting(score -> score.param("options")).containsExactly("--slots 1", "");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("mutex ran without --slots 1");
-        assertThat(directory.resolve("r.csv")).content()
-                .contains(String.format(Locale.ROOT, ",%f,", scores.get(0).values("nodeCpu").mean()));
+        // JMH writes numbers in the user's locale, and quotes those with a comma.
+        String cpu = String.format("%f", scores.get(0).values("nodeCpu").mean());
+        assertThat(directory.resolve("r.csv")).content().containsAnyOf("," + cpu + ",", ",\"" + cpu + "\",");
         assertThat(directory.resolve("jmh.log")).content().containsOnlyOnce("# Fork: 1 of 1")
                 .contains("# Measurement: 4 iterations, 50 ms each");
         assertThat(Results.read(directory).scores()).extracting(score -> score.param("node"))

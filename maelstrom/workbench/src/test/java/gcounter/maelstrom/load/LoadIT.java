@@ -2,6 +2,7 @@ package gcounter.maelstrom.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -23,6 +24,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -206,10 +208,11 @@ class LoadIT {
         try (Daemons daemons = new Daemons(1)) {
             Future<LoadResults> finding = other.submit(() -> load(daemons, 1, 2, null, 0.5).run());
             Await.until("a reason", () -> !told.isEmpty(), () -> finding);
+            String refusal = refusal(daemons.address("n0"));
             daemons.start("n0");
             assertThat(finding.get().valid()).isEqualTo(Verdict.VALID);
             assertThat(told).first().asString()
-                    .startsWith("Waiting for n0 at " + daemons.address("n0") + " (Connection refused");
+                    .startsWith("Waiting for n0 at " + daemons.address("n0") + " (" + refusal);
             assertThat(told.stream().filter(line -> line.startsWith("Waiting for n0"))).hasSize(1);
         }
     }
@@ -230,5 +233,10 @@ class LoadIT {
             assertThat(finding.valid()).isEqualTo(Verdict.INVALID);
             assertThat(finding.reason()).contains("but the adds come to only");
         }
+    }
+
+    /** Returns the system's message for a closed port, which is in the user's language. */
+    private static String refusal(HostAndPort closed) {
+        return catchIOException(() -> new Socket(closed.getHost(), closed.getPort()).close()).getMessage();
     }
 }
