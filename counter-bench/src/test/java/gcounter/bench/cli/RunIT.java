@@ -6,6 +6,7 @@ import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
 import gcounter.lab.run.Environment;
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +87,7 @@ class RunIT {
     @Test
     @Thorough
     void wholeNodesTakeTurnsInOneFork() throws Exception {
+        Needs.linux();
         assertThat(bench("run", "NodeBenchmark", "-p", "node=counter,mutex", "-p", "mix=mixed", "-p", "window=64", "-f",
                 "1", "-wi", "0", "-i", "2", "-r", "50ms", "--out", directory.toString(), "-p", "options=--slots 1",
                 "-rf", "csv", "-rff", directory.resolve("r.csv").toString())).as(err::toString).isZero();
@@ -135,6 +136,7 @@ class RunIT {
     }
 
     private void git(String arguments) throws Exception {
+        Needs.program("git");
         String command = "git -c user.name=test -c user.email=test@localhost -c commit.gpgsign=false " + arguments;
         assertThat(Await.exit(new ProcessBuilder(command.split(" ")).directory(directory.toFile()).start())).isZero();
     }
@@ -142,7 +144,8 @@ class RunIT {
     @Test
     void aRevisionThatDoesNotExistEndsABisect() {
         Path repository = Path.of("..").toAbsolutePath().normalize();
-        Assumptions.assumeTrue(Files.exists(repository.resolve(".git")), "the sources are not a clone");
+        Needs.program("git");
+        Needs.that(Files.exists(repository.resolve(".git")), "a clone of the sources");
         PrintStream both = new PrintStream(err, true, StandardCharsets.UTF_8);
 
         assertThat(Bench.execute(repository, both, both, "run", "AddPath", "--bisect", "--rev", "mistyped", "--out",

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Repository;
 import gcounter.testkit.Thorough;
 import java.io.BufferedReader;
@@ -51,7 +52,9 @@ class BackPressureIT {
             Thread.sleep(1_000);
         } while (written.get() > before || before < 1_000);
         assertThat(before).as("requests taken while nobody reads the replies").isLessThan(REQUESTS / 2L);
-        assertThat(residentMiB()).isLessThan(200);
+        if (Needs.isLinux()) {
+            assertThat(residentMiB()).isLessThan(200);
+        }
 
         long replies = 0;
         while (replies < REQUESTS) {

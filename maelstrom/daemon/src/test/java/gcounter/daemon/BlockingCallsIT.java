@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.net.HostAndPort;
 import gcounter.services.Fixtures;
 import gcounter.testkit.Await;
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -16,9 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A daemon serves its clients while the name server hangs, or while nobody reads its log. */
 class BlockingCallsIT {
-    /** What a pipe holds under Linux. */
-    private static final int PIPE_BYTES = 1 << 16;
-
     private final HostAndPort address = Fixtures.freeAddress();
     @TempDir
     private Path directory;
@@ -54,8 +52,10 @@ class BlockingCallsIT {
         HostAndPort http = Fixtures.freeAddress();
         daemon = new DaemonProcess("n0", directory, List.of("--listen", address.toString(), "--http", http.toString()));
         daemon.jvmOptions("-Dslf4j.internal.verbosity=ERROR"); // only tests have SLF4J, which prints by itself
-        try (RandomAccessFile unread = new RandomAccessFile(pipe.toFile(), "rw")) {
-            unread.write(new byte[PIPE_BYTES]);
+        // Pipes differ in size, so a process writes until it blocks.
+        Process filler = new ProcessBuilder("sh", "-c", "exec cat /dev/zero >\"$0\"", pipe.toString()).start();
+        try (InputStream unread = new FileInputStream(pipe.toFile())) {
+            Await.value("bytes in the pipe", unread::available, bytes -> bytes > 0);
             daemon.start(pipe);
             daemon.awaitListening(http);
             Daemons.awaitReady(http);
@@ -64,6 +64,8 @@ class BlockingCallsIT {
                 assertThat(client.read("me")).isEqualTo(3);
             }
             assertThat(daemon.stop()).isZero();
+        } finally {
+            filler.destroy();
         }
     }
 }

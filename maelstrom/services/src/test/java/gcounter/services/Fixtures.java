@@ -1,7 +1,6 @@
 package gcounter.services;
 
 import com.google.common.net.HostAndPort;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -9,14 +8,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.Assumptions;
 
 /** Helpers for tests that use the network. */
 public final class Fixtures {
@@ -58,17 +52,6 @@ public final class Fixtures {
                 // somebody has it: the next
             }
         }
-    }
-
-    /** Skips the test where a program is missing, or fails it if the environment says {@code ETCD_REQUIRED}. */
-    public static void require(String program, String debianPackage) {
-        String missing = program + " is not on the PATH; on Debian: apt-get install " + debianPackage;
-        boolean installed = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(path -> Files.isExecutable(Path.of(path, program)));
-        if (!installed && System.getenv("ETCD_REQUIRED") != null) {
-            Assertions.fail(missing);
-        }
-        Assumptions.assumeTrue(installed, missing);
     }
 
     /** The value of a daemon's metric that has no labels. */

@@ -23,7 +23,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** Opens each kind of report in Chromium. Skipped without Chromium, unless {@code CHROMIUM_REQUIRED} is set. */
+/** Opens each kind of report in Chromium. */
 @Thorough
 class ReportBrowserIT {
     private static final List<String> PAGES =

@@ -3,17 +3,14 @@ package gcounter.lab.document;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.WebElement;
@@ -25,13 +22,8 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/**
- * Chromium without a window. Where it is not installed, the test that asks for one is skipped, or fails if the
- * environment says {@code CHROMIUM_REQUIRED}.
- */
+/** Chromium without a window. Where it is not installed, the test that asks for one is skipped. */
 public final class Browser implements AutoCloseable {
-    private static final String MISSING =
-            "chromium and chromedriver are not on the PATH; on Debian: apt-get install chromium chromium-driver";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FLAWS = """
             const all = (css, within = document) => [...within.querySelectorAll(css)];
@@ -75,12 +67,8 @@ public final class Browser implements AutoCloseable {
 
     /** @param profile a fresh directory */
     public Browser(Path profile) {
-        File chromium = find("chromium");
-        File chromedriver = find("chromedriver");
-        if (System.getenv("CHROMIUM_REQUIRED") != null && (chromium == null || chromedriver == null)) {
-            Assertions.fail(MISSING);
-        }
-        Assumptions.assumeTrue(chromium != null && chromedriver != null, MISSING);
+        File chromium = Needs.program("chromium").toFile();
+        File chromedriver = Needs.program("chromedriver").toFile();
         ChromeOptions options = new ChromeOptions();
         options.setBinary(chromium);
         options.addArguments("--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
@@ -93,11 +81,6 @@ public final class Browser implements AutoCloseable {
         options.setCapability("goog:loggingPrefs", logs);
         driver = new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(chromedriver)
                 .usingAnyFreePort().build(), options);
-    }
-
-    private static File find(String program) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(path -> Path.of(path, program))
-                .filter(Files::isExecutable).map(Path::toFile).findFirst().orElse(null);
     }
 
     /** Returns when the page has loaded. On a busy machine, the driver alone may return before that. */

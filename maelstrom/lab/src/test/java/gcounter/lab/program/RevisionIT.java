@@ -3,6 +3,7 @@ package gcounter.lab.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gcounter.testkit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ class RevisionIT {
 
     @BeforeEach
     void commitTwice() throws Exception {
+        Needs.program("git");
         repository = Files.createDirectory(directory.resolve("work"));
         revisions = new Revision(repository, directory.resolve("builds"), lines::add);
         git("init", "-q");
@@ -38,7 +40,7 @@ class RevisionIT {
     }
 
     private String git(String... words) throws Exception {
-        List<String> command = new ArrayList<>(List.of("git"));
+        List<String> command = new ArrayList<>(List.of("git", "-c", "commit.gpgsign=false"));
         command.addAll(List.of(words));
         return Command.run(repository, Map.of(), command);
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import gcounter.services.Fixtures;
 import gcounter.services.tls.Credentials;
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * An etcd cluster on free loopback ports, whose members can be killed and started again. Where etcd is not installed,
- * the test that asks for one is skipped, or fails if the environment says {@code ETCD_REQUIRED}.
+ * the test that asks for one is skipped.
  */
 public final class EtcdMembers implements Closeable {
     /** The most operations in a transaction. */
@@ -60,7 +61,7 @@ public final class EtcdMembers implements Closeable {
      */
     public EtcdMembers(int members, Path directory, Credentials credentials, String... flags)
             throws IOException, InterruptedException {
-        Fixtures.require("etcd", "etcd-server");
+        Needs.program("etcd");
         this.directory = directory;
         this.credentials = credentials;
         this.flags = List.of(flags);

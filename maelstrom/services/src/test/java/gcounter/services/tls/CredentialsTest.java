@@ -3,8 +3,8 @@ package gcounter.services.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gcounter.services.Fixtures;
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ class CredentialsTest {
     @ParameterizedTest
     @ValueSource(strings = {"ecparam -name prime256v1 -genkey", "ecparam -name secp384r1 -genkey", "genrsa 2048"})
     void acceptsKeysAsOpensslWritesThem(String command) throws Exception {
-        Fixtures.require("openssl", "openssl");
+        Needs.program("openssl");
         openssl(command.replaceFirst(" ", " -out own.key "));
         openssl("req -new -x509 -days 1 -subj /CN=own -key own.key -out own.pem");
 

@@ -8,6 +8,7 @@ import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.run.TestOptions;
+import gcounter.testkit.Needs;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.Charset;
@@ -26,6 +27,8 @@ import picocli.CommandLine;
 
 @Execution(ExecutionMode.CONCURRENT)
 class TestCommandTest {
+    private static final String FALSE = Needs.program("false").toString();
+
     @TempDir
     private Path directory;
 
@@ -111,7 +114,7 @@ class TestCommandTest {
 
     @Test
     void namesTheWordsThatBelongToNoFlag() {
-        assertThat(run("test", "--bin", "/bin/false", "--nodes", "a,", "b", "--", "-x")).isEqualTo(255);
+        assertThat(run("test", "--bin", FALSE, "--nodes", "a,", "b", "--", "-x")).isEqualTo(255);
         assertThat(err.toString()).startsWith("Each node gets these words as arguments, because they belong to no "
                 + "flag: b. ");
         assertThat(ParsedOptions.ofTest("--nodes", "a", "b", "--", "-x").nodes().arguments())
@@ -137,7 +140,7 @@ class TestCommandTest {
 
     @Test
     void flagsOfOtherWorkloadsAreTakenAndMentioned() {
-        assertThat(run("test", "--bin", "/bin/false", "--topology", "grid", "--no-ssh", "--password=x",
+        assertThat(run("test", "--bin", FALSE, "--topology", "grid", "--no-ssh", "--password=x",
                 "--node-count", "1")).isEqualTo(255);
         assertThat(err.toString()).startsWith("Without effect on a g-counter: --topology, --password, --no-ssh.\n");
     }
@@ -276,7 +279,7 @@ class TestCommandTest {
         assertThat(options.memoryWarning(2L << 30)).contains("The history of 50,000,000 operations takes "
                 + "2.9 GiB of heap, and there are 2.0: if the nodes reach that rate, the test will run out of memory; "
                 + "MAELSTROM_JAVA_OPTS=-Xmx3g would do.");
-        assertThat(run("test", "--bin", "/bin/false", "--rate", "1e9", "--time-limit", "1000000")).isEqualTo(255);
+        assertThat(run("test", "--bin", FALSE, "--rate", "1e9", "--time-limit", "1000000")).isEqualTo(255);
         assertThat(err.toString()).startsWith("The history of 1,000,000,000,000,000 operations takes ");
     }
 

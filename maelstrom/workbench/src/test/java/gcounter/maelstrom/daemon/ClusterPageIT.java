@@ -2,7 +2,7 @@ package gcounter.maelstrom.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.services.Fixtures;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,11 +13,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Takes the commands from the daemon's pages, and runs them as they stand. The machines are addresses on loopback. One
  * cluster goes through all procedures, and its value has to be exact after each.
  */
-@EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 class ClusterPageIT {
@@ -54,6 +52,12 @@ class ClusterPageIT {
     private PageCommands pages;
     private long acknowledged;
 
+    @BeforeEach
+    void checkTheSystem() {
+        Needs.linux();
+        Needs.program("curl");
+    }
+
     @AfterEach
     void stop() {
         shells.forEach(OperatorShell::close);
@@ -61,7 +65,6 @@ class ClusterPageIT {
 
     @Test
     void theFirstTrialPrintsWhatTheReadmeShows() throws IOException {
-        Fixtures.require("curl", "curl");
         String host = network + (MACHINES + 1);
         String start = new PageCommands(README).take("`counterd`: the counter on a network", "counterd");
         String readme = Files.readString(README).replace("127.0.0.1", host);
@@ -78,10 +81,9 @@ class ClusterPageIT {
     @Thorough
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void eachProcedureKeepsTheValueExact() throws IOException {
-        Fixtures.require("etcd", "etcd-server");
-        Fixtures.require("etcdctl", "etcd-client");
-        Fixtures.require("openssl", "openssl");
-        Fixtures.require("curl", "curl");
+        Needs.program("etcd");
+        Needs.program("etcdctl");
+        Needs.program("openssl");
         pages = new PageCommands(CLUSTER_PAGE, OPERATING_PAGE);
 
         setUp();

@@ -6,6 +6,7 @@ import gcounter.lab.document.Browser;
 import gcounter.maelstrom.cli.Main;
 import gcounter.services.Fixtures;
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Thorough;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -209,9 +210,9 @@ class BrowserIT extends WorkbenchTest {
         assertThat(browser.one("[role=alert]").getText()).contains("/no/such/node', and there is no such file");
         start(workbench.bin.toString());
         browser.await(() -> browser.texts("code").toString().startsWith("[test --bin " + workbench.bin + " --"), "one");
-        start("/bin/cat");
+        start(Needs.program("cat").toString());
         browser.await(() -> browser.texts("code").size() == 2, "one that waits");
-        start("/bin/true");
+        start(Needs.program("true").toString());
         assertThat(browser.one("[role=alert]").getText()).startsWith("One command is running");
         browser.one("#cancel").click();
         browser.await(() -> {

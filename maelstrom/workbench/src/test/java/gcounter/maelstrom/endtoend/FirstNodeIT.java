@@ -1,13 +1,12 @@
 package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Programs;
 import gcounter.testkit.Thorough;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -126,7 +124,7 @@ class FirstNodeIT {
         Path program = directory.resolve("counter." + mistake.program);
         Programs.write(program, source.replace(mistake.right, mistake.wrong));
         if (mistake.program.equals("c")) {
-            needs("cc");
+            Needs.program("cc");
             Path compiled = directory.resolve("counter");
             ProcessBuilder compiler = new ProcessBuilder("cc", "-o", compiled.toString(), program.toString())
                     .inheritIO();
@@ -134,13 +132,7 @@ class FirstNodeIT {
             return compiled;
         }
         String interpreter = source.substring(0, source.indexOf('\n')).replaceAll(".*[/ ]", "");
-        needs(interpreter);
+        Needs.program(interpreter);
         return program;
-    }
-
-    static void needs(String tool) {
-        assumeThat(Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(place -> Files.isExecutable(Path.of(place, tool))))
-                .as("there is no '" + tool + "' on this machine: install it to try the nodes that need it").isTrue();
     }
 }

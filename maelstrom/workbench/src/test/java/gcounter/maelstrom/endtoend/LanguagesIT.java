@@ -1,19 +1,16 @@
 package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Thorough;
-import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,12 +24,6 @@ class LanguagesIT {
 
     @TempDir
     private Path directory;
-
-    private static void needs(String program) {
-        assumeThat(Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(place -> Files.isExecutable(Path.of(place, program))))
-                .as("there is no '" + program + "' on this machine: install it to try the node that needs it").isTrue();
-    }
 
     private void counts(Path node, String... flags) throws Exception {
         List<String> args = new ArrayList<>(List.of("test", "--bin", node.toString(), "--node-count", "3", "--rate",
@@ -48,25 +39,25 @@ class LanguagesIT {
 
     @Test
     void python() throws Exception {
-        needs("python3");
+        Needs.program("python3");
         counts(NODES.resolve("counter.py"));
     }
 
     @Test
     void javaScript() throws Exception {
-        needs("node");
+        Needs.program("node");
         counts(NODES.resolve("counter.js"), "--check-fresh");
     }
 
     @Test
     void ruby() throws Exception {
-        needs("ruby");
+        Needs.program("ruby");
         counts(NODES.resolve("counter.rb"), "--check-fresh");
     }
 
     @Test
     void go() throws Exception {
-        needs("go");
+        Needs.program("go");
         Path program = directory.resolve("counter");
         Process build = new ProcessBuilder("go", "build", "-o", program.toString(),
                 NODES.resolve("go").resolve("counter.go").toString()).inheritIO().start();
@@ -76,7 +67,7 @@ class LanguagesIT {
 
     @Test
     void theyGetTheSameVerdictByMaelstromsRules() throws Exception {
-        needs("python3");
+        Needs.program("python3");
         counts(NODES.resolve("counter.py"), "--checks", "maelstrom");
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Programs;
+import gcounter.testkit.Signals;
 import gcounter.testkit.Thorough;
 import java.io.File;
 import java.io.IOException;
@@ -120,7 +122,7 @@ class LauncherIT {
     @Test
     @Thorough
     void ofTwoFirstLaunchesAtOnceOneBuilds() throws Exception {
-        assumeThat(Files.exists(Path.of("/usr/bin/flock"))).as("there is no flock here").isTrue();
+        Needs.program("flock");
         Path root = checkout();
         Path jar = root.resolve("maelstrom/workbench/target/maelstrom-app.jar");
         Path built = Files.move(jar, directory.resolve("built.jar"));
@@ -144,12 +146,7 @@ class LauncherIT {
     private String tools() throws IOException {
         Path tools = Files.createDirectory(directory.resolve("tools"));
         for (String tool : new String[] {"dirname", "readlink", "sed", "find", "cut", "stty", "sh", "cksum"}) {
-            for (String place : new String[] {"/usr/bin", "/bin"}) {
-                Path program = Path.of(place, tool);
-                if (Files.exists(program)) {
-                    Programs.write(tools.resolve(tool), "#!/bin/sh\nexec " + program + " \"$@\"\n");
-                }
-            }
+            Programs.write(tools.resolve(tool), "#!/bin/sh\nexec '" + Needs.program(tool) + "' \"$@\"\n");
         }
         return tools.toString();
     }
@@ -167,7 +164,7 @@ class LauncherIT {
         Await.value("two nodes", workbench::left, nodes -> nodes.size() >= 2 || !process.isAlive());
         assertThat(process.isAlive()).isTrue();
         Thread.sleep(500);
-        Await.exit(new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start());
+        Signals.send(signal, process);
         String output = output(process);
         assertThat(Await.exit(process)).isEqualTo(status);
         assertThat(output).contains("Interrupted: there are no results.").doesNotContain("ended with", "\tat ");
@@ -188,6 +185,7 @@ class LauncherIT {
     @Test
     @Thorough
     void notEvenAKillLeavesAStoppedNodeBehind() throws Exception {
+        Needs.linux();
         Workbench workbench = new Workbench(directory);
         Process process = launch(directory, checkout().resolve("maelstrom/maelstrom"), "test", "--bin",
                 workbench.bin.toString(), "--node-count", "3", "--nemesis", "pause", "--nemesis-interval", "3",

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
 import gcounter.services.flags.ExitStatus;
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -103,7 +104,7 @@ final class Workbench {
 
     /** Runs a short test of {@code flawed.py} with a journal, and returns the exit status. */
     int runFlawed(String flaw, String nodes, String... flags) {
-        FirstNodeIT.needs("python3");
+        Needs.program("python3");
         Path node = Path.of("../src/test/nodes/flawed.py").toAbsolutePath();
         List<String> args = new ArrayList<>(List.of("test", "--bin", node.toString(), "--nodes", nodes,
                 "--rate", "50", "--time-limit", "2", "--recovery-time", "0", "--seed", SEED));

@@ -25,8 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ConductorTest {
     /** Answers everything, a read with 0. */
     private static final String NODE = """
-            sed -u -e 's/.*"src":"\\(c[0-9]*\\)".*"type":"\\([a-z]*\\)".*"msg_id":\\([0-9]*\\).*/\
-            {"src":"n0","dest":"\\1","body":{"type":"\\2_ok","in_reply_to":\\3}}/' -e 's/"read_ok"/&,"value":0/'""";
+            while read -r line; do
+                src=${line#*'"src":"'} type=${line#*'"type":"'} id=${line#*'"msg_id":'} value=
+                case $type in read*) value=',"value":0' ;; esac
+                printf '{"src":"n0","dest":"%s","body":{"type":"%s_ok"%s,"in_reply_to":%s}}\\n' \
+                    "${src%%[!c0-9]*}" "${type%%[!a-z]*}" "$value" "${id%%[!0-9]*}"
+            done""";
 
     @TempDir
     private Path directory;
@@ -81,7 +85,8 @@ class ConductorTest {
     @Test
     void requestsTimeOutEvenIfEveryCycleIsAStall() throws Exception {
         leaps.addAll(Collections.nCopies(1000, 1.5));
-        History history = run(NODE + " | sed -u -n 1p").history();
+        History history = run(NODE + " | { read -r init; echo \"$init\"; while read -r reply; do :; done; }")
+                .history();
         assertThat(history.count(Outcome.INFO)).isPositive().isEqualTo(history.size());
         assertThat(leaps).hasSizeGreaterThan(970);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.document.Page;
 import gcounter.maelstrom.run.TestProcess;
+import gcounter.testkit.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -148,7 +149,9 @@ class WebServerTest {
 
     @Test
     void onlySoManyPagesShowHowATestRuns() throws Exception {
-        Files.createDirectories(store.resolve("g-counter/x"));
+        Path test = Files.createDirectories(store.resolve("g-counter/x"));
+        // Streams end once a test has not changed for ten seconds, and a busy machine takes longer to open them all.
+        Files.setLastModifiedTime(test, FileTime.from(Instant.now().plus(Await.DEADLINE)));
         List<InputStream> open = new ArrayList<>();
         for (int i = 0; i < 64; i++) {
             HttpResponse<InputStream> stream = client.send(HttpRequest.newBuilder(

@@ -3,6 +3,7 @@ package gcounter.maelstrom.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,12 +16,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the CPU time of nodes that work for a while, report it, and then wait for their stdin to close. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "not every system tells the processor time of other processes")
 class ClusterTest {
     private static final String WORK = "i=0; while [ $i -lt 200000 ]; do i=$((i+1)); done; times >&2; echo done; ";
     /** An upper bound that rejects NaN, which compares as greater than all numbers. */
@@ -36,6 +34,7 @@ class ClusterTest {
 
     @BeforeEach
     void writeWorker() throws IOException {
+        Needs.linux();
         worker = script("worker", WORK + "read -r line");
     }
 

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.cluster.process;
 
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,15 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
-@EnabledOnOs(value = OS.LINUX, disabledReason = "looks for the processes' states where Linux shows them")
 class PauseTest {
     private final List<Process> sleepers = new ArrayList<>();
 
     @BeforeEach
     void sleep() throws IOException {
+        Needs.linux();
         for (int i = 0; i < 3; i++) {
             sleepers.add(new ProcessBuilder("sleep", "600").start());
         }
