@@ -54,6 +54,8 @@
     <!-- -DskipTests skips all tests; -DskipITs skips only the end-to-end tests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
+    <!-- Thorough tests are left out by their tag, so that "skipped" means that the machine lacks something. -->
+    <excludedGroups>thorough</excludedGroups>
     <!-- A passing test prints nothing: its output goes to a file in target/surefire-reports or failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Newer JDKs warn that AssertJ's Byte Buddy uses Unsafe. Older JDKs don't know the option. -->
@@ -511,10 +513,11 @@
             <configuration>
               <target>
                 <!-- The programs' version, such as 1.7.0+g1a2b3c4; without a repository it has no commit. -->
-                <exec executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false"
+                <!-- Git runs through env, because Ant logs an error if it can't start a program. -->
+                <exec executable="env" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false"
                       outputproperty="commit" errorproperty="git.error" resultproperty="git.status">
                   <env key="GIT_CEILING_DIRECTORIES" file="${maven.multiModuleProjectDirectory}/.."/>
-                  <arg line="describe --always --dirty --exclude=* --abbrev=7"/>
+                  <arg line="git describe --always --dirty --exclude=* --abbrev=7"/>
                 </exec>
                 <condition property="program.version" value="${project.version}+g${commit}" else="${project.version}">
                   <equals arg1="${git.status}" arg2="0"/>
@@ -657,6 +660,43 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- -Dthorough runs all tests. -->
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>thorough</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A build that names its tests runs all of them. Otherwise it could pass without running any. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The same for -Dit.test. -->
+      <id>named-end-to-end-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
     </profile>
     <profile>
       <!-- Error Prone and checkstyle: with -Dthorough, or alone with "mvn -Plint test-compile". -->

@@ -170,5 +170,17 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- RealMaelstromIT runs only on request, so other builds don't report it as skipped. -->
+      <id>without-real-maelstrom</id>
+      <activation>
+        <property>
+          <name>!maelstrom.real</name>
+        </property>
+      </activation>
+      <properties>
+        <failsafe.excludes>**/RealMaelstromIT.java</failsafe.excludes>
+      </properties>
+    </profile>
   </profiles>
 </project>

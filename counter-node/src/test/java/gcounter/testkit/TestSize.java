@@ -10,11 +10,6 @@ public final class TestSize {
     private TestSize() {
     }
 
-    /** A build that names its tests runs all of them. Otherwise it could pass without running any. */
-    public static boolean runsThoroughTests() {
-        return THOROUGH || System.getProperty("test") != null || System.getProperty("it.test") != null;
-    }
-
     /** Returns the number of seeds, the bounds or the duration for this build. */
     public static <T> T of(T quick, T thorough) {
         return THOROUGH ? thorough : quick;

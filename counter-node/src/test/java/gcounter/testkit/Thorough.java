@@ -4,7 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Marks a test that runs only with {@code -Dthorough}: it takes many seconds, needs a machine that keeps up, or tries a
@@ -12,6 +12,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@EnabledIf(value = "gcounter.testkit.TestSize#runsThoroughTests", disabledReason = "it runs with -Dthorough")
+@Tag("thorough")
 public @interface Thorough {
 }

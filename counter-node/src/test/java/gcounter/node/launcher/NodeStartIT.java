@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -31,7 +30,7 @@ class NodeStartIT {
 
     @Test
     void showsNothingOfItsRehearsal() throws Exception {
-        try (LaunchedNode node = logClasses("--stats", "1", "--rehearsal", "60000")) {
+        try (LaunchedNode node = logClasses("", "--stats", "1", "--rehearsal", "60000")) {
             node.send(INIT);
             assertThat(node.next().get("type").textValue()).isEqualTo("init_ok");
             assertThat(classes()).as("the flood of the script").contains("gcounter.node.wire.ShapeScanner ");
@@ -53,7 +52,7 @@ class NodeStartIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void loadsNoClassFromItsJar(boolean hasOptions) throws Exception {
-        try (LaunchedNode node = hasOptions ? logClasses(OPTIONS) : logClasses()) {
+        try (LaunchedNode node = hasOptions ? logClasses("", OPTIONS) : logClasses("")) {
             node.send(INIT.replace("]", ",\"n1\"]"));
             node.confirmCas();
             node.send(message("c1", "\"type\":\"add\",\"delta\":3,\"msg_id\":2"));
@@ -75,7 +74,7 @@ class NodeStartIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void loadsNoObjectMapperToSayWhyItStops(boolean hasClaimed) throws Exception {
-        try (LaunchedNode node = logClasses()) {
+        try (LaunchedNode node = logClasses("")) {
             node.send(INIT);
             if (hasClaimed) {
                 node.confirmCas();
@@ -89,12 +88,14 @@ class NodeStartIT {
         }
     }
 
-    /** The JVM is slow to link its first lambda, which would delay the start of each node. */
+    /**
+     * The JVM is slow to link its first lambda, which would delay the start of each node. The node runs without its
+     * archive, because from JDK 24 on that loads all its lambdas at the start.
+     */
     @Test
-    @EnabledForJreRange(maxVersion = 23, disabledReason = "later archives hold lambdas that are linked already")
     void linksNoLambdaToStartInALargeCluster() throws Exception {
         String peers = ",\"n1\"".repeat(4 * Runtime.getRuntime().availableProcessors());
-        try (LaunchedNode node = logClasses(OPTIONS)) {
+        try (LaunchedNode node = logClasses("-XX:SharedArchiveFile=none", OPTIONS)) {
             node.send(INIT.replace("]", peers + "]"));
             node.next("init_ok");
             String untilClaim = classes().split("gcounter.node.store.Call ", 2)[0];
@@ -103,9 +104,9 @@ class NodeStartIT {
         }
     }
 
-    private LaunchedNode logClasses(String... arguments) throws IOException {
+    private LaunchedNode logClasses(String jvmOption, String... arguments) throws IOException {
         ProcessBuilder command = command(dir, LAUNCHER, arguments);
-        command.environment().put("COUNTER_JAVA_OPTS", "-Xlog:class+load:file=classes.log");
+        command.environment().put("COUNTER_JAVA_OPTS", "-Xlog:class+load:file=classes.log " + jvmOption);
         command.environment().put("GCOUNTER_AWAIT_ARCHIVE", "1");
         return new LaunchedNode(command);
     }
