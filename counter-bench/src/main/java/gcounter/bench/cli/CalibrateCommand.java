@@ -13,9 +13,11 @@ import gcounter.bench.jmh.runner.WorkingTree;
 import gcounter.bench.wholenode.NodeBenchmark;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.document.text.TextTable;
+import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.program.CpuClock;
 import gcounter.lab.program.NodeJvm;
 import gcounter.lab.program.Revision;
 import gcounter.lab.report.RatioLabel;
@@ -118,6 +120,10 @@ final class CalibrateCommand implements Callable<Integer> {
                 "--same, --slower, --explained, --bursts and --controls can't be negative,"
                 + " and one of them has to be more than 0");
         OptionRules.requireRange("--percent", percent, 0, Integer.MAX_VALUE);
+        if (!CpuClock.readsOtherProcesses()) {
+            throw new ExperimentException("calibrate compares the CPU times of nodes, which are not measured on this"
+                    + " system; run it on Linux");
+        }
         Path directory = context.directory(wanted).path();
         EnvironmentProbe probe = WorkingTree.probe(context.home());
         List<Score> scores = new ArrayList<>();

@@ -56,10 +56,10 @@ public class ColdBenchmark extends DrivenBenchmark {
     public int requests;
 
     /** By identity, because a node may be compared with itself. */
-    private final IdentityHashMap<NodeSettings, Long> extraStartNanos = new IdentityHashMap<>();
-    private final Map<Driver, Long> startNanos = new HashMap<>();
+    private final IdentityHashMap<NodeSettings, Double> extraStartNanos = new IdentityHashMap<>();
+    private final Map<Driver, Double> startNanos = new HashMap<>();
     /** The CPU time of each node at the end of its last turn. Its compiler may go on while others have theirs. */
-    private final Map<Driver, Long> cpuNanos = new HashMap<>();
+    private final Map<Driver, Double> cpuNanos = new HashMap<>();
     private final ForkLatencies measured = new ForkLatencies();
 
     /** The counters of one iteration. */
@@ -78,7 +78,7 @@ public class ColdBenchmark extends DrivenBenchmark {
         for (int i = 0; i < EXTRA_STARTS; i++) {
             for (NodeSettings settings : nodes) {
                 Driver extra = new Driver(settings.kind(node).start(settings), 1, 0);
-                extraStartNanos.merge(settings, extra.cpuNanos(), Long::sum);
+                extraStartNanos.merge(settings, extra.cpuNanos(), Double::sum);
                 extra.ready().finish();
             }
         }
@@ -110,7 +110,7 @@ public class ColdBenchmark extends DrivenBenchmark {
             driver.awaitAll();
             latencies[i] = System.nanoTime() - sentAt;
         }
-        long cpu = driver.cpuNanos();
+        double cpu = driver.cpuNanos();
         cost.cpu = (cpu - cpuNanos.put(driver, cpu)) / MICRO / latencies.length;
         cost.started = cost.cpu + startNanos.get(driver) / MICRO / requests;
         cost.start = startNanos.get(driver) / MICRO / TimeUnit.MILLISECONDS.toMicros(1);

@@ -62,10 +62,10 @@ public final class Driver {
     /** The sum of all laps. */
     private Lap laps = new Lap(0, 0);
 
-    /** The node's CPU time and its replies in a span of time. */
-    record Lap(long cpuNanos, long answered) {
+    /** The node's CPU time (NaN if unknown) and its replies in a span of time. */
+    record Lap(double cpuNanos, long answered) {
         double cpuMicrosPerRequest() {
-            return (double) cpuNanos / TimeUnit.MICROSECONDS.toNanos(1) / Math.max(1, answered);
+            return cpuNanos / TimeUnit.MICROSECONDS.toNanos(1) / Math.max(1, answered);
         }
     }
 
@@ -182,8 +182,8 @@ public final class Driver {
      */
     Lap lap() {
         Lap before = laps;
-        CpuClock.Reading cpu = cpuClock.read();
-        laps = new Lap(cpu.total() - cpu.compiling(), answered);
+        double cpu = cpuClock.read().map(reading -> (double) reading.withoutCompiling()).orElse(Double.NaN);
+        laps = new Lap(cpu, answered);
         return new Lap(laps.cpuNanos - before.cpuNanos, laps.answered - before.answered);
     }
 
@@ -191,9 +191,9 @@ public final class Driver {
         return node.pid();
     }
 
-    /** Returns the node's CPU time so far, in nanoseconds. */
-    public long cpuNanos() {
-        return cpuClock.read().total();
+    /** Returns the node's CPU time so far, in nanoseconds; NaN if the system does not report it. */
+    public double cpuNanos() {
+        return cpuClock.read().map(reading -> (double) reading.total()).orElse(Double.NaN);
     }
 
     /** Returns the number of replies so far. */

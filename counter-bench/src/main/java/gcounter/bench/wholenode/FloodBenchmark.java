@@ -74,14 +74,13 @@ public class FloodBenchmark extends DrivenBenchmark {
         public double driverCpu;
         public long answered;
         private final CpuClock driverClock = new CpuClock(ProcessHandle.current());
-        private long driverNanos;
+        private double driverNanos;
 
         @TearDown(Level.Iteration)
         public void end(FloodBenchmark benchmark) {
             Driver.Lap lap = benchmark.driver.lap();
-            long before = driverNanos;
-            CpuClock.Reading reading = driverClock.read();
-            driverNanos = reading.total() - reading.compiling();
+            double before = driverNanos;
+            driverNanos = driverClock.read().map(reading -> (double) reading.withoutCompiling()).orElse(Double.NaN);
             answered = lap.answered();
             nodeCpu = lap.cpuMicrosPerRequest();
             driverCpu = (driverNanos - before) / MICRO / Math.max(1, answered);

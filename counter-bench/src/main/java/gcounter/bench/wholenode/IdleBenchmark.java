@@ -33,7 +33,7 @@ public class IdleBenchmark extends DrivenBenchmark {
     @AuxCounters
     @State(Scope.Thread)
     public static class Cost {
-        public long cpu;
+        public double cpu;
     }
 
     @Override
@@ -58,8 +58,8 @@ public class IdleBenchmark extends DrivenBenchmark {
     @Benchmark
     @Measurement(iterations = 2, time = 1)
     public void nap(Cost cost) throws InterruptedException {
-        long before = driver.cpuNanos();
+        double before = driver.cpuNanos();
         Thread.sleep(NAP_MILLIS);
-        cost.cpu += TimeUnit.NANOSECONDS.toMicros(driver.cpuNanos() - before);
+        cost.cpu += (driver.cpuNanos() - before) / TimeUnit.MICROSECONDS.toNanos(1);
     }
 }

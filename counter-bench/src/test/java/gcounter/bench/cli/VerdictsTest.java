@@ -90,6 +90,37 @@ class VerdictsTest {
     }
 
     @Test
+    void theRateDecidesWithoutCpuTimes() throws IOException {
+        JmhJson quick = JmhJson.node(forks(1)).secondary("nodeCpu", "#", forks(Double.NaN));
+        JmhJson slow = JmhJson.node(forks(2)).secondary("nodeCpu", "#", forks(Double.NaN));
+
+        assertThat(compare(List.of(quick), List.of(slow))).isOne();
+        assertThat(report(quick.param("variant", "now"), slow.param("variant", "slow")))
+                .contains("slow against now: speed 0.50×", "The CPU time per request is not measured on this system.");
+    }
+
+    @Test
+    void theLatencyOfAColdNodeDecidesWithoutCpuTimes() throws IOException {
+        JmhJson quick = withoutCpuTime("ColdBenchmark.requests").secondary("p50", "#", forks(100));
+        JmhJson slow = withoutCpuTime("ColdBenchmark.requests").secondary("p50", "#", forks(200));
+
+        assertThat(compare(List.of(quick), List.of(slow))).isOne();
+        assertThat(output()).contains("p50 latency 2.00×", "not measured on the new run's system");
+    }
+
+    @Test
+    void anIdleNodeHasNoVerdictWithoutCpuTimes() throws IOException {
+        List<JmhJson> idle = List.of(withoutCpuTime("IdleBenchmark.nap"));
+
+        assertThat(compare(idle, idle)).isEqualTo(2);
+        assertThat(output()).contains("1 can't tell.", "The idle CPU time is not measured");
+    }
+
+    private static JmhJson withoutCpuTime(String benchmark) {
+        return time("gcounter.bench.wholenode." + benchmark, 1).secondary("cpu", "#", forks(Double.NaN));
+    }
+
+    @Test
     void aBenchmarkThatTheNewRunLacksIsUndecided() throws IOException {
         List<JmhJson> both = List.of(time("a.B.one", 1), time("a.B.two", 1));
 

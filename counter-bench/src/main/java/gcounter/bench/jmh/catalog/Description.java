@@ -44,12 +44,17 @@ public record Description(String packageName, String name, Kind kind, Baselines 
         return counters.stream().filter(counter -> counter.name().equals(figure)).findFirst();
     }
 
+    /** Returns whether a figure is the first counter. */
+    public boolean isDecidedBy(String figure) {
+        return !counters.isEmpty() && counters.get(0).name().equals(figure);
+    }
+
     /**
-     * Returns the figures that must not get worse. The first one decides an experiment. An older run may lack it, and
-     * then the next one decides. The order is:
+     * Returns the figures that must not get worse. The first one decides an experiment. An older run, or one on a
+     * system that does not measure it, may lack it, and then the next one decides. The order is:
      *
      * <ol>
-     * <li>The first counter, if there is one. A paced node is judged by nothing else.
+     * <li>The first counter, if there is one. A paced node that has it is judged by nothing else.
      * <li>JMH's score, except for our own benchmarks in sample mode.
      * <li>In sample mode, p50 and p99.
      * </ol>

@@ -77,7 +77,8 @@ public final class WorkbenchRuns {
                 .findFirst();
         List<String> row = new ArrayList<>(List.of("`" + flags + "`"));
         for (String figure : List.of(Description.SCORE, "p50", "p99", last)) {
-            row.add(score.filter(one -> one.has(figure)).map(one -> one.values(figure).range()).orElse(""));
+            row.add(score.filter(one -> one.figures().containsKey(figure))
+                    .map(one -> one.has(figure) ? one.values(figure).range() : "not measured").orElse(""));
         }
         row.add(score.map(one -> Integer.toString(one.rounds())).orElse(""));
         return row;
@@ -119,7 +120,8 @@ public final class WorkbenchRuns {
             String output = workbench(List.of("load", "--connect", "n0=" + address), LOAD_FLAGS, DAEMON + "-load");
             String json = output.substring(output.indexOf("\n{"), output.lastIndexOf("\n}") + 2);
             JsonNode results = JSON.readTree(json);
-            double cpu = daemon.toHandle().info().totalCpuDuration().orElseThrow().toNanos() / NANOS_PER_MICRO;
+            double cpu = daemon.toHandle().info().totalCpuDuration()
+                    .map(time -> time.toNanos() / NANOS_PER_MICRO).orElse(Double.NaN);
             return score(LOAD, LOAD_FLAGS, results, AuxCounter.CPU, cpu / number(results, "/stats/ok-count"));
         } finally {
             daemon.destroy();

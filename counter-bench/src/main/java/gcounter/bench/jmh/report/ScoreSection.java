@@ -77,7 +77,7 @@ final class ScoreSection {
 
     private static Set<String> remainingFigures(Case<Score> one, Score score, List<ChartData> charts) {
         Set<String> figures = new LinkedHashSet<>(score.counted());
-        figures.addAll(score.figures().keySet());
+        score.figures().keySet().stream().filter(score::has).forEach(figures::add);
         figures.removeIf(figure -> charts.stream().anyMatch(chart -> chart.shows(score, figure)));
         if (one.hasVariants() && one.measurements().size() > 1) {
             score.counted().forEach(figures::remove);

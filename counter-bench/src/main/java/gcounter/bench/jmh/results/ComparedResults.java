@@ -1,6 +1,7 @@
 package gcounter.bench.jmh.results;
 
 import com.google.common.collect.ImmutableMap;
+import gcounter.bench.jmh.catalog.AuxCounter;
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.lab.comparison.Axis;
@@ -37,7 +38,7 @@ public final class ComparedResults {
         Findings judged = criteria.gate().judge(pairs, labels::of);
         this.findings = judged.withRemarks(exclusions(criteria, judged)).withRemarks(contradictions())
                 .withRemarks(failedForks()).withRemarks(warmUps()).withRemarks(unjudged(judged))
-                .withRemarks(environments());
+                .withRemarks(unmeasured()).withRemarks(environments());
     }
 
     /** Compares the variants of a run with their references, and the product with its baselines. */
@@ -74,6 +75,17 @@ public final class ComparedResults {
         }
         if (judged.gate().hasThreshold() && judged.all().stream().anyMatch(one -> !one.pair().isComplete())) {
             remarks.add("If a result is missing on purpose, leave it out with --exclude.");
+        }
+        return remarks;
+    }
+
+    private List<String> unmeasured() {
+        List<String> remarks = new ArrayList<>();
+        for (Score score : scores) {
+            String system = hasTwoRuns() ? "the " + score.run() + " run's system" : "this system";
+            for (AuxCounter counter : score.unmeasuredCounters()) {
+                remarks.add("The " + counter.meaning() + " is not measured on " + system + ".");
+            }
         }
         return remarks;
     }

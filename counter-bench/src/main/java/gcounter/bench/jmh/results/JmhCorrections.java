@@ -74,7 +74,7 @@ public final class JmhCorrections {
         }
         if (description.hasScore()) {
             putScore(entry.withObject("/primaryMetric"), score.values(primaryFigure(score)));
-        } else if (score.has(score.decisive())) {
+        } else if (score.figures().containsKey(score.decisive())) {
             entry.set("primaryMetric", entry.at("/secondaryMetrics/" + score.decisive()).deepCopy());
             if (score.key().mode().equals(ResultKey.THROUGHPUT)) { // other tools would conclude that more is better
                 entry.put("mode", "avgt").put("measuredMode", ResultKey.THROUGHPUT);

@@ -52,7 +52,8 @@ final class JmhFigures {
             figures.put(figures.containsKey(name) ? "secondary " + name : name, figure);
         });
         figures.computeIfPresent(Score.ALLOCATION, (name, bytes) -> withoutTheHarness(bytes));
-        figures.values().removeIf(figure -> figure.forks().forks() == 0);
+        // The deciding counter stays even without values, so that its rounds count and reports can name it.
+        figures.entrySet().removeIf(one -> !one.getValue().isMeasured() && !description.isDecidedBy(one.getKey()));
         return figures;
     }
 

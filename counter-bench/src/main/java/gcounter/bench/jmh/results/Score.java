@@ -99,7 +99,13 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
     }
 
     public boolean has(String figure) {
-        return figures.containsKey(figure);
+        return figure(figure).isMeasured();
+    }
+
+    /** Returns the counters that the benchmark reported without values, because its system did not measure them. */
+    public List<AuxCounter> unmeasuredCounters() {
+        return key.description().counters().stream()
+                .filter(counter -> figures.containsKey(counter.name()) && !has(counter.name())).toList();
     }
 
     /** Returns one value for each round: NaN if that round's fork lacks the figure. */
@@ -123,7 +129,11 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
     public List<String> counted() {
         List<String> wanted = key.description().countedFigures(key.isSampled());
         List<String> measured = wanted.stream().filter(this::has).toList();
-        return measured.isEmpty() ? wanted.subList(0, 1) : measured;
+        if (!measured.isEmpty()) {
+            return measured;
+        }
+        boolean hasLatencyInstead = !unmeasuredCounters().isEmpty() && has(Description.P50);
+        return List.of(hasLatencyInstead ? Description.P50 : wanted.get(0));
     }
 
     /** Returns the figure that decides a comparison. */

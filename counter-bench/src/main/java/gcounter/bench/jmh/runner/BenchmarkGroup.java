@@ -114,6 +114,9 @@ final class BenchmarkGroup implements Group<Trial> {
         }
         Score score = score(one).orElseThrow();
         Score theirs = score(reference(one)).orElseThrow();
+        if (!score.has(score.decisive())) {
+            return true; // more rounds would measure nothing either
+        }
         if (plan.hasVariants() && lacksAVerdict(score, theirs)) {
             return false;
         }

@@ -71,6 +71,7 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
             String value = Numbers.format(figure.forks().inRound(round)) + " " + figure.unitText();
             figures.add(name.equals(Description.SCORE) ? value : name + " " + value);
         }
+        score.unmeasuredCounters().forEach(counter -> figures.add(counter.name() + " not measured"));
         return String.join(", ", figures);
     }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -34,6 +35,11 @@ public final class CpuClock {
     public record Reading(long total, long compiling) {
         public static final Reading ZERO = new Reading(0, 0);
 
+        /** Rarely used code is compiled late, but a long-lived process pays for that only once. */
+        public long withoutCompiling() {
+            return total - compiling;
+        }
+
         public Reading plus(Reading other) {
             return new Reading(total + other.total, compiling + other.compiling);
         }
@@ -43,15 +49,22 @@ public final class CpuClock {
         this.process = process;
     }
 
-    public Reading read() {
-        long coarse = process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos(); // first, so it is never ahead
+    /** Returns whether this system is known to report the CPU time of other processes. Linux does; macOS does not. */
+    public static boolean readsOtherProcesses() {
+        return Files.exists(Path.of("/proc/self/stat"));
+    }
+
+    /** Returns nothing if the system has never reported a time for the process. */
+    public Optional<Reading> read() {
+        Optional<Duration> coarse = process.info().totalCpuDuration(); // first, so it is never ahead
         File[] threads = new File("/proc/" + process.pid() + "/task").listFiles();
         if (threads != null) {
             Stream.of(threads).map(File::toPath).forEach(this::readThread);
         }
         long seen = sum(nanos.keySet());
-        unseen = Math.max(unseen, coarse - seen);
-        return new Reading(seen + unseen, sum(compilers));
+        coarse.ifPresent(time -> unseen = Math.max(unseen, time.toNanos() - seen));
+        long total = seen + unseen;
+        return coarse.isEmpty() && total == 0 ? Optional.empty() : Optional.of(new Reading(total, sum(compilers)));
     }
 
     private void readThread(Path thread) {

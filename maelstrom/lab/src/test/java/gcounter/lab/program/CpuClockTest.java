@@ -18,6 +18,14 @@ class CpuClockTest {
         Await.end(worker);
         ProcessHandle self = ProcessHandle.current();
         long atLeast = self.info().totalCpuDuration().orElseThrow().toNanos();
-        assertThat(new CpuClock(self).read().total()).isGreaterThanOrEqualTo(atLeast);
+        assertThat(new CpuClock(self).read().orElseThrow().total()).isGreaterThanOrEqualTo(atLeast);
+    }
+
+    @Test
+    void anUnknownTimeIsNotZero() throws Exception {
+        Process ended = new ProcessBuilder("true").start();
+        Await.exit(ended);
+
+        assertThat(new CpuClock(ended.toHandle()).read()).isEmpty();
     }
 }

@@ -12,10 +12,6 @@ public final class CpuPhases {
     private static final double NANOS_PER_MICRO = 1000;
 
     private record Mark(long operations, CpuClock.Reading cpu) {
-        /** Rarely used code is compiled even later, but a long-lived node pays for that only once. */
-        long withoutCompiling() {
-            return cpu.total() - cpu.compiling();
-        }
     }
 
     private final long nodes;
@@ -64,7 +60,7 @@ public final class CpuPhases {
         if (warmStart == null || warmEnd == null) {
             return null;
         }
-        return micros(warmEnd.withoutCompiling() - warmStart.withoutCompiling(),
+        return micros(warmEnd.cpu.withoutCompiling() - warmStart.cpu.withoutCompiling(),
                 warmEnd.operations - warmStart.operations);
     }
 

@@ -134,11 +134,11 @@ final class NodeProcess {
                 .mapToDouble(Duration::toNanos).sum() / NANOS).orElse(Double.NaN);
     }
 
-    /** Reads the clocks of this process and its descendants; empty after a kill. CPU meter's thread only. */
+    /** Reads the clocks of this process and its descendants; empty if killed or unknown. CPU meter's thread only. */
     Optional<CpuClock.Reading> readCpuClocks() {
         return incarnation > 0 || !process.isAlive() ? Optional.empty()
                 : Stream.concat(Stream.of(process.toHandle()), descendants.stream())
-                        .map(each -> cpuClocks.computeIfAbsent(each, CpuClock::new).read())
+                        .flatMap(each -> cpuClocks.computeIfAbsent(each, CpuClock::new).read().stream())
                         .reduce(CpuClock.Reading::plus);
     }
 
