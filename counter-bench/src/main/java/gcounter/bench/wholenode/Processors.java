@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * them about, and the CPU time of a request depends on where they are. Only for Linux; elsewhere nothing happens.
  * Stateless.
  */
-final class Processors {
+public final class Processors {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final String ALLOWED = "Cpus_allowed_list:";
 
@@ -26,6 +26,12 @@ final class Processors {
         if (all.length > 1) {
             divide(nodes, all, all.length / 2); // if it fails, the figures are right, but scatter more
         }
+    }
+
+    /** Returns whether {@code cores=one} can run. It tries taskset with the processors that this process has. */
+    public static boolean canConfine() throws IOException {
+        int[] all = allowed();
+        return all.length > 1 && move(ProcessHandle.current().pid(), all);
     }
 
     /** Gives one processor to the nodes, and the others to their driver. */

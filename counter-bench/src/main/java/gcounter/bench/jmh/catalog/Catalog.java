@@ -13,7 +13,7 @@ public final class Catalog {
     public static final Description ADD_PATH = part("addpath", "AddPathBenchmark", Baselines.PATHS);
     static final Description DELAY = part("addpath", "DelayBenchmark", Baselines.PATHS);
     static final Description PARSER = part("parser", "ParserBenchmark", Baselines.PARSERS);
-    static final Description FLOOD = node("FloodBenchmark", Kind.DRIVEN_NODE, Baselines.NODES,
+    public static final Description FLOOD = node("FloodBenchmark", Kind.DRIVEN_NODE, Baselines.NODES,
             NODE_CPU,
             AuxCounter.microsPerRequest("driverCpu", "driver's CPU time per request"));
     static final Description NODE = node("NodeBenchmark", Kind.DRIVEN_NODE, Baselines.NODES,
@@ -30,7 +30,7 @@ public final class Catalog {
             AuxCounter.mean(AuxCounter.START, "CPU time until init_ok", "ms"),
             P50);
     static final Description WAKE_UP = node("IdleBenchmark.add", Kind.DRIVEN_NODE, Baselines.IDLE_STRATEGIES);
-    static final Description NAP = node("IdleBenchmark.nap", Kind.PACED_NODE, Baselines.IDLE_STRATEGIES,
+    public static final Description NAP = node("IdleBenchmark.nap", Kind.PACED_NODE, Baselines.IDLE_STRATEGIES,
             AuxCounter.mean(AuxCounter.CPU, "idle CPU time", AuxCounter.CORES));
 
     private static final List<Description> ALL =

@@ -50,7 +50,7 @@ public final class BenchmarkRun {
      * @throws IOException if a benchmark fails; earlier results are kept
      */
     public BenchReport measure(Duration extraBudget) throws IOException, InterruptedException {
-        List<Trial> trials = experiment.trials();
+        List<Trial> trials = trials();
         requireSameProgram();
         ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), directory.isResumed(),
                 this::replaceEarlierRun);
@@ -76,6 +76,14 @@ public final class BenchmarkRun {
             throw new ExperimentException("the time was over before the first round; --budget gives more");
         }
         return report;
+    }
+
+    /** A gate skips nothing, because it must not pass for lack of a benchmark. */
+    private List<Trial> trials() throws IOException {
+        if (experiment.criteria().gate().hasThreshold()) {
+            return experiment.trials();
+        }
+        return Platform.current().measurable(experiment.trials(), line -> err.println("bench: " + line));
     }
 
     private void requireSameProgram() throws ExperimentException {
