@@ -54,8 +54,8 @@ public record RateResult(double asked, Double achieved, Double missing, Limit li
      * @param quota           the CPU quota in cores, or null
      * @param workbench       all threads of the workbench
      * @param workbenchThread the workbench's busiest thread
-     * @param nodes           each node with its child processes
-     * @param others          other programs
+     * @param nodes           each node with its child processes; empty if the system does not report their CPU time
+     * @param others          other programs, and the nodes if {@code nodes} is empty
      */
     public record Cores(int machine, Double quota, double workbench, double workbenchThread, List<Double> nodes,
                         double others) {
@@ -67,13 +67,22 @@ public record RateResult(double asked, Double achieved, Double missing, Limit li
             return new Cores(machine, quota, use.workbench(), use.thread(), use.nodes(), use.others());
         }
 
-        /** Returns 0 if nothing was measured. */
+        public boolean areNodesMeasured() {
+            return nodes != null && !nodes.isEmpty();
+        }
+
+        /** Returns NaN if the node was not measured. */
         public double ofNode(int node) {
-            return node < nodes.size() ? nodes.get(node) : 0;
+            return node < nodes.size() ? nodes.get(node) : Double.NaN;
         }
 
         public double ofNodes() {
             return nodes.stream().mapToDouble(Double::doubleValue).sum();
+        }
+
+        /** If the nodes were not measured, they may have used all that the workbench did not. */
+        public double ofNodesAtMost() {
+            return areNodesMeasured() ? ofNodes() : others;
         }
 
         public double busy() {

@@ -54,23 +54,23 @@ public record Bottleneck(Limit limit, String reason) {
         }
         for (int node = 0; node < nodes.size(); node++) {
             if (cores.ofNode(node) >= FULL || saturation.backlogged(node) >= HALF) {
-                return named(Limit.NODE, "node %s, which kept %.1f cores busy and left messages unread %.0f %% of the "
-                        + "time", nodes.get(node), cores.ofNode(node), saturation.backlogged(node) * 100);
+                return named(Limit.NODE, "node %s, which %sleft messages unread %.0f %% of the time", nodes.get(node),
+                        ifMeasured("kept %.1f cores busy and ", cores.ofNode(node)), saturation.backlogged(node) * 100);
             }
         }
 
         // On a busy machine, a node's clients queue behind each other. So only the time between answers shows it slow.
         double queued = cores.areAllBusy() ? Math.max(1, (double) clients / nodes.size()) : 1;
         boolean isSlow = waits.longestMean() / queued > QUICK_MILLIS + HOPS * options.network().latency().mean();
-        boolean usedMostCores = cores.workbench() + cores.ofNodes() >= CROWDED * cores.available();
+        boolean usedMostCores = cores.workbench() + cores.ofNodesAtMost() >= CROWDED * cores.available();
         if (cores.areAllBusy() && (usedMostCores || wereClientsEnough && !isSlow)) {
             return new Bottleneck(Limit.MACHINE, cores.quota() == null ? "the machine" : "the CPU quota");
         }
         String millis = Numbers.format(waits.longestMean());
         if (isSlow) {
             int slowest = waits.meanMillis().indexOf(waits.longestMean());
-            return named(Limit.NODE, "node %s, which took %s ms for an answer on average and kept %.1f cores busy",
-                    nodes.get(slowest), millis, cores.ofNode(slowest));
+            return named(Limit.NODE, "node %s, which took %s ms for an answer on average%s", nodes.get(slowest), millis,
+                    ifMeasured(" and kept %.1f cores busy", cores.ofNode(slowest)));
         }
         if (saturation.starved() < missing) {
             return new Bottleneck(Limit.WORKBENCH, "the workbench, which stalled while clients were free");
@@ -99,7 +99,11 @@ public record Bottleneck(Limit limit, String reason) {
         }
         Cores cores = rate.cores();
         boolean wasCrowded = cores != null && cores.busy() >= CROWDED * cores.available();
-        return wasCrowded && cores.workbench() > cores.ofNodes() ? Limit.WORKBENCH : Limit.NODE;
+        return wasCrowded && cores.workbench() > cores.ofNodesAtMost() ? Limit.WORKBENCH : Limit.NODE;
+    }
+
+    private static String ifMeasured(String format, double figure) {
+        return Double.isNaN(figure) ? "" : String.format(Locale.ROOT, format, figure);
     }
 
     private static Bottleneck named(Limit limit, String format, Object... values) {

@@ -67,7 +67,7 @@ final class RateReport {
         if (!options.network().nemesis().isEmpty()) {
             sentences += " Faults may have lowered the rate too.";
         }
-        if (cores.areAllBusy() && !waits.areMostlyTimeouts()) {
+        if (cores.areAllBusy() && cores.areNodesMeasured() && !waits.areMostlyTimeouts()) {
             sentences += coreUse();
         }
         if (found.limit() != Limit.CONCURRENCY && wouldMoreClientsHelp()) {

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.run;
 
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.program.CpuClock;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.Violation;
@@ -90,6 +91,8 @@ final class Summary {
         if (has(ResultFigure.NODE_CPU)) {
             line("node CPU", text(ResultFigure.NODE_CPU) + " for each operation, "
                     + Numbers.format(results.nodeCpu().seconds()) + " s in all, start included");
+        } else if (!CpuClock.readsOtherProcesses()) {
+            line("node CPU", "not measured on this system");
         }
     }
 

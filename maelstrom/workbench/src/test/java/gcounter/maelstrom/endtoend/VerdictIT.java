@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,9 +46,12 @@ class VerdictIT extends WorkbenchTest {
         assertThat(net.path("all").path("msgs-per-op").doubleValue()).isGreaterThan(2);
         assertThat(results.path("latency").path("add").path("p99").doubleValue()).isPositive();
         JsonNode cpu = results.path("node-cpu");
-        assertThat(cpu.path("nodes").path("n1").path("seconds").doubleValue()).isPositive()
-                .isLessThan(cpu.path("seconds").doubleValue());
-        assertThat(workbench.out.toString()).contains(" µs for each operation, ").doesNotContain("\"valid?\"");
+        if (Needs.isLinux()) {
+            assertThat(cpu.path("nodes").path("n1").path("seconds").doubleValue()).isPositive()
+                    .isLessThan(cpu.path("seconds").doubleValue());
+            assertThat(workbench.out.toString()).contains(" µs for each operation, ");
+        }
+        assertThat(workbench.out.toString()).contains("node CPU").doesNotContain("\"valid?\"");
         assertThat(results.path("faults")).isNotEmpty();
         assertThat(results.path("test").path("seed").isIntegralNumber()).isTrue();
         assertThat(results.path("version").asText()).isNotEmpty();

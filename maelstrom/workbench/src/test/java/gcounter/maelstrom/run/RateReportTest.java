@@ -194,4 +194,13 @@ class RateReportTest {
                 cpu(2.4, 0.5, List.of(0.8, 0.8), 0), CORES, QUICK);
         assertThat(report.remark()).contains("The limit was the machine.", "a higher --concurrency");
     }
+
+    @Test
+    void nodesThatWereNotMeasuredAreNotCalledIdle() {
+        CpuUse unknown = cpu(0.5, 0.2, List.of(), 3.5);
+
+        assertThat(report(5, saturation(1, 1), unknown).remark())
+                .endsWith("The limit was node n1, which left messages unread 100 % of the time.");
+        assertThat(report(5, saturation(1, 0), unknown).remark()).endsWith("The limit was the machine.");
+    }
 }

@@ -10,9 +10,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TestFiguresTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-        "{\"machine\": 2, \"others\": 1.5} | true",
-        "{\"machine\": 2, \"others\": 0.9} | false",
-        "{\"machine\": 1, \"quota\": 0.3, \"others\": 0.2} | true",
+        "{\"machine\": 2, \"nodes\": [0.1], \"others\": 1.5} | true",
+        "{\"machine\": 2, \"nodes\": [0.1], \"others\": 0.9} | false",
+        "{\"machine\": 1, \"quota\": 0.3, \"nodes\": [0.1], \"others\": 0.2} | true",
+        "{\"machine\": 2, \"nodes\": [], \"others\": 1.5} | false",
         "{} | false",
     })
     void isDisturbedWhenOtherProgramsUseMoreThanHalfOfTheProcessors(String cores, boolean disturbed) throws Exception {

@@ -104,8 +104,10 @@ final class CpuMeter {
         Rates cores = latest.since(first);
         ProcessorUser takenBy = duringStalls.entrySet().stream().max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey).orElse(null);
-        use = new CpuUse(cores.workbench(), busiestThread, cores.nodes(), cores.others(busySeconds / seconds),
-                quota, takenBy);
+        boolean areNodesUnknown = first.nodes().stream().allMatch(cpu -> cpu.isNaN());
+        List<Double> ofNodes = areNodesUnknown ? List.of() : cores.nodes();
+        use = new CpuUse(cores.workbench(), busiestThread, ofNodes, cores.others(busySeconds / seconds), quota,
+                takenBy);
     }
 
     private QuotaMeter newQuotaMeter() {
