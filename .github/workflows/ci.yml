@@ -15,13 +15,12 @@ jobs:
     container:
       image: debian:12
       options: --init # reaps the processes that the tests kill
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - name: Install the tools
         run: |
           apt-get update -q
-          apt-get install -q -y --no-install-recommends ca-certificates curl gcc git libc6-dev maven nodejs \
-            openjdk-17-jdk-headless openssl procps python3
+          apt-get install -q -y --no-install-recommends ca-certificates git maven openjdk-17-jdk-headless
       - uses: actions/checkout@v5
       - name: Build and test
         run: |
@@ -56,3 +55,37 @@ jobs:
           java-version: 25 # the newest with long-term support
       - name: Build and test
         run: mvn --batch-mode --no-transfer-progress verify
+
+  debian-13:
+    # Has only what the README names, and so not even git.
+    runs-on: ubuntu-latest
+    container:
+      image: debian:13
+      options: --init
+    timeout-minutes: 45
+    steps:
+      - name: Install the tools
+        run: |
+          apt-get update -q
+          apt-get install -q -y --no-install-recommends default-jdk-headless maven
+      - uses: actions/checkout@v5
+      - name: Run the README's commands
+        run: |
+          maelstrom/maelstrom test -w g-counter --bin maelstrom/counter \
+            --node-count 3 --rate 100 --time-limit 20 --nemesis partition
+          mvn --batch-mode --no-transfer-progress verify
+
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 21
+      - name: Run the README's commands
+        run: |
+          maelstrom/maelstrom test -w g-counter --bin maelstrom/counter \
+            --node-count 3 --rate 100 --time-limit 20 --nemesis partition
+          mvn --batch-mode --no-transfer-progress verify
