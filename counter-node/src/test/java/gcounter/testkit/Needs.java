@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Skips a test that needs more than a JDK, Maven and a POSIX shell with its utilities, if that is missing. CI sets
- * {@code GCOUNTER_SKIP_NOTHING}, which makes the test fail instead. Any thread.
+ * Skips a test that needs more than a JDK, Maven and a POSIX shell with its utilities, if that is missing. With
+ * {@code GCOUNTER_SKIP_NOTHING}, which {@code .ci/run} sets, the test fails instead. Any thread.
  */
 public final class Needs {
     private static final String SKIP_NOTHING = "GCOUNTER_SKIP_NOTHING";

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.endtoend.ClassPathNode;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Release;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
@@ -45,6 +46,7 @@ class ResultsIT {
 
     @Test
     void haveEachField() throws IOException {
+        Needs.linux(); // other systems leave out the CPU times
         StringWriter out = new StringWriter();
         int status = Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(
                 "test", "--bin", ClassPathNode.writeTo(directory).toString(),

@@ -1,8 +1,8 @@
 package gcounter.maelstrom.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
+import gcounter.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class ProcessorWaitTest {
     void theWaitOfThisThreadIsPartOfTheDemandOfItsProcess() {
         try (ProcessorWait wait = new ProcessorWait()) {
             long nanos = wait.nanos();
-            assumeThat(nanos).isNotEqualTo(ProcessorWait.UNKNOWN);
+            Needs.that(nanos != ProcessorWait.UNKNOWN, "a Linux that reports the waits for a processor");
 
             assertThat(ProcessorDemand.seconds(ProcessHandle.current())).isGreaterThanOrEqualTo(nanos / 1e9);
         }
