@@ -89,10 +89,12 @@ class VerdictsTest {
         assertThat(output()).contains("CPU time per request once warm 2.00×");
     }
 
-    @Test
-    void theRateDecidesWithoutCpuTimes() throws IOException {
-        JmhJson quick = JmhJson.node(forks(1)).secondary("nodeCpu", "#", forks(Double.NaN));
-        JmhJson slow = JmhJson.node(forks(2)).secondary("nodeCpu", "#", forks(Double.NaN));
+    /** Releases up to 1.6.0 stored 0. */
+    @ParameterizedTest
+    @ValueSource(doubles = {Double.NaN, 0})
+    void theRateDecidesWithoutCpuTimes(double unknown) throws IOException {
+        JmhJson quick = JmhJson.node(forks(1)).secondary("nodeCpu", "#", forks(unknown));
+        JmhJson slow = JmhJson.node(forks(2)).secondary("nodeCpu", "#", forks(unknown));
 
         assertThat(compare(List.of(quick), List.of(slow))).isOne();
         assertThat(report(quick.param("variant", "now"), slow.param("variant", "slow")))

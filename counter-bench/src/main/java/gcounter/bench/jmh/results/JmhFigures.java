@@ -76,7 +76,10 @@ final class JmhFigures {
     }
 
     private Figure counted(AuxCounter counter, JmhMetric metric) {
-        return new Figure(counter.unit(), combined(counter, metric).map(conversion(counter, metric.scoreUnit())));
+        ForkValues forks = combined(counter, metric).map(conversion(counter, metric.scoreUnit()));
+        // Only an idle node can cost nothing. The files of releases up to 1.6.0 have 0 for an unknown CPU time.
+        boolean isUnknown = forks.max() == 0 && !counter.unit().equals(AuxCounter.CORES);
+        return new Figure(counter.unit(), isUnknown ? forks.map(zero -> Double.NaN) : forks);
     }
 
     private ForkValues combined(AuxCounter counter, JmhMetric metric) {
