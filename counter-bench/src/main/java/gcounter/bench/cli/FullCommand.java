@@ -62,6 +62,8 @@ final class FullCommand implements Callable<Integer> {
                 List.of("full", "--budget", budget.toSeconds() + "s"), StoppingRule.forMany(budget));
         readmes.draw(tables.stream().filter(table -> table.isIn(results)).toList(), results,
                 context.out());
+        tables.stream().filter(table -> !table.isIn(results)).forEach(table ->
+                context.out().println("Not measured in full, so the table " + table + " keeps its earlier figures."));
         Path kept = context.home().resolve(Readmes.RESULTS);
         Files.createDirectories(kept.resolve("plots"));
         for (String file : KEPT) {

@@ -249,15 +249,24 @@ class ReadmeCommandTest {
             scores.add(Score.single(WorkbenchRuns.TEST, Map.of("flags", flags), "operations/s", 99.7,
                     Map.of("p50", 1.25, "p99", 6.4, "messages", 0.75)));
         }
-        scores.add(load(7).pooledWith(load(70)));
+        scores.add(load(7, 2.5).pooledWith(load(70, 2.5)));
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content().contains(" --nemesis partition` | 99.7 | 1.25 | 6.4 | 0.75 | 1 |\n")
                 .contains("` | 99,000 | 1.5 | 7 to 70 | 2.5 | 2 |\n");
     }
 
-    private static Score load(double p99) {
+    @Test
+    void saysThatTheDaemonsCpuTimeWasNotMeasured() throws Exception {
+        Path file = write("README.md", place("daemon"));
+        scores.add(load(7, Double.NaN).pooledWith(load(70, Double.NaN)));
+
+        assertThat(readme("--from", results())).as(err::toString).isZero();
+        assertThat(file).content().contains("| 7 to 70 | not measured | 2 |\n");
+    }
+
+    private static Score load(double p99, double cpu) {
         return Score.single(WorkbenchRuns.LOAD, Map.of("flags", WorkbenchRuns.LOAD_FLAGS), "operations/s", 99_000,
-                Map.of("p50", 1.5, "p99", p99, "cpu", 2.5));
+                Map.of("p50", 1.5, "p99", p99, "cpu", cpu));
     }
 
     @Test

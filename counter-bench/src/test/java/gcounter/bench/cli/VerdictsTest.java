@@ -98,7 +98,8 @@ class VerdictsTest {
 
         assertThat(compare(List.of(quick), List.of(slow))).isOne();
         assertThat(report(quick.param("variant", "now"), slow.param("variant", "slow")))
-                .contains("slow against now: speed 0.50×", "The CPU time per request is not measured on this system.");
+                .contains("slow against now: speed 0.50×")
+                .contains("The node's CPU time per request is not measured on this system.");
     }
 
     @Test
@@ -115,7 +116,8 @@ class VerdictsTest {
         List<JmhJson> idle = List.of(withoutCpuTime("IdleBenchmark.nap"));
 
         assertThat(compare(idle, idle)).isEqualTo(2);
-        assertThat(output()).contains("1 can't tell.", "The idle CPU time is not measured");
+        assertThat(output()).contains("1 can't tell.", "The node's idle CPU time is not measured",
+                "neither side has a value for it");
     }
 
     private static JmhJson withoutCpuTime(String benchmark) {

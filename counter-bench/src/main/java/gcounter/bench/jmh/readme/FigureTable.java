@@ -208,7 +208,7 @@ public enum FigureTable {
 
     IOException missing(String figure) {
         return new IOException("the table " + this + " lacks a figure: " + figure
-                + "; measure it with 'bench readme --table " + this + "'");
+                + "; measure it with 'bench readme --table " + this + "'" + (this == MUTEX ? " on Linux" : ""));
     }
 
     private static List<List<String>> ranges(ChartData chart) {

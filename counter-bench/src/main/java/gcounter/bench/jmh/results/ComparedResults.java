@@ -84,7 +84,7 @@ public final class ComparedResults {
         for (Score score : scores) {
             String system = hasTwoRuns() ? "the " + score.run() + " run's system" : "this system";
             for (AuxCounter counter : score.unmeasuredCounters()) {
-                remarks.add("The " + counter.meaning() + " is not measured on " + system + ".");
+                remarks.add("The node's " + counter.meaning() + " is not measured on " + system + ".");
             }
         }
         return remarks;

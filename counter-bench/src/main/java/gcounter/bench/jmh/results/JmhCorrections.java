@@ -66,7 +66,7 @@ public final class JmhCorrections {
         Score score = JmhEntry.read(entry);
         Description description = score.key().description();
         for (AuxCounter counter : description.counters()) {
-            if (score.has(counter.name())) {
+            if (score.figures().containsKey(counter.name())) {
                 ObjectNode metric = entry.withObject("/secondaryMetrics/" + counter.name());
                 convert(metric, counter);
                 putScore(metric, score.values(counter.name()));

@@ -15,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.Options;
@@ -50,7 +52,9 @@ public final class BenchmarkRun {
      * @throws IOException if a benchmark fails; earlier results are kept
      */
     public BenchReport measure(Duration extraBudget) throws IOException, InterruptedException {
-        List<Trial> trials = trials();
+        List<String> skipped = new ArrayList<>();
+        List<Trial> trials = trials(line -> skipped.add("bench: " + line));
+        skipped.forEach(err::println);
         requireSameProgram();
         ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), directory.isResumed(),
                 this::replaceEarlierRun);
@@ -75,15 +79,16 @@ public final class BenchmarkRun {
         if (report == null) {
             throw new ExperimentException("the time was over before the first round; --budget gives more");
         }
+        skipped.forEach(err::println); // again, because the rounds have scrolled them away
         return report;
     }
 
     /** A gate skips nothing, because it must not pass for lack of a benchmark. */
-    private List<Trial> trials() throws IOException {
+    private List<Trial> trials(Consumer<String> skipped) throws IOException {
         if (experiment.criteria().gate().hasThreshold()) {
             return experiment.trials();
         }
-        return Platform.current().measurable(experiment.trials(), line -> err.println("bench: " + line));
+        return Platform.current().measurable(experiment.trials(), skipped);
     }
 
     private void requireSameProgram() throws ExperimentException {

@@ -36,10 +36,10 @@ record Platform(boolean confinesNodes, boolean readsCpuTimes) {
     private Optional<String> obstacle(Trial one) {
         Description benchmark = Catalog.describe(one.benchmark());
         if (!confinesNodes && benchmark.equals(Catalog.FLOOD) && "one".equals(one.params().get("cores"))) {
-            return Optional.of("skipping FloodBenchmark with cores=one, which needs Linux, taskset and two processors");
+            return Optional.of("skipped FloodBenchmark with cores=one, which needs Linux, taskset and two processors");
         }
         if (!readsCpuTimes && benchmark.equals(Catalog.NAP)) {
-            return Optional.of("skipping IdleBenchmark.nap, because a node's CPU time is not measured on this system");
+            return Optional.of("skipped IdleBenchmark.nap, because a node's CPU time is not measured on this system");
         }
         return Optional.empty();
     }

@@ -92,6 +92,13 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     }
 
     @Test
+    void spendsNoBudgetOnAFigureThatIsNotMeasured() throws Exception {
+        run(0, Map.of(variant("before"), Double.NaN, variant("now"), Double.NaN));
+
+        assertThat(forks.get(variant("now"))).hasSize(StoppingRule.RELIABLE_ROUNDS);
+    }
+
+    @Test
     void startsNoRoundThatWouldExceedTheBudget() throws Exception {
         run(0, StoppingRule.within(Duration.ofSeconds(59)), Map.of(variant("before"), 0.1, variant("now"), 0.1));
         assertThat(order).hasSize(4);

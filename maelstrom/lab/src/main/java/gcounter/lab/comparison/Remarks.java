@@ -106,6 +106,9 @@ final class Remarks {
             return pair.reference().name() + " is in " + theirs.unitText() + ", and " + pair.variant().name()
                     + " is in " + own.unitText();
         }
+        if (!own.isMeasured() && !theirs.isMeasured()) {
+            return "neither side has a value for it, so we can't tell";
+        }
         return (own.isMeasured() ? pair.reference() : pair.variant()).name() + " has no value for it";
     }
 }

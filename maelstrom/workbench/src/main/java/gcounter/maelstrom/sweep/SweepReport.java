@@ -10,6 +10,7 @@ import gcounter.lab.document.DataTable;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.measurement.Phase;
+import gcounter.lab.program.CpuClock;
 import gcounter.lab.report.Block;
 import gcounter.lab.report.ComparisonReport;
 import gcounter.lab.report.RatioLabel;
@@ -158,11 +159,16 @@ public final class SweepReport {
         return table() + ratios() + "\n" + TextRenderer.render(notes(directory)) + "\n";
     }
 
-    /** Returns what the figures rest on: the seconds that the latencies cover, and a busy machine. */
+    /** Returns what the figures rest on: the seconds that the latencies cover, missing CPU times, a busy machine. */
     List<Block> notes(Path directory) {
         TestFigures any = tests.values().iterator().next();
         Optional<Block> busy = new SweepDirectory(directory).run().earlier().flatMap(Block.Warning::ofBusyMachine);
-        return Stream.concat(Stream.of(any.latencySpan()), busy.stream()).toList();
+        List<Block> notes = new ArrayList<>(List.of(any.latencySpan()));
+        if (!columns.contains(SweepFigure.CPU) && !CpuClock.readsOtherProcesses()) {
+            notes.add(new Block.Paragraph("The nodes' CPU time is not measured on this system."));
+        }
+        busy.ifPresent(notes::add);
+        return notes;
     }
 
     /** Returns the warnings, the sentences and the explanations, or an empty string if there are none. */
