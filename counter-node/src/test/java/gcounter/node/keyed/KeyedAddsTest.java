@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Adds that are safe to repeat, message by message. */
 class KeyedAddsTest extends ProtocolTest {
+    private static final String MAIN = "g-counter/n0";
     private static final String KEYED = "g-counter/n0+keys";
 
     private final KeyedAdds keyedAdds = new KeyedAdds();
@@ -56,7 +57,7 @@ class KeyedAddsTest extends ProtocolTest {
     @Test
     void commitsKeysBesideTheOtherAdds() {
         claim();
-        JsonNode plain = call("g-counter/n0", add(1, 5));
+        JsonNode plain = call(MAIN, add(1, 5));
         assertThat(plain.has("keys")).isFalse();
         JsonNode first = call(KEYED, addOnce(2, 10, "first"));
         addOnce(3, 3, "a");
@@ -76,7 +77,7 @@ class KeyedAddsTest extends ProtocolTest {
     void ownsOnlyTheTotalsThatItHasCommitted() {
         claim();
         node.exchange(NodeRig.line("n1", "{\"type\":\"gossip\",\"totals\":{\"n0\":100,\"n0+keys\":7000,\"n1\":9}}"));
-        reply(call("g-counter/n0", add(1, 5)), ok());
+        reply(call(MAIN, add(1, 5)), ok());
         reply(call(KEYED, addOnce(2, 20, "committed")), ok());
         addOnce(3, 300, "in-flight");
 
@@ -232,10 +233,38 @@ class KeyedAddsTest extends ProtocolTest {
     }
 
     @Test
+    void writesNoLostSlotIfARestoreHasTakenItsMainSlot() {
+        claim();
+        JsonNode group = call(addOnce(1, 3, "a"));
+
+        JsonNode check = call(MAIN, reply(group, error(20)));
+
+        assertThat(reply(check, found("earlier", 0))).isEmpty();
+        assertThat(node.flusher().failure()).contains("another process");
+    }
+
+    @Test
+    void aFenceCreatesALostSlotOnlyAfterACheckOfTheMainSlot() {
+        claim();
+        JsonNode group = call(addOnce(1, 3, "a"));
+        JsonNode fence = call(reply(group, known("\"a\":3")));
+        assertThat(fence.has("create_if_not_exists")).isFalse();
+
+        JsonNode read = call(KEYED, reply(fence, error(20)));
+        JsonNode check = call(MAIN, reply(read, error(20)));
+        JsonNode creation = call(KEYED, reply(check, found(mainValue)));
+
+        assertThat(creation.get("create_if_not_exists").booleanValue()).isTrue();
+        assertThat(creation.get("to")).isEqualTo(fence.get("to"));
+        assertThat(acknowledged(surveyed(reply(creation, ok()), 3))).containsExactly(1L);
+    }
+
+    @Test
     void recreatesALostSlotWithTheKeys() {
         claim();
         JsonNode group = call(addOnce(1, 3, "a"));
-        JsonNode again = call(reply(group, error(20)));
+        JsonNode check = call(MAIN, reply(group, error(20)));
+        JsonNode again = call(reply(check, found(mainValue)));
         assertThat(again.get("create_if_not_exists").booleanValue()).isTrue();
         assertThat(again.get("keys")).isEqualTo(group.get("keys"));
         JsonNode fence = call(reply(again, known("\"a\":3")));
@@ -387,7 +416,7 @@ class KeyedAddsTest extends ProtocolTest {
         claim();
         JsonNode group = call(addOnce(1, 3, "a")); // happens; its answer is late, and another node sees the key
         List<JsonNode> survey = reply(call(freshRead(2)), "\"type\":\"write_ok\"");
-        reply(call("g-counter/n0", survey), found(mainValue));
+        reply(call(MAIN, survey), found(mainValue));
         reply(call("g-counter/n1", survey), error(20));
         reply(call("g-counter/n1+keys", survey), error(20));
         List<JsonNode> output = reply(call(KEYED, survey), found(group.get("to")));

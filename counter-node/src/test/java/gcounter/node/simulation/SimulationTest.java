@@ -45,6 +45,11 @@ class SimulationTest {
         assertThat(PipedNode.firstViolation(FIRST_SEED, Math.max(1, SCHEDULES / PipedNode.RARITY))).isNull();
     }
 
+    @Test
+    void aRestoreUnderLoadNeitherHidesNorDoublesAnAdd() {
+        assertThat(RestoredNode.firstViolation(FIRST_SEED, SCHEDULES)).isNull();
+    }
+
     private static Path trace(long seed, Scenario scenario) throws IOException {
         String name = scenario.name().toLowerCase(Locale.ROOT).replace('_', '-');
         Path file = Path.of("target", "simulation-" + seed + '-' + name + ".log").toAbsolutePath();

@@ -86,7 +86,7 @@ final class StaleStore {
     long total(String node) {
         String key = "g-counter/" + node;
         long total = 0;
-        for (Map.Entry<String, JsonNode> entry : states.get(states.size() - 1).entrySet()) {
+        for (Map.Entry<String, JsonNode> entry : snapshot().entrySet()) {
             if (entry.getKey().equals(key) || entry.getKey().matches(Pattern.quote(key) + "/[0-9]+")) {
                 JsonNode slot = entry.getValue();
                 total = Math.max(total, slot.path("total").asLong(slot.path("atLeast").longValue()));
@@ -97,14 +97,24 @@ final class StaleStore {
 
     /** The total in the main slot, as a version finds it that reads no other; -1 if it rejects the value. */
     long mainTotal(String node) {
-        JsonNode slot = states.get(states.size() - 1).get("g-counter/" + node);
+        JsonNode slot = snapshot().get("g-counter/" + node);
         return slot == null ? 0 : slot.path("total").asLong(-1);
     }
 
     /** Loses a key, which no store should do. */
     void forget(String key) {
-        Map<String, JsonNode> state = new HashMap<>(states.get(states.size() - 1));
+        Map<String, JsonNode> state = new HashMap<>(snapshot());
         state.remove(key);
+        restore(state);
+    }
+
+    /** The newest state. */
+    Map<String, JsonNode> snapshot() {
+        return states.get(states.size() - 1);
+    }
+
+    /** Goes back to a state. The keys of adds stay known. */
+    void restore(Map<String, JsonNode> state) {
         for (int i = 0; i < kept; i++) {
             states.add(state);
         }
