@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
  * A stderr whose {@code println} never waits for a reader, so that a full pipe stops neither the counter nor its end.
  * A thread of its own prints the lines. If too many wait, the oldest are dropped, because the last line says why a node
  * has ended. Any thread; not on the hot path.
+ *
+ * <p>If no thread can start, as at a container's limit on processes, the caller prints. Only then may it wait.
  */
 public final class QueuedStderr extends PrintStream implements Runnable {
     static final int MAX_LINES = 1_000;
@@ -28,18 +30,28 @@ public final class QueuedStderr extends PrintStream implements Runnable {
 
     @Override
     public void println(String line) {
+        boolean needsThread;
         synchronized (lines) {
             if (lines.size() == MAX_LINES) {
                 lines.remove();
                 dropped++;
             }
             lines.add(String.valueOf(line));
-            if (!isPrinting) {
-                Thread thread = new Thread(this, "stderr");
-                thread.setDaemon(true);
-                thread.start();
-                isPrinting = true;
-            }
+            needsThread = !isPrinting;
+            isPrinting = true;
+        }
+        if (needsThread) {
+            startPrinting();
+        }
+    }
+
+    private void startPrinting() {
+        try {
+            Thread thread = new Thread(this, "stderr");
+            thread.setDaemon(true);
+            thread.start();
+        } catch (OutOfMemoryError noThread) {
+            run();
         }
     }
 

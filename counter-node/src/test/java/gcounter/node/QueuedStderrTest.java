@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.testkit.Await;
+import gcounter.testkit.ThreadLimit;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -45,5 +46,17 @@ class QueuedStderrTest {
 
         Await.value("the trace", printed::size, size -> size > 1);
         assertThat(printed).startsWith("java.lang.IllegalStateException: a bug");
+    }
+
+    @Test
+    void printsOnTheCallersThreadOnlyWhileNoOtherCanStart() {
+        room.release();
+        ThreadLimit.reachedDuring(() -> err.println("at the limit"));
+        assertThat(printed).containsExactly("at the limit");
+
+        err.println("later"); // returns although stderr is full
+        room.release();
+
+        Await.value("both lines", () -> printed, List.of("at the limit", "later")::equals);
     }
 }

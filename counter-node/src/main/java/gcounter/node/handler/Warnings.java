@@ -37,8 +37,16 @@ public final class Warnings {
             printed++;
             err.println("counter: " + text.replaceAll("\\p{Cntrl}", "?"));
         } else if (suppressed.incrementAndGet() == 1) {
+            printSuppressedLater();
+        }
+    }
+
+    private void printSuppressedLater() {
+        try {
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Warnings::startDaemon)
                     .execute(this::printSuppressed);
+        } catch (OutOfMemoryError noThread) {
+            // The count goes on, and flush() prints it.
         }
     }
 
@@ -47,9 +55,14 @@ public final class Warnings {
      * second at most, so a stderr that nobody reads does not prevent that end.
      */
     public void flush() {
-        if (suppressed.get() > 0) {
+        if (suppressed.get() == 0) {
+            return;
+        }
+        try {
             CompletableFuture.runAsync(this::printSuppressed, Warnings::startDaemon)
                     .completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
+        } catch (OutOfMemoryError noThread) {
+            printSuppressed();
         }
     }
 

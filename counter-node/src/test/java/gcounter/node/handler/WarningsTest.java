@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.FakeClock;
 import gcounter.testkit.Await;
+import gcounter.testkit.ThreadLimit;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -32,6 +33,16 @@ class WarningsTest {
         burst(25);
         warnings.flush();
         warnings.flush();
+        assertThat(lines()).hasSize(11).last().isEqualTo(LEFT_OUT);
+    }
+
+    @Test
+    void reportsTheRestAlthoughNoThreadCanStart() {
+        ThreadLimit.reachedDuring(() -> {
+            burst(25);
+            warnings.flush();
+        });
+
         assertThat(lines()).hasSize(11).last().isEqualTo(LEFT_OUT);
     }
 

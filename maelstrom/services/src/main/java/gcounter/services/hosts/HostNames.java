@@ -19,9 +19,19 @@ public final class HostNames {
     private HostNames() {
     }
 
-    /** @param to receives the addresses on a background thread; none if the name is unknown */
+    /**
+     * Looks a name up on a background thread. If no thread can start, as at a container's limit on processes, the
+     * caller looks it up, because a link that gets no answer would never connect again.
+     *
+     * @param to receives the addresses on that thread; none if the name is unknown
+     */
     public static void resolve(String host, Consumer<List<InetAddress>> to) {
-        THREADS.execute(() -> to.accept(addresses(host)));
+        Runnable lookUp = () -> to.accept(addresses(host));
+        try {
+            THREADS.execute(lookUp);
+        } catch (OutOfMemoryError noThread) {
+            lookUp.run();
+        }
     }
 
     private static List<InetAddress> addresses(String host) {
