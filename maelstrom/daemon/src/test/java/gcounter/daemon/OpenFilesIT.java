@@ -1,0 +1,55 @@
+package gcounter.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.net.HostAndPort;
+import gcounter.services.Fixtures;
+import gcounter.testkit.Await;
+import gcounter.testkit.Thorough;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A daemon whose limit on open files is below {@code --max-clients}. */
+@Thorough
+class OpenFilesIT {
+    private static final int FILES = 100;
+
+    private final HostAndPort address = Fixtures.freeAddress();
+    private final List<Socket> clients = new ArrayList<>();
+    private DaemonProcess daemon;
+
+    @AfterEach
+    void kill() throws InterruptedException {
+        daemon.kill();
+    }
+
+    @Test
+    void logsTheLimitAndServesAgainWhenClientsLeave(@TempDir Path directory) throws IOException, InterruptedException {
+        // From a directory, the JVM would need a file for each class that it loads.
+        String jar = Path.of("target", "counterd-app.jar").toString();
+        daemon = new DaemonProcess(jar, "n0", directory, List.of("--listen", address.toString()));
+        daemon.jvmOptions("-XX:ActiveProcessorCount=2").openFiles(FILES).start();
+        daemon.awaitListening(address);
+        try (Talker first = new Talker(address, "n0")) {
+            first.add("me", 3);
+        }
+
+        for (int i = 0; i < FILES; i++) {
+            clients.add(new Socket(address.getHost(), address.getPort()));
+        }
+        Await.value("the limit in the log", daemon::log, log -> log.contains("Check the limit on open files"));
+        for (Socket client : clients) {
+            client.close();
+        }
+
+        try (Talker next = new Talker(address, "n0")) {
+            assertThat(next.read("me")).isEqualTo(3);
+        }
+    }
+}
