@@ -4,6 +4,7 @@ import com.google.common.net.HostAndPort;
 import gcounter.services.hosts.HostNames;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -75,7 +76,7 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
     }
 
     private void open(InetAddress host) {
-        new Bootstrap().group(loop).channel(NioSocketChannel.class)
+        ChannelFuture attempt = new Bootstrap().group(loop).channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, PATIENCE_MILLIS)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .handler(new ChannelInitializer<>() {
@@ -87,11 +88,18 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
                         LineSplitter lines = new LineSplitter(LONGEST_LINE, NodeLink.this::onLine);
                         channel.pipeline().addLast(lines, NodeLink.this);
                     }
-                }).connect(host, address.getPort()).addListener(done -> {
-                    if (!done.isSuccess()) {
-                        again(reason(done.cause()));
-                    }
-                });
+                }).connect(host, address.getPort());
+        if (attempt.isDone()) {
+            retryIfFailed(attempt); // without a socket, Netty would start a thread for a listener
+        } else {
+            attempt.addListener(done -> retryIfFailed(attempt));
+        }
+    }
+
+    private void retryIfFailed(ChannelFuture attempt) {
+        if (!attempt.isSuccess()) {
+            again(reason(attempt.cause()));
+        }
     }
 
     /** Only an answer ends the back-off, because a node rejects a certificate or a peer after the handshake. */
