@@ -68,9 +68,13 @@ public final class Warnings {
 
     /** A print may block. On the thread of the timers, that would also stop the time limit of {@link #flush}. */
     private static void startDaemon(Runnable task) {
-        Thread thread = new Thread(task, "warnings");
-        thread.setDaemon(true);
-        thread.start();
+        try {
+            Thread thread = new Thread(task, "warnings");
+            thread.setDaemon(true);
+            thread.start();
+        } catch (OutOfMemoryError noThread) {
+            task.run();
+        }
     }
 
     private synchronized void printSuppressed() {
