@@ -15,9 +15,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A daemon whose limit on open files is below {@code --max-clients}. */
+/** A daemon and the system's limits on open files and on threads. */
 @Thorough
-class OpenFilesIT {
+class SystemLimitsIT {
     private static final int FILES = 100;
 
     private final HostAndPort address = Fixtures.freeAddress();
@@ -51,5 +51,17 @@ class OpenFilesIT {
         try (Talker next = new Talker(address, "n0")) {
             assertThat(next.read("me")).isEqualTo(3);
         }
+    }
+
+    /** A thread that starts later may meet a limit, and the channel to etcd would then fail for good. */
+    @Test
+    void reachesEtcdOnOneThreadHoweverManyProcessorsItHas(@TempDir Path directory)
+            throws IOException, InterruptedException {
+        daemon = new DaemonProcess("n0", directory,
+                List.of("--listen", address.toString(), "--store", "etcd=http://" + Fixtures.freeAddress()));
+        daemon.jvmOptions("-XX:ActiveProcessorCount=32").start();
+        Await.value("a failed call", daemon::log, log -> log.contains("etcd can't be reached"));
+
+        assertThat(daemon.threadDump()).containsOnlyOnce("\"etcd-").doesNotContain("\"grpc-default-worker");
     }
 }
