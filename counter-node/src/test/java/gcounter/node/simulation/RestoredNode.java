@@ -62,14 +62,7 @@ final class RestoredNode {
 
     /** The first violation with one of these seeds, or null. */
     static Violation firstViolation(long firstSeed, int count) {
-        for (long seed = firstSeed; seed < firstSeed + count; seed++) {
-            try {
-                new RestoredNode(seed).run();
-            } catch (Violation e) {
-                return e;
-            }
-        }
-        return null;
+        return Violation.first(firstSeed, count, seed -> new RestoredNode(seed).run());
     }
 
     private void run() {
@@ -139,7 +132,7 @@ final class RestoredNode {
 
     private void load(int millis) {
         for (int i = 0; i < millis; i++) {
-            if (process != null && random.nextBoolean()) {
+            if (random.nextBoolean()) {
                 add(1, takesKeys && random.nextInt(20) == 0);
             }
             pass(1);
