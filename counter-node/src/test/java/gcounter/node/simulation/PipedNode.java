@@ -86,14 +86,7 @@ final class PipedNode {
 
     /** The first violation with one of these seeds, or null. */
     static SimulatedCluster.Violation firstViolation(long firstSeed, int count) {
-        for (long seed = firstSeed; seed < firstSeed + count; seed++) {
-            try {
-                new PipedNode(seed).run();
-            } catch (SimulatedCluster.Violation e) {
-                return e;
-            }
-        }
-        return null;
+        return SimulatedCluster.Violation.first(firstSeed, count, seed -> new PipedNode(seed).run());
     }
 
     private PipedNode(long seed) {
