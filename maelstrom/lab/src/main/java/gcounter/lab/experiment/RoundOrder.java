@@ -3,13 +3,14 @@ package gcounter.lab.experiment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 
 /**
  * The order in which variants run within each round. Every second round runs the one before it backwards, so that a
- * machine which becomes steadily slower or faster favours nobody. Immutable.
+ * machine which becomes steadily slower or faster favours nobody. The others are the rows of a balanced Latin square
+ * (Williams, 1949). So in 2n rounds, each of n variants has each place twice, and follows each other variant twice.
+ * Four variants run as {@code abdc, cdba, bcad, dacb} and so on. Immutable.
  *
- * @param seed the same seed gives the same orders
+ * @param seed selects the first row
  */
 public record RoundOrder(long seed) {
     /**
@@ -18,8 +19,12 @@ public record RoundOrder(long seed) {
      * @param round from 0 on
      */
     public <T> List<T> of(List<T> variants, int round) {
-        List<T> order = new ArrayList<>(variants);
-        Collections.shuffle(order, new Random(31 * seed + round / 2));
+        long row = seed + round / 2;
+        List<T> order = new ArrayList<>();
+        for (int place = 0; place < variants.size(); place++) {
+            int offset = place % 2 == 1 ? (place + 1) / 2 : -place / 2; // 0, 1, -1, 2, -2 and so on
+            order.add(variants.get(Math.floorMod(row + offset, variants.size())));
+        }
         if (round % 2 == 1) {
             Collections.reverse(order);
         }
