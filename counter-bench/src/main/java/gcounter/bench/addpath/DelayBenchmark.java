@@ -7,6 +7,7 @@ import gcounter.node.wire.Client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Measurement;
@@ -45,6 +46,7 @@ public class DelayBenchmark extends AbstractBenchmark {
     private final Doorbell arrival = new Doorbell();
     private final List<Thread> busyHandlers = new ArrayList<>();
     private final AddSink work = new ChecksumSink();
+    private final LongAdder added = new LongAdder();
     private AddPath addPath;
     private FlusherThread flusher;
     private volatile boolean ended;
@@ -84,6 +86,7 @@ public class DelayBenchmark extends AbstractBenchmark {
             Blackhole.consumeCPU(PARSING);
             handler.add(addPath, 1);
         }
+        added.add(handler.sum);
     }
 
     @TearDown
@@ -92,12 +95,13 @@ public class DelayBenchmark extends AbstractBenchmark {
         for (Thread handler : busyHandlers) {
             handler.join();
         }
-        flusher.finish();
+        flusher.finish(added.sum());
     }
 
     /** The last handler hands over one add, and sleeps until the flusher has it. */
     @Benchmark
     public void add() {
+        added.increment();
         hasArrived = false;
         addPath.put(busy, measured, 0, 1, 1);
         addPath.wake();

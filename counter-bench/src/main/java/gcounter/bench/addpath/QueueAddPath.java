@@ -1,19 +1,15 @@
 package gcounter.bench.addpath;
 
-import gcounter.node.intake.Doorbell;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
-import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Stream;
 import org.jctools.queues.MessagePassingQueue;
 
 /**
  * A {@code LongAdder}, and a JCTools MPSC queue with an object for each add: the obvious lock-free path. A burst claims
  * all its places in one atomic step.
  */
-final class QueueAddPath extends DoorbellAddPath {
+final class QueueAddPath extends SharedQueueAddPath {
     /** A handler looks at the size of an unbounded queue once in so many adds, because that costs a cache miss. */
     private static final int SIZE_CHECK = 1 << 10;
 
@@ -23,14 +19,12 @@ final class QueueAddPath extends DoorbellAddPath {
     private final MessagePassingQueue<Add> adds;
     private final int capacity;
     private final boolean isUnbounded;
-    /** One for each handler. A handler that finds no room sleeps until half the queue is free. */
-    private final List<Doorbell> rooms;
 
     QueueAddPath(int handlers, int capacity, String queue) {
+        super(handlers);
         this.capacity = capacity;
         adds = MpscQueues.named(queue, capacity);
         isUnbounded = adds.capacity() == MessagePassingQueue.UNBOUNDED_CAPACITY;
-        rooms = Stream.generate(Doorbell::new).limit(handlers).toList();
     }
 
     @Override
@@ -65,32 +59,15 @@ final class QueueAddPath extends DoorbellAddPath {
         }
     }
 
-    private void awaitRoom(int handler) {
-        doorbell.ring();
-        rooms.get(handler).sleep(Long.MAX_VALUE, this::isHalfFree);
-    }
-
-    private boolean isHalfFree() {
+    @Override
+    boolean isHalfFree() {
         return adds.size() <= capacity / 2;
     }
 
     @Override
     public long drain(Lane.Sink sink) {
         adds.drain(add -> sink.onRequest(add.client, add.messageId, add.readAt, add.delta), GROUP);
-        if (isHalfFree()) {
-            wakeHandlers();
-        }
+        wakeHandlersIfHalfFree();
         return adder.sum();
-    }
-
-    /**
-     * Starts at a random handler. On a busy machine, the first that wakes takes all the room, so a fixed order starves
-     * the others. JMH then adds up the rates of handlers that ran one after another, and the score is far too high.
-     */
-    private void wakeHandlers() {
-        int first = ThreadLocalRandom.current().nextInt(rooms.size());
-        for (int i = 0; i < rooms.size(); i++) {
-            rooms.get((first + i) % rooms.size()).ring();
-        }
     }
 }

@@ -13,6 +13,8 @@
  * <li>{@code lock} and {@code synchronized} take the same two. All handlers write the lock and the end of the buffer.
  * <li>{@code adder+queue} takes one atomic operation for the adder, and one for the queue. All handlers write the
  *     queue's tail and its slots. It is the only path that allocates an object for each add.
+ * <li>{@code disruptor} takes no atomic operation with one handler. With more, it takes one to claim the places, and
+ *     marks each place as published. All handlers then write the cursor, the marks and the events.
  * </ul>
  *
  * <p>Memory that all handlers write limits a path on many cores, because only one core at a time can write a cache

@@ -1,6 +1,7 @@
 package gcounter.bench.addpath;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import gcounter.node.wire.Client;
@@ -9,19 +10,21 @@ import gcounter.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jmh.annotations.Param;
 
-/** The contract that every add path keeps: no add is lost, and a drain's total covers all adds drained so far. */
+/** The contract of every add path: each add arrives once and in order, and the total covers all drained adds. */
 class AddPathTest {
     private static final int HANDLERS = 3;
     /** The flusher spins, so on a busy machine each full buffer costs a time slice. */
     private static final int ADDS = TestSize.of(10_000, 100_000);
     private static final int BURST = 25;
     private static final int SMALL_CAPACITY = 64;
+    private static final int LESS_THAN_A_BURST = 16;
     private static final int DELTAS = 4;
 
     private long drained;
@@ -36,25 +39,49 @@ class AddPathTest {
     @ParameterizedTest
     @MethodSource("variants")
     void theTotalCoversEveryDrainedAdd(String name, int capacity) throws InterruptedException {
-        assertContract(AddPath.named(name, HANDLERS, capacity));
+        assertContract(AddPath.named(name, HANDLERS, capacity), HANDLERS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {LESS_THAN_A_BURST, SMALL_CAPACITY})
+    void soItDoesInTheDisruptorsModeForOneHandler(int capacity) throws InterruptedException {
+        assertContract(AddPath.named("disruptor", 1, capacity), 1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"atomic", "array", "chunked", "growable", "unbounded", "xadd"})
     void soItDoesWithEachQueue(String queue) throws InterruptedException {
-        assertContract(AddPath.named("adder+queue", HANDLERS, SMALL_CAPACITY, queue));
+        assertContract(AddPath.named("adder+queue", HANDLERS, SMALL_CAPACITY, queue), HANDLERS);
     }
 
-    private void assertContract(AddPath path) throws InterruptedException {
+    /** The Disruptor's total comes from the drained adds, so only the handlers' own sum can show a loss. */
+    @Test
+    void theBenchmarkFailsIfAnAddIsLost() {
+        AddPath path = AddPath.named("disruptor", 1);
+        AddPath neverDrained = AddPath.named("disruptor", 1);
+        FlusherThread flusher = new FlusherThread(path, new ChecksumSink());
+        Handler handler = new Handler();
+        flusher.start();
+
+        handler.add(path, 1);
+        handler.add(neverDrained, 1);
+
+        assertThatIllegalStateException().isThrownBy(() -> flusher.finish(handler.sum))
+                .withMessageContaining("have added 3, but the drained adds sum up to 1");
+    }
+
+    private void assertContract(AddPath path, int handlerCount) throws InterruptedException {
         List<Thread> handlers = new ArrayList<>();
-        for (int i = 0; i < HANDLERS; i++) {
+        for (int i = 0; i < handlerCount; i++) {
             int handler = i;
             handlers.add(new Thread(() -> handle(path, handler)));
         }
         handlers.forEach(Thread::start);
         long total = 0;
-        while (adds < (long) HANDLERS * ADDS) {
+        long[] nextIds = new long[handlerCount];
+        while (adds < (long) handlerCount * ADDS) {
             total = path.drain((client, messageId, readAt, delta) -> {
+                assertThat(messageId).isEqualTo(nextIds[Integer.parseInt(client.name())]++);
                 drained += delta;
                 adds++;
             });
@@ -63,11 +90,11 @@ class AddPathTest {
         for (Thread handler : handlers) {
             Await.end(handler);
         }
-        assertThat(total).isEqualTo(drained).isEqualTo((long) HANDLERS * ADDS / DELTAS * (1 + 2 + 3));
+        assertThat(total).isEqualTo(drained).isEqualTo((long) handlerCount * ADDS / DELTAS * (1 + 2 + 3));
     }
 
     private static void handle(AddPath path, int handler) {
-        Client client = new Client("c1");
+        Client client = new Client(Integer.toString(handler));
         for (int i = 0; i < ADDS; i += BURST) {
             path.put(handler, client, i, i / BURST % DELTAS, BURST);
         }

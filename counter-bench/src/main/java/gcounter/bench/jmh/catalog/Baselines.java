@@ -42,6 +42,7 @@ public record Baselines(String param, String ours, String subject, List<String> 
             .put("lock", "one buffer for all handlers")
             .put("synchronized", "one buffer for all handlers")
             .put("adder+queue", "lock-free too, with an object for each add")
+            .put("disruptor", "the LMAX Disruptor, one ring for all handlers")
             .put("scanner", "the node's general parser")
             .put("databind", "Jackson Databind")
             .buildOrThrow();

@@ -50,7 +50,7 @@ public enum FigureTable {
     private static final String FLOOD = "FloodBenchmark -p cores=all -p mix=mixed -p node=counter,locked,queue,mutex";
     private static final String C2_FLOOD = FLOOD + " -p compiler=c2";
     private static final String ONE_CORE_FLOOD = "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex";
-    private static final List<String> BASELINE_PATHS = List.of("adder+queue", "striped", "lock");
+    private static final List<String> BASELINE_PATHS = List.of("disruptor", "adder+queue", "striped", "lock");
     private static final String PATHS =
             "AddPathBenchmark.handlers(1|4)$ -p path=node," + String.join(",", BASELINE_PATHS);
 
@@ -183,21 +183,27 @@ public enum FigureTable {
         return rows;
     }
 
+    /** Runs from before version 1.7 have no Disruptor, so their table lacks its column. */
     private List<List<String>> sinks(List<Score> scores) throws IOException {
+        List<String> paths = new ArrayList<>(BASELINE_PATHS);
+        if (scores.stream().noneMatch(score -> score.param("path").equals("disruptor"))) {
+            paths.remove("disruptor");
+        }
         List<List<String>> rows = new ArrayList<>();
-        rows.add(row("handlers, burst, sink", Stream.concat(BASELINE_PATHS.stream(), Stream.of("rounds"))));
+        rows.add(row("handlers, burst, sink", Stream.concat(paths.stream(), Stream.of("rounds"))));
         for (int handlers : List.of(1, 4)) {
             for (int burst : List.of(1, 64)) {
-                rows.add(sinkRow(scores, handlers, burst, "replies"));
-                rows.add(sinkRow(scores, handlers, burst, "checksum"));
+                rows.add(sinkRow(scores, paths, handlers, burst, "replies"));
+                rows.add(sinkRow(scores, paths, handlers, burst, "checksum"));
             }
         }
         return rows;
     }
 
-    private List<String> sinkRow(List<Score> scores, int handlers, int burst, String sink) throws IOException {
+    private List<String> sinkRow(List<Score> scores, List<String> paths, int handlers, int burst, String sink)
+            throws IOException {
         List<PictureRow> cells =
-                BASELINE_PATHS.stream().map(baseline -> PictureRow.ofAddPath(baseline, handlers, burst, sink)).toList();
+                paths.stream().map(baseline -> PictureRow.ofAddPath(baseline, handlers, burst, sink)).toList();
         List<RatioLabel> ratios = new ArrayList<>();
         for (PictureRow cell : cells) {
             ratios.add(ratio(cell, scores).orElseThrow(() -> missing(cell.describe())));
