@@ -4,6 +4,7 @@ import static gcounter.bench.jmh.results.JmhJson.forks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.jmh.results.JmhJson;
+import gcounter.lab.comparison.OverallVerdict;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The terminal shows what decided the answer, once and briefly. */
 class TerminalAnswerTest {
@@ -71,6 +73,31 @@ class TerminalAnswerTest {
         assertThat(lines.get(2)).startsWith("Suite.hot time per operation 1.00× (0.99 to ");
         assertThat(lines).contains("Suite.hot: In fork 5, the time per operation of new is 10 times its median.");
         assertThat(lines.get(lines.size() - 2)).startsWith("There is no verdict on Suite.hot,");
+    }
+
+    /** Among so many benchmarks, Holm's correction leaves these losses open, and the noisy ones have worse ends. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void clearLossesLeadTheWinsAndDisplaceNoOpenResult(int losses) throws IOException {
+        double[] steady = {99.8, 100, 100.2};
+        List<JmhJson> old = new ArrayList<>(List.of(time("a.Suite.win", steady)));
+        List<JmhJson> now = new ArrayList<>(List.of(time("a.Suite.win", 9.98, 10, 10.02)));
+        for (int i = 0; i < 60; i++) {
+            old.add(time("a.Suite.noisy" + i, 100, 101, 190));
+            now.add(time("a.Suite.noisy" + i, steady));
+        }
+        for (int i = 0; i < losses; i++) {
+            old.add(time("a.Suite.loss" + i, steady));
+            now.add(time("a.Suite.loss" + i, 154, 160, 166));
+        }
+        Answer answer = compare(old, now);
+        List<String> rows = answer.lines().stream().filter(line -> line.matches("Suite.\\w+ time .*")).toList();
+
+        assertThat(answer.status()).isEqualTo(OverallVerdict.UNDECIDED.status());
+        assertThat(rows.subList(0, losses)).allMatch(row -> row.contains("1.60× (1.46 to 1.75), can't tell"));
+        assertThat(rows).filteredOn(row -> row.startsWith("Suite.noisy")).hasSize(3);
+        assertThat(answer.lines()).anyMatch(line -> line.startsWith("There is no verdict on Suite.loss0,"));
+        assertThat(directory.resolve("comparison.html")).content().contains("There is no verdict on Suite.loss0,");
     }
 
     @ParameterizedTest

@@ -11,7 +11,10 @@ import java.util.function.Function;
 public final class Finding {
     /** Puts the largest change first, for better or for worse, and those without a ratio last. */
     public static final Comparator<Finding> LARGEST_FIRST = Comparator.comparingDouble(finding -> -finding.size());
-    /** Puts the slowdowns that count first, then other differences, then open results, and then those that pass. */
+    /**
+     * Puts the slowdowns that count first, then the other {@linkplain #isClearLoss clear losses}, then other
+     * differences, then open results, and then those that pass.
+     */
     public static final Comparator<Finding> FAILURES_FIRST = Comparator.comparingInt(Finding::rank)
             .thenComparingDouble(finding -> -finding.weight())
             .thenComparing(LARGEST_FIRST);
@@ -76,12 +79,28 @@ public final class Finding {
     }
 
     private int rank() {
+        if (counts && verdict == RatioVerdict.SLOWER) {
+            return 0;
+        }
+        if (isClearLoss()) {
+            return counts ? 1 : 2;
+        }
         return switch (verdict) {
-            case SLOWER -> counts ? 0 : 1;
-            case FASTER -> 1;
-            case UNDECIDED -> 2;
-            default -> 3;
+            case SLOWER, FASTER -> 3;
+            case UNDECIDED -> 4;
+            default -> 5;
         };
+    }
+
+    /** Returns whether the whole interval is a loss beyond the threshold. Holm's correction may still leave it open. */
+    public boolean isClearLoss() {
+        boolean isBeyondThreshold = gain.hasInterval() && gain.high() * comparison.standard().limit() < 1;
+        return isBeyondThreshold && !comparison.isBelowResolution();
+    }
+
+    /** Returns whether the verdict is a win or a loss. */
+    public boolean differs() {
+        return verdict.isWin() || verdict.isLoss();
     }
 
     /** Returns whether the variant came out worse, be it by chance or not. */
@@ -106,10 +125,10 @@ public final class Finding {
         return Double.isNaN(gain.factor()) ? 0 : gain.factor();
     }
 
-    /** An open result weighs as much as the worse end of its interval, because its ratio may hide a collapse. */
+    /** An unclear result weighs as much as the worse end of its interval, because its ratio may hide a collapse. */
     private double weight() {
         double worstGain = gain.hasInterval() ? gain.low() : gain.value();
-        return verdict == RatioVerdict.UNDECIDED ? 1 / worstGain : size();
+        return verdict == RatioVerdict.UNDECIDED && !isClearLoss() ? 1 / worstGain : size();
     }
 
     /** Returns whether it would have a verdict if it were the only comparison. */

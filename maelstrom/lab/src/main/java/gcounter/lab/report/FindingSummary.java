@@ -48,8 +48,13 @@ public record FindingSummary(Findings findings) {
         return switch (findings.outcome()) {
             case SLOWER -> first(findings.counted(RatioVerdict.SLOWER), "The largest loss is in ");
             case UNDECIDED -> first(findings.counted(RatioVerdict.UNDECIDED), "There is no verdict on ");
-            case NOT_SLOWER -> first(leading(), "Nothing fails the gate. The largest change is in ");
+            case NOT_SLOWER -> first(largestChanges(), "Nothing fails the gate. The largest change is in ");
         };
+    }
+
+    private List<Finding> largestChanges() {
+        Comparator<Finding> decidedFirst = Comparator.comparing(finding -> !finding.differs());
+        return leading().stream().sorted(decidedFirst.thenComparing(Finding.LARGEST_FIRST)).toList();
     }
 
     private Optional<String> first(List<Finding> some, String start) {
@@ -70,16 +75,16 @@ public record FindingSummary(Findings findings) {
         return findings.all().stream().filter(one -> one.counts() && one.comparison().verdict() == verdict).count();
     }
 
-    /** Returns the large changes that don't count, if they are decided or striking. */
+    /** Returns the large changes that don't count, if they are decided, clear losses or striking. */
     List<Finding> notable() {
         return findings.only(finding -> !finding.counts() && finding.isLarge() && standsOut(finding)).largestFirst();
     }
 
     private static boolean standsOut(Finding finding) {
-        return finding.verdict().isWin() || finding.verdict().isLoss() || finding.isStriking();
+        return finding.differs() || finding.isClearLoss() || finding.isStriking();
     }
 
-    /** Returns the changes that are decided or striking, the worst open ones and the notable ones. */
+    /** Returns the findings that stand out, the worst open ones and the notable ones. */
     List<Finding> leading() {
         return leading(Integer.MAX_VALUE);
     }
@@ -90,7 +95,8 @@ public record FindingSummary(Findings findings) {
         Comparator<Finding> lossesFirst = Comparator.comparing(finding -> !finding.leansToALoss());
         Stream<Finding> changes = Stream.concat(clear, notable().stream())
                 .sorted(lossesFirst.thenComparing(Finding.FAILURES_FIRST)).limit(limit);
-        Stream<Finding> suspects = findings.counted(RatioVerdict.UNDECIDED).stream().limit(SUSPECTS);
+        Stream<Finding> suspects = findings.counted(RatioVerdict.UNDECIDED).stream()
+                .filter(finding -> !finding.isClearLoss()).limit(SUSPECTS);
         return Stream.concat(changes, suspects).distinct().sorted(Finding.FAILURES_FIRST).toList();
     }
 

@@ -20,7 +20,7 @@ public final class Sentences {
 
     /** Returns the same, and a sentence on each other figure that differs. */
     public static List<String> withAllDifferences(Findings findings) {
-        return of(findings, one -> isStated(one) || one.verdict().isWin() || one.verdict().isLoss());
+        return of(findings, one -> isStated(one) || one.differs());
     }
 
     private static List<String> of(Findings findings, Predicate<Finding> isWanted) {
