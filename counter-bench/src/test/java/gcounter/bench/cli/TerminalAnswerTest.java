@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The terminal shows what decided the answer, once and briefly. */
 class TerminalAnswerTest {
     private static final String ALLOC = "gc.alloc.rate.norm";
+    private static final List<String> RIVALS = List.of("striped", "lock", "synchronized", "adder+queue", "disruptor");
 
     @TempDir
     private Path directory;
@@ -194,6 +195,32 @@ class TerminalAnswerTest {
         assertThat(report(entries, "--by", "path").lines()).filteredOn(line -> line.contains("×"))
                 .containsExactly("lock against node: speed 1.25× (1.25 to 1.25), better");
         assertThat(directory.resolve("report.html")).content().doesNotContain("0.80×");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "checksum"})
+    void eachBaselineThatRanHasALine(String sink) throws IOException {
+        List<JmhJson> entries = new ArrayList<>(List.of(addPath("node", 40).param("sink", sink)));
+        RIVALS.forEach(rival -> entries.add(addPath(rival, 20).param("sink", sink)));
+
+        assertThat(report(entries).lines()).filteredOn(line -> line.contains("×")).zipSatisfy(RIVALS,
+                (line, rival) -> assertThat(line).contains("node against " + rival + ": speed 2.00×"));
+    }
+
+    @Test
+    void aLargeRunShowsEachLossAndTheWorstRatioAgainstEachBaseline() throws IOException {
+        List<JmhJson> entries = new ArrayList<>();
+        for (int threads = 1; threads <= 8; threads++) {
+            entries.add(addPath("node", 40).field("threads", threads));
+            for (String rival : RIVALS) {
+                entries.add(addPath(rival, rival.equals("disruptor") ? 80 : threads).field("threads", threads));
+            }
+        }
+        List<String> lines = report(entries).lines();
+
+        assertThat(lines).filteredOn(line -> line.contains("against disruptor: speed 0.50×")).hasSize(8);
+        assertThat(lines).filteredOn(line -> line.contains("against adder+queue")).singleElement().asString()
+                .contains("8 handlers", "speed 5.00×");
     }
 
     private static JmhJson addPath(String path, double rate) {

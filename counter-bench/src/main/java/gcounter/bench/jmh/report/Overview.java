@@ -1,23 +1,30 @@
 package gcounter.bench.jmh.report;
 
+import com.google.common.collect.Multimaps;
 import gcounter.bench.jmh.catalog.Baselines;
 import gcounter.bench.jmh.catalog.Question;
 import gcounter.bench.jmh.catalog.Questions;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
+import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.RatioLabel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The first screen of a report: the main ratios of a run, grouped by baseline. It shows every case against the closest
- * baseline. Against the others, it shows the headlines of {@link Questions#KEY}, and each loss to a usual baseline.
+ * baseline. Against the others, it shows the headlines of {@link Questions#KEY}, and each loss.
  */
 public final class Overview {
     /** The file name of the plot. */
@@ -28,6 +35,8 @@ public final class Overview {
     private static final double LIMIT = 6;
 
     private final Map<Heading, List<Line>> groups = new LinkedHashMap<>();
+    /** Includes the lines that the plot leaves out. */
+    private final List<Line> all = new ArrayList<>();
 
     private record Heading(String subject, String baseline) {
         @Override
@@ -36,7 +45,15 @@ public final class Overview {
         }
     }
 
-    private record Line(String label, RatioLabel ratio, boolean isKey) {}
+    private record Line(String label, RatioLabel ratio, boolean isKey) {
+        String sides() {
+            return ratio.comparison().sides();
+        }
+
+        double gain() {
+            return ratio.comparison().gain().value();
+        }
+    }
 
     public Overview(List<ChartData> charts) {
         for (ChartData chart : charts) {
@@ -53,6 +70,10 @@ public final class Overview {
 
     private void add(ChartData chart, String caseName, Comparison pair) {
         Question question = chart.question();
+        boolean isHeadline = caseName.equals(chart.headline()) && Questions.KEY.contains(question);
+        Line line = new Line(question.label(caseName), new RatioLabel(pair), isHeadline || pair.verdict().isLoss());
+        all.add(line);
+
         Baselines baselines = question.baselines();
         String baseline = pair.reference().name();
         boolean isOurs = pair.variant().name().equals(baselines.ours());
@@ -62,12 +83,9 @@ public final class Overview {
         if (isMerged && !chart.againstBest(caseName).orElseThrow().reference().name().equals(baseline)) {
             return;
         }
-        boolean isKey = (caseName.equals(chart.headline()) && Questions.KEY.contains(question))
-                || (isUsual && pair.verdict().isLoss());
         String subject = isOurs ? baselines.subject() : pair.variant().name();
         Heading heading = new Heading(subject, isMerged ? baselines.best() : label(baselines, baseline));
-        groups.computeIfAbsent(heading, unseen -> new ArrayList<>())
-                .add(new Line(question.label(caseName), new RatioLabel(pair), isKey));
+        groups.computeIfAbsent(heading, unseen -> new ArrayList<>()).add(line);
     }
 
     /** Returns the label of a baseline. When our node runs with options, its name and the options are the label. */
@@ -86,10 +104,21 @@ public final class Overview {
         return groups.isEmpty();
     }
 
-    /** Returns a line for each case against the closest baselines. */
+    /** Returns a line for each comparison, or a selection if there are many. Each baseline that ran has a line. */
     public List<String> sentences() {
-        return closest().stream().flatMap(heading -> groups.get(heading).stream())
-                .map(line -> line.ratio.line(line.label)).toList();
+        List<Line> shown = all.size() <= FindingSummary.MAX_ROWS ? all : selection();
+        return shown.stream().map(line -> line.ratio.line(line.label)).toList();
+    }
+
+    /** Selects each case against the closest baselines, each loss, and the worst ratio against each baseline. */
+    private List<Line> selection() {
+        Set<Line> selected = new HashSet<>();
+        closest().forEach(heading -> selected.addAll(groups.get(heading)));
+        all.stream().filter(line -> line.ratio.comparison().verdict().isLoss()).forEach(selected::add);
+        for (Collection<Line> ofBaseline : Multimaps.index(all, Line::sides).asMap().values()) {
+            selected.add(Collections.min(ofBaseline, Comparator.comparingDouble(Line::gain)));
+        }
+        return all.stream().filter(selected::contains).toList();
     }
 
     public static DotPlot emptyPlot() {
