@@ -51,12 +51,14 @@ class RunIT {
     void keepsWhatIsMeasuredAndResumes() throws Exception {
         Path file = directory.resolve("results.json");
         assertThat(run()).as(err::toString).isZero();
+        assertThat(err.toString(StandardCharsets.UTF_8)).containsSubsequence("[1/2] round 1", "[2/2] round 1");
         assertThat(Results.read(file).scores()).hasSize(2);
         assertThat(file).content().contains("\"jvm\":\"java\"");
         // As if it had been interrupted after the first case.
         List<String> lines = Files.readAllLines(file);
         Files.write(file, List.of("[", lines.get(1).replaceFirst(",$", ""), "]"));
         assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("[2/2] round 1").doesNotContain("[1/2]");
         assertThat(Results.read(file).scores()).hasSize(2)
                 .allMatch(score -> score.values(score.decisive()).forks() == 1);
         assertThat(directory.resolve("report.txt")).content().contains("lock", "node");

@@ -1,11 +1,13 @@
 package gcounter.bench.jmh.runner;
 
+import com.google.common.base.Stopwatch;
 import gcounter.bench.jmh.report.BenchReport;
 import gcounter.bench.jmh.results.JmhTables;
 import gcounter.bench.jmh.results.Results;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.experiment.Rounds;
+import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.RunDirectory;
@@ -35,6 +37,7 @@ public final class BenchmarkRun {
     private final EnvironmentProbe probe;
     /** The time that the run took before it was resumed. */
     private final Duration earlier;
+    private final Stopwatch measuring = Stopwatch.createUnstarted();
     private BenchReport report;
 
     /** @param home the repository */
@@ -65,8 +68,11 @@ public final class BenchmarkRun {
                 writeEnvironment(List.of()); // now, so that a killed run can be resumed
             }
             try {
-                run(trials, new Forks(experiment.jmh(), log, results, directory.path(), interruption, err),
-                        extraBudget);
+                Rounds rounds = extraBudget == null ? experiment.rounds(trials)
+                        : experiment.roundsUntil(earlier.plus(extraBudget));
+                RunProgress progress = rounds.progress(trials.size(), this::elapsed);
+                Forks forks = new Forks(experiment.jmh(), log, results, directory.path(), interruption, progress, err);
+                run(trials, rounds, forks);
             } finally {
                 finish(results);
             }
@@ -120,19 +126,20 @@ public final class BenchmarkRun {
         writeEnvironment(List.of());
     }
 
-    private void run(List<Trial> trials, Forks forks, Duration extraBudget)
-            throws IOException, InterruptedException {
+    private void run(List<Trial> trials, Rounds rounds, Forks forks) throws IOException, InterruptedException {
         List<BenchmarkGroup> groups = BenchmarkGroup.of(trials, forks, experiment.criteria());
-        long start = System.nanoTime();
-        Rounds rounds = extraBudget == null ? experiment.rounds(groups.size())
-                : experiment.roundsUntil(earlier.plus(extraBudget));
-        rounds.run(groups, () -> earlier.plusNanos(System.nanoTime() - start), line -> err.println("bench: " + line));
+        measuring.start();
+        rounds.run(groups, this::elapsed, line -> err.println("bench: " + line));
         forks.profilers().announce(trials, err);
         if (experiment.profile() != null) {
             for (BenchmarkGroup group : groups) {
                 forks.profile(group.variants(), experiment.profile());
             }
         }
+    }
+
+    private Duration elapsed() {
+        return earlier.plus(measuring.elapsed());
     }
 
     private static void stopForks() {

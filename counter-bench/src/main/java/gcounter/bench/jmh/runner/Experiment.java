@@ -139,10 +139,11 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     }
 
     /** JMH's {@code -f} fixes the number of rounds. With {@code -f 0} there is one, in this JVM. */
-    Rounds rounds(int comparisons) {
+    Rounds rounds(List<Trial> trials) {
         if (jmh().getForkCount().hasValue()) {
             return Rounds.exactly(Math.max(1, jmh().getForkCount().get()));
         }
+        int comparisons = Axes.cases(Trial.unmeasured(trials), criteria).size();
         return Rounds.atLeast(0, rule != null ? rule
                 : StoppingRule.within(Duration.ofMinutes(Math.max(LEAST_MINUTES, comparisons))));
     }

@@ -5,6 +5,7 @@ import gcounter.bench.jmh.results.Score;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Interruption;
+import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.profile.Profiler;
@@ -36,8 +37,8 @@ import org.openjdk.jmh.runner.options.Options;
  * @param directory the run's directory
  * @param err       takes a line for each result
  */
-record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Interruption interruption, PrintStream err)
-        implements BenchmarkGroup.Instrument {
+record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Interruption interruption,
+        RunProgress progress, PrintStream err) implements BenchmarkGroup.Instrument {
     /** A profile runs this many times as long as a round, so that it has thousands of samples. */
     private static final int PROFILE_STRETCH = 4;
 
@@ -58,12 +59,13 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
             RunResult fork = run(turns.get(0), round == 0 ? options : options.warmupForks(0));
             profilers().keep(name, fork);
             results.add(Turns.divide(fork, turns));
-            turns.forEach(one -> err.println("round " + (round + 1) + "  " + one + ": " + progress(one, round)));
+            List<String> lines = turns.stream().map(one -> describe(one, round)).toList();
+            progress.advance(lines, scores().stream().mapToInt(Score::rounds).sum()).forEach(err::println);
         }
     }
 
     /** Returns a round's figures as the report has them. */
-    private String progress(Trial one, int round) {
+    private String describe(Trial one, int round) {
         Score score = scores().stream().filter(one::isOf).findFirst().orElseThrow();
         List<String> figures = new ArrayList<>();
         for (String name : score.described()) {
@@ -72,7 +74,7 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
             figures.add(name.equals(Description.SCORE) ? value : name + " " + value);
         }
         score.unmeasuredCounters().forEach(counter -> figures.add(counter.name() + " not measured"));
-        return String.join(", ", figures);
+        return "round " + (round + 1) + "  " + one + ": " + String.join(", ", figures);
     }
 
     /** Benchmarks of whole nodes profile the node, and the others the fork. A resumed run keeps its graphs. */

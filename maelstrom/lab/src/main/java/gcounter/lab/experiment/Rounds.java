@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -43,6 +44,17 @@ public final class Rounds {
     /** Plans a number of rounds regardless of the budget, and more until the rule is met. */
     public static Rounds atLeast(int count, StoppingRule rule) {
         return new Rounds(count, true, rule);
+    }
+
+    /**
+     * Starts the display of the progress.
+     *
+     * @param variants the number of variants in all groups together
+     * @param elapsed  the part of the budget that is spent
+     */
+    public RunProgress progress(int variants, Supplier<Duration> elapsed) {
+        OptionalInt total = addsRounds ? OptionalInt.empty() : OptionalInt.of(count * variants);
+        return new RunProgress(total, rule.budget(), elapsed);
     }
 
     /**

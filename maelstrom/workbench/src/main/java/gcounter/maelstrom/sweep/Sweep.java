@@ -6,6 +6,7 @@ import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Group;
 import gcounter.lab.experiment.Rounds;
+import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.CpuQuota;
 import gcounter.lab.run.Environment;
@@ -28,7 +29,6 @@ import java.util.function.Supplier;
  * decides when to stop. In a search for the knee, {@link KneeSearch} does. Main thread.
  */
 public final class Sweep {
-    private static final int MINUTE = 60;
     private static final double MOST_RATE = 1e9;
     private static final double PERCENT = 100;
     /** How often a search tries a rate while other programs keep the machine busy. */
@@ -43,7 +43,8 @@ public final class Sweep {
     private final Map<Point, TestFigures> finished = new LinkedHashMap<>();
     private final List<Explanation> explanations = new ArrayList<>();
     private final Stopwatch measuring = Stopwatch.createUnstarted();
-    private int measured;
+    private final Rounds rounds;
+    private final RunProgress progress;
 
     /**
      * @param budget      the time in which rounds are added to those of the grid; null for none
@@ -57,6 +58,9 @@ public final class Sweep {
         this.budget = budget;
         this.console = console;
         this.earlier = new EarlierTests(tests.store());
+        this.rounds = budget == null ? Rounds.exactly(grid.repetitions())
+                : Rounds.atLeast(grid.repetitions(), StoppingRule.within(budget));
+        this.progress = rounds.progress(grid.series().size() * grid.rates().size(), measuring::elapsed);
     }
 
     public void run() throws IOException, InterruptedException {
@@ -84,8 +88,6 @@ public final class Sweep {
                 tests.warmUp(point);
             }
         }
-        Rounds rounds = budget == null ? Rounds.exactly(grid.repetitions())
-                : Rounds.atLeast(grid.repetitions(), StoppingRule.within(budget));
         rounds.run(grid.rates().stream().map(AtRate::new).toList(), measuring.start()::elapsed,
                 line -> console.accept("sweep: " + line));
     }
@@ -148,8 +150,7 @@ public final class Sweep {
             for (Series series : variants) {
                 Point point = grid.point(series, rate, round);
                 finished.put(point, measureAndRecord(point));
-                measured++;
-                console.accept(progress(point));
+                progress.advance(List.of(describe(point)), finished.size()).forEach(console);
             }
         }
 
@@ -209,16 +210,6 @@ public final class Sweep {
         return figures;
     }
 
-    private String progress(Point point) {
-        double elapsed = measuring.elapsed().toSeconds();
-        if (budget != null) {
-            return "[" + finished.size() + "] " + describe(point) + timeLeft(budget.toSeconds() - elapsed);
-        }
-        int planned = grid.points().size();
-        return "[" + finished.size() + "/" + planned + "] " + describe(point)
-                + timeLeft(elapsed / measured * (planned - finished.size()));
-    }
-
     private String describe(Point point) {
         TestFigures test = finished.get(point);
         String valid = test.valid() == Verdict.VALID ? "" : ", " + test.valid().remark();
@@ -227,14 +218,5 @@ public final class Sweep {
                 + Numbers.format(test.get(SweepFigure.P99)) + " ms" : TestFigures.NO_LATENCIES;
         return point.title() + ": " + Numbers.format(test.get(SweepFigure.THROUGHPUT)) + "/s, " + latency + limit
                 + valid;
-    }
-
-    static String timeLeft(double seconds) {
-        if (seconds <= 0) {
-            return "";
-        }
-        long rounded = Math.round(seconds);
-        return rounded < 2 * MINUTE ? "  (" + rounded + " s left)"
-                : "  (" + Math.round(seconds / MINUTE) + " min left)";
     }
 }

@@ -189,11 +189,4 @@ class SweepDirectoryTest {
         assertThat(report.valid()).isEqualTo(Verdict.INVALID);
         assertThat(report.table()).contains("not valid");
     }
-
-    @Test
-    void theTimeLeftIsRounded() {
-        assertThat(Sweep.timeLeft(0)).isEmpty();
-        assertThat(Sweep.timeLeft(61.4)).isEqualTo("  (61 s left)");
-        assertThat(Sweep.timeLeft(200)).isEqualTo("  (3 min left)");
-    }
 }
