@@ -1,6 +1,7 @@
 package gcounter.bench.wholenode;
 
 import gcounter.bench.AbstractBenchmark;
+import gcounter.bench.BadParameterException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,9 @@ import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * A benchmark of whole nodes with their drivers. The nodes of a fork take turns, one iteration each. The iterations are
@@ -39,8 +42,18 @@ public abstract class DrivenBenchmark extends AbstractBenchmark {
     /** Measures short-lived processes of the nodes, before the ones for the iterations start. */
     void measureStarts(List<NodeSettings> nodes) throws IOException, InterruptedException {}
 
+    /** Returns the message that rejects another number of threads. */
+    public static String needsOneThread(int threads) {
+        String given = threads == Threads.MAX ? "max" : Integer.toString(threads);
+        return "one thread drives a whole node, so -t must be 1, not " + given
+                + "; in NodeBenchmark and FloodBenchmark, -p window sets the number of requests in flight";
+    }
+
     @Setup
-    public void startNodes() throws IOException, InterruptedException {
+    public void startNodes(BenchmarkParams params) throws IOException, InterruptedException {
+        if (params.getThreads() != 1) { // plain JMH has not checked it
+            throw new BadParameterException(needsOneThread(params.getThreads()));
+        }
         List<NodeSettings> nodes = NodeSettings.ofThisJvm(options);
         measureStarts(nodes);
         for (NodeSettings settings : nodes) {

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs of a moment, in this JVM. They need the list of benchmarks that JMH's annotation processor writes. */
 class RunIT {
@@ -213,6 +215,14 @@ class RunIT {
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("can't be stored in " + directory, "bench resume");
         Files.delete(obstacle);
         assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FloodBenchmark, 4", "IdleBenchmark, max", "., 2"})
+    void rejectsThreadsForAWholeNodeBeforeAnyFork(String pattern, String threads) {
+        assertThat(bench("run", pattern, "-t", threads, "--out", directory.toString())).isEqualTo(254);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("-t must be 1, not " + threads).hasLineCount(1);
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test

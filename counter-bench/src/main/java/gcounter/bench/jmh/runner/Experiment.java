@@ -4,6 +4,7 @@ import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.Axes;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Score;
+import gcounter.bench.wholenode.DrivenBenchmark;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Rounds;
@@ -68,6 +69,9 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         List<Trial> trials = trials();
         for (Trial one : trials) {
             ParameterCheck.check(one);
+        }
+        if (jmh().getThreads().orElse(1) != 1 && trials.stream().anyMatch(Trial::isWholeNode)) {
+            throw new InvalidOptionException(DrivenBenchmark.needsOneThread(jmh().getThreads().get()));
         }
         List<Score> planned = Trial.unmeasured(trials);
         Axes.check(planned, criteria);
