@@ -50,7 +50,9 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
         Onset onset = read.isFinal() ? Onset.of(trace, read) : null;
         String sentence = "Read " + read.call().row() + " at " + read.node() + " is " + read.problem();
         if (onset != null) {
-            String since = onset.isTelling ? Steps.seconds(onset.firstWrong.end()) + " on" : "the start";
+            String since = onset.isTelling
+                    ? Steps.seconds(onset.firstWrong.end()) + " on, but the mistake may be earlier"
+                    : "the start";
             sentence += ". Reads there stayed " + (read.isLow() ? "low" : "high") + " from " + since;
         }
         return new Symptom(Kind.REJECTED_REPLY, read.node(), sentence, read.call(), read.step(), onset);

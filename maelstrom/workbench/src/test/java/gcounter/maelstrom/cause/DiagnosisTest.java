@@ -129,6 +129,12 @@ class DiagnosisTest {
     }
 
     @Test
+    void theFactsDoNotTakeTheOnsetForTheTimeOfTheMistake() throws IOException {
+        assertThat(String.join(" ", failed(Mistake.SENDS_ONCE, 2).facts().lines()))
+                .containsIgnoringWhitespaces("stayed low from", "on, but the mistake may be earlier");
+    }
+
+    @Test
     void theFactsShowTheLossesAroundTheOnsetAndCountTheOthers() throws IOException {
         Simulation simulation = failed(Mistake.SENDS_ONCE, 2);
         CauseResult facts = simulation.facts();
