@@ -178,7 +178,7 @@ class ReadmeCommandTest {
 
         assertThat(readme("--from", Repository.path(Readmes.RESULTS).toString())).as(err::toString).isZero();
         assertThat(file).content().containsSubsequence("| a flood, all cores | speed ", "| a flood, one core | speed ",
-                "| a store 20 ms away | p50 latency ", "Measured on");
+                "| a store 20 ms away, pinned | p50 latency ", "Measured on");
     }
 
     @Test

@@ -64,11 +64,11 @@ public record PictureRow(Step step, String label, Question question, String figu
      */
     public static final List<PictureRow> HEADLINES = List.of(
             NO_READ.titled("A key for each node, so no read before the CAS")
-                    .row("Adds", Questions.STORE, STORE_AT_1_MS),
+                    .row("Store 1 ms away", Questions.STORE, STORE_AT_1_MS),
             GROUP_COMMIT.titled("Group commit: one CAS for all waiting adds")
-                    .row("128 adds in flight", Questions.STORE, STORE_AT_1_MS),
+                    .row("128 adds, store 1 ms away", Questions.STORE, STORE_AT_1_MS),
             EXTRA_SLOTS.titled("Pipelining: several CAS in flight")
-                    .row("Slow store", Questions.ARRIVAL, STORE_AT_20_MS),
+                    .row("Store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
             FLAT_COMBINING.titled("Flat combining").row("Low rate", Questions.COLD, Map.of()),
             RINGS_ALONE.titled(RING_BUFFERS).row("4 handlers, with replies", Questions.ADD_PATH, FOUR_HANDLERS),
             RINGS.titled(RING_BUFFERS).row("Whole node, flood", Questions.FLOOD, ALL_CORES),
@@ -79,11 +79,13 @@ public record PictureRow(Step step, String label, Question question, String figu
     public static final List<PictureRow> AGAINST_MUTEX = List.of(
             ALL_TOGETHER.row("a flood, all cores", Questions.FLOOD, ALL_CORES),
             ALL_TOGETHER.row("a flood, all cores", Questions.FLOOD_CPU, ALL_CORES),
+            ALL_TOGETHER.row("a flood, all cores, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
             ALL_TOGETHER.row("a flood, one core", Questions.FLOOD, ONE_CORE),
-            ALL_TOGETHER.row("64 adds in flight", Questions.NODE, Map.of("mix", "adds", "window", "64")),
-            ALL_TOGETHER.row("one add at a time", Questions.ONE_ADD, Map.of()),
-            ALL_TOGETHER.row("a store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
-            ALL_TOGETHER.row("the first 3,000 requests", Questions.COLD_WITH_START, Map.of("requests", "3000")));
+            ALL_TOGETHER.row("64 adds in flight, pinned", Questions.NODE, Map.of("mix", "adds", "window", "64")),
+            ALL_TOGETHER.row("one add at a time, pinned", Questions.ONE_ADD, Map.of()),
+            ALL_TOGETHER.row("a store 20 ms away, pinned", Questions.ARRIVAL, STORE_AT_20_MS),
+            ALL_TOGETHER.row("the first 3,000 requests, pinned", Questions.COLD_WITH_START,
+                    Map.of("requests", "3000")));
 
     /**
      * A comparison of two programs, which has one row or more.

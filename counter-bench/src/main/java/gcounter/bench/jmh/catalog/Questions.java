@@ -39,7 +39,8 @@ public final class Questions {
             Catalog.FLOOD, SCORE, "ops/s", FLOODS.where("compiler", ""));
     static final Question FLOOD_CPU = new Question("flood-cpu", "The node's CPU time in a flood", "Flood (%s)",
             Catalog.FLOOD, NODE_CPU, "", FLOODS.where("compiler", ""));
-    static final Question C2_FLOOD = new Question("flood-c2", "A flood with the optimising compiler on all sides",
+    public static final Question C2_FLOOD = new Question("flood-c2",
+            "A flood with the optimising compiler on all sides",
             "Flood with C2 (%s)", Catalog.FLOOD, SCORE, "ops/s", FLOODS.where("compiler", "c2"));
     static final Question C2_FLOOD_CPU = new Question("flood-c2-cpu",
             "The node's CPU time in a flood, with the optimising compiler on all sides", "Flood with C2 (%s)",

@@ -12,6 +12,8 @@ import gcounter.bench.jmh.results.Score;
 import gcounter.bench.jmh.runner.Calibration;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.DataTable;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.run.Environment;
@@ -78,7 +80,7 @@ public enum FigureTable {
             return scores(results).stream().map(Score::key).anyMatch(FigureTable::isPicturedFlood);
         }
         if (this == MUTEX) {
-            return PictureRow.AGAINST_MUTEX.stream().allMatch(row -> ratio(row, scores(results)).isPresent());
+            return mutexRows(scores(results)).stream().allMatch(row -> ratio(row, scores(results)).isPresent());
         }
         if (this == SINKS) {
             return scores(results).stream().anyMatch(score -> score.param("sink").equals("checksum"));
@@ -112,7 +114,7 @@ public enum FigureTable {
             case OPTIONS -> List.of("ArrivalBenchmark -p node=counter,one_slot",
                     "ColdBenchmark -p requests=3000 -p node=counter,own_thread", "ParserBenchmark", "IdleBenchmark");
             case SINKS -> List.of(PATHS, PATHS + " -p sink=checksum");
-            case MUTEX -> List.of(FLOOD, ONE_CORE_FLOOD, "ArrivalBenchmark -p node=counter,mutex",
+            case MUTEX -> List.of(FLOOD, C2_FLOOD, ONE_CORE_FLOOD, "ArrivalBenchmark -p node=counter,mutex",
                     "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex",
                     "OneAddBenchmark -p node=counter,mutex", "ColdBenchmark -p requests=3000 -p node=counter,mutex");
             case WORKBENCH, DAEMON, CALIBRATION -> List.of();
@@ -175,12 +177,25 @@ public enum FigureTable {
 
     private List<List<String>> againstMutex(List<Score> scores) throws IOException {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("load", "our node, divided by `mutex-node`", "rounds"));
-        for (PictureRow row : PictureRow.AGAINST_MUTEX) {
+        rows.add(List.of("load", "figure", "our node", "`mutex-node`", "ours divided by theirs", "rounds"));
+        for (PictureRow row : mutexRows(scores)) {
             RatioLabel ratio = ratio(row, scores).orElseThrow(() -> missing(row.describe()));
-            rows.add(row(row.label(), Stream.of(ratio.after(""), ratio.comparison().ratio().rounds())));
+            Comparison comparison = ratio.comparison();
+            String ours = mean(comparison.samples().variant(), comparison.unit());
+            String theirs = mean(comparison.samples().reference(), comparison.unit());
+            rows.add(row(row.label(), Stream.of(comparison.noun(), ours, theirs, ratio, comparison.ratio().rounds())));
         }
         return rows;
+    }
+
+    /** Runs from before version 1.7 may lack the flood with the optimising compiler. */
+    private static List<PictureRow> mutexRows(List<Score> scores) {
+        return PictureRow.AGAINST_MUTEX.stream()
+                .filter(row -> !row.question().equals(Questions.C2_FLOOD) || ratio(row, scores).isPresent()).toList();
+    }
+
+    private static String mean(ForkValues forks, String unit) {
+        return Numbers.brief(forks.mean()) + " " + Figure.unitText(unit);
     }
 
     /** Runs from before version 1.7 have no Disruptor, so their table lacks its column. */

@@ -135,6 +135,7 @@ public final class BenchReport {
         method.busyMachine().ifPresent(brief::add);
         List<String> notes = new ArrayList<>(findings().remarks().stream().limit(FindingSummary.MAX_ROWS).toList());
         notes.add(findings().all().isEmpty() ? ScoreSection.CAPTION : MethodSection.INTERVALS);
+        method.pinning().ifPresent(notes::add);
         notes.addAll(method.variants());
         notes.addAll(method.origin());
         brief.add(new Block.Footnote(String.join(" ", notes)));

@@ -1,8 +1,12 @@
 package gcounter.bench.jmh.report;
 
+import gcounter.bench.jmh.catalog.Catalog;
+import gcounter.bench.jmh.catalog.Description;
+import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.ComparedResults;
 import gcounter.bench.jmh.results.JmhConditions;
 import gcounter.bench.jmh.results.Results;
+import gcounter.bench.jmh.results.Score;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.report.Block;
 import gcounter.lab.run.Environment;
@@ -24,6 +28,9 @@ record MethodSection(ComparedResults compared) {
     private static final String UNPAIRED = "It comes from Welch's test on the winsorized logarithms of the forks.";
     private static final String VERDICTS = "Equal means within 5 %. Verdicts on variants have Holm's correction for"
             + " their number, so an interval can miss 1 and still not decide.";
+    private static final String PINNING = "Except in a flood, whole nodes that take turns in one fork are pinned to"
+            + " half of the processors, which is one core of two. Their driver gets the other half. Pinning needs Linux"
+            + " and taskset.";
 
     List<Block> blocks() {
         List<String> lines = new ArrayList<>();
@@ -32,6 +39,7 @@ record MethodSection(ComparedResults compared) {
             boolean hasRounds = findings.stream().anyMatch(finding -> finding.comparison().samples().isPaired());
             lines.add(INTERVALS + " " + (hasRounds ? PAIRED : UNPAIRED) + " " + VERDICTS);
         }
+        pinning().ifPresent(lines::add);
         compared.runs().forEach((name, run) -> {
             if (compared.hasTwoRuns()) {
                 lines.add("The " + name + " run" + (run.file() == null ? "." : ": " + run.file()));
@@ -44,6 +52,18 @@ record MethodSection(ComparedResults compared) {
         List<Block> blocks = new ArrayList<>(List.of(new Block.Heading("How it was measured")));
         lines.forEach(line -> blocks.add(new Block.Paragraph(line)));
         return blocks;
+    }
+
+    /** Returns the rule for pinning, if a run has several nodes to which it may apply. Results do not record it. */
+    Optional<String> pinning() {
+        boolean applies = compared.runs().values().stream()
+                .anyMatch(run -> run.scores().stream().filter(MethodSection::mayBePinned).count() > 1);
+        return applies ? Optional.of(PINNING) : Optional.empty();
+    }
+
+    private static boolean mayBePinned(Score score) {
+        Description benchmark = score.key().description();
+        return benchmark.isWholeNode() && !benchmark.equals(Catalog.FLOOD) && !score.param(ResultKey.NODE).isEmpty();
     }
 
     /** Returns the record of a single run. That of one of two runs says nothing about their comparison. */

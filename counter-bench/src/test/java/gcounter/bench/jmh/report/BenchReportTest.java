@@ -130,4 +130,12 @@ class BenchReportTest {
         Files.delete(Environment.beside(file()));
         assertThat(report(new Sample(5, 0.02).cold("counter", 80))).contains("Nothing is known of the machine");
     }
+
+    @Test
+    void saysThatComparedNodesArePinned() throws Exception {
+        assertThat(report(new Sample(1, 0).cold("counter", 60).cold("mutex", 60))).contains("pinned to half");
+        assertThat(directory.resolve("report.md")).content().contains("pinned to half");
+        assertThat(report(new Sample(1, 0).cold("counter", 60))).doesNotContain("pinned");
+        assertThat(report(new Sample(1, 0).addPath("node", 4, 40).addPath("lock", 4, 4))).doesNotContain("pinned");
+    }
 }
