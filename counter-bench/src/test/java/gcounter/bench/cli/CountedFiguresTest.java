@@ -1,0 +1,76 @@
+package gcounter.bench.cli;
+
+import static gcounter.bench.jmh.results.JmhJson.forks;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.bench.jmh.results.JmhJson;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which figures decide a gate's exit status, and in which direction. */
+class CountedFiguresTest extends AbstractReportTest {
+    /**
+     * The loss is just significant alone, but not as one of two comparisons. Holm's correction gets milder with each
+     * clear difference. So if it mixed wins and losses, speeding up the other benchmark would fail the gate.
+     */
+    @Test
+    void aWinInAnotherBenchmarkDoesNotMakeALossSignificant() throws IOException {
+        JmhJson before = new JmhJson("a.B.c", new double[][] {{100}, {110}, {120}}).field("rounds", null);
+        JmhJson loss = new JmhJson("a.B.c", new double[][] {{125}, {137.5}, {150}}).field("rounds", null);
+        JmhJson other = result("B.d: 10 ns");
+        JmhJson win = result("B.d: 1 ns");
+
+        assertThat(compare("", List.of(before), List.of(loss))).isEqualTo(FAILS);
+        assertThat(compare("", List.of(before, other), List.of(loss, other))).isEqualTo(CANT_TELL);
+        assertThat(compare("", List.of(before, other), List.of(loss, win))).isEqualTo(CANT_TELL);
+    }
+
+    @Test
+    void aFigureThatEitherSideLacksLeavesTheVerdictOpen() throws IOException {
+        JmhJson measured = result("B.c: 1 ns").secondary(ALLOCATION, "B/op", forks(8));
+        List<JmhJson> without = List.of(measured, result("B.d: 1 ns"));
+        List<JmhJson> with = List.of(measured, result("B.d: 1 ns").secondary(ALLOCATION, "B/op", forks(99)));
+
+        assertThat(compare("--fail-on alloc", without, with)).isEqualTo(CANT_TELL);
+        assertThat(output()).contains("B.d allocation can't be compared: old has no value for it.");
+        assertThat(compare("--fail-on alloc", with, without)).isEqualTo(CANT_TELL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.49, 0.51, " + PASSES, "0.0001, 0.0004, " + PASSES, "2, 2.4, " + PASSES,
+        "0.0001, 0.8, " + FAILS, "0.3, 24, " + FAILS, "24, 32, " + FAILS})
+    void lessThanHalfAByteOfAllocationDoesNotCount(double old, double now, int status) throws IOException {
+        assertThat(compare("--fail-on alloc", figure(ALLOCATION, old, "B/op"), figure(ALLOCATION, now, "B/op")))
+                .as(this::output).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ops/us, '', " + PASSES,
+        "ops/us, --less-is-better hits, " + FAILS,
+        "#/op, '', " + FAILS,
+        "#/op, --more-is-better hits, " + PASSES,
+        "ns/op, '', " + FAILS,
+        "ops/us, --less-is-better typo, " + CANT_TELL,
+        "ops/us, --less-is-better hits --more-is-better hits, " + BAD_ARGUMENTS})
+    void theUnitOrAFlagDecidesWhetherARiseIsALoss(String unit, String flag, int status) throws IOException {
+        assertThat(compare("--fail-on hits " + flag, figure("hits", 1, unit), figure("hits", 4, unit)))
+                .as(this::output).isEqualTo(status);
+    }
+
+    @Test
+    void aFailureIsNotHeadedByASentenceOnAnotherFigure() throws IOException {
+        assertThat(compare("--fail-on hits", figure("hits", 1, "#"), figure("hits", 4, "#"))).isEqualTo(FAILS);
+
+        assertThat(output()).contains("B.c hits 4.00× (3.91 to 4.09), worse").doesNotContain("old: time per operation");
+        assertThat(directory.resolve("comparison.md")).content().doesNotContain("old: time per operation");
+    }
+
+    /** Returns a run of one benchmark, with a constant time and this secondary figure. */
+    private static List<JmhJson> figure(String name, double value, String unit) {
+        return List.of(result("B.c: 1 ns").secondary(name, unit, forks(value)));
+    }
+}
