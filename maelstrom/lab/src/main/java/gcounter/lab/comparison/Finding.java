@@ -132,7 +132,7 @@ public final class Finding {
     }
 
     /** Returns whether it would have a verdict if it were the only comparison. */
-    boolean isOpenAmongMany() {
+    boolean isSignificantOnlyAlone() {
         return comparison.shownVerdict() == RatioVerdict.UNDECIDED
                 && comparison.atLevel(Holm.SIGNIFICANCE).shownVerdict() != RatioVerdict.UNDECIDED;
     }

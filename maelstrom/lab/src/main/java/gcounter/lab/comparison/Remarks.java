@@ -12,7 +12,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Collects what a reader has to know beside the verdicts: gaps, different conditions and odd rounds. One thread. */
+/**
+ * Collects the warnings that stand beside the verdicts: missing results, different conditions and odd rounds. No remark
+ * changes a verdict. One thread.
+ *
+ * <p>Say that {@code impl=new} is compared with {@code impl=old} at three sizes. Each size is a <em>case</em>, and its
+ * two results are a {@link Pair}. Each figure of a pair, such as time or allocation, is a {@link Finding}. If
+ * {@code new} crashed at two sizes, and had a slow round at the third, the remarks include:
+ *
+ * <pre>
+ * Map.get size=1: In round 5, the ratio of new to old is 10 times its median.
+ * Missing for new: Map.get size=10, Map.get size=100.
+ * </pre>
+ *
+ * <p>The first is a sentence on one finding. The second is shared, and lists its cases.
+ */
 final class Remarks {
     private static final String UNPAIRED = "The sides did not run in the same rounds, so Welch's test compares their"
             + " forks. A drift of the machine may look like a difference.";
@@ -30,10 +44,10 @@ final class Remarks {
     static List<String> on(List<Pair> pairs, List<Finding> findings, List<String> unmatched,
             Function<Coordinates, String> labels) {
         Remarks remarks = new Remarks(labels);
-        pairs.forEach(remarks::add);
-        findings.stream().filter(finding -> finding.pair().isComparable()).forEach(remarks::add);
+        pairs.forEach(remarks::notePair);
+        findings.stream().filter(finding -> finding.pair().isComparable()).forEach(remarks::noteFinding);
         remarks.cases.forEach((remark, names) -> remarks.sentences.add(remark + ": " + ShortList.of(names) + "."));
-        if (findings.stream().anyMatch(Remarks::lacksRounds)) {
+        if (findings.stream().anyMatch(Remarks::isUnexpectedlyUnpaired)) {
             remarks.sentences.add(UNPAIRED);
         }
         Advice.on(findings).ifPresent(remarks.sentences::add);
@@ -41,14 +55,14 @@ final class Remarks {
         return List.copyOf(remarks.sentences);
     }
 
-    /** Nobody expects two runs to share rounds. */
-    private static boolean lacksRounds(Finding finding) {
+    /** Variants in one file should have run in turn. Nobody expects that of two separate runs. */
+    private static boolean isUnexpectedlyUnpaired(Finding finding) {
         Comparison comparison = finding.comparison();
-        boolean isOfRuns = finding.pair().inCase().axis().isOfRuns();
-        return !isOfRuns && comparison.ratio().hasInterval() && !comparison.samples().isPaired();
+        boolean areSeparateRuns = finding.pair().inCase().axis().isOfRuns();
+        return !areSeparateRuns && comparison.ratio().hasInterval() && !comparison.samples().isPaired();
     }
 
-    private void add(Pair pair) {
+    private void notePair(Pair pair) {
         Pair.Member variant = pair.variant();
         Pair.Member reference = pair.reference();
         if (pair.isAddition()) {
@@ -75,28 +89,39 @@ final class Remarks {
         cases.computeIfAbsent(remark, unseen -> new LinkedHashSet<>()).add(label);
     }
 
-    private void add(Finding finding) {
-        Pair pair = finding.pair();
+    private void noteFinding(Finding finding) {
         String label = finding.label(labels);
         Comparison comparison = finding.comparison();
-        if (!comparison.hasBothSides() && finding.counts()) {
-            sentences.add(label + " can't be compared: " + reason(pair, finding.figure()) + ".");
-        }
-        boolean hasTicks = comparison.reference().values().tick() > 0;
-        boolean passesByATick = finding.verdict() == RatioVerdict.NOT_SLOWER && comparison.isBelowResolution();
-        if (hasTicks && passesByATick && !finding.gain().isWithin(Ratio.MARGIN)) {
+        if (passesOnlyByATick(finding)) {
             list("Too small to count, because the difference is one tick of the timer at most", label);
         }
-        boolean restsOnIterations = comparison.quantity().isExact() && comparison.ratio().rounds() == 1;
-        if (restsOnIterations && finding.counts() && finding.needsForks()) {
+        boolean affectsExitStatus = finding.counts();
+        if (affectsExitStatus && isAllocationOfOneFork(comparison) && finding.needsForks()) {
             list("The iterations of the only fork disagree", label);
         }
-        if (pair.isOfVariants() && finding.isOpenAmongMany()) {
+        boolean isAgainstABaseline = !finding.pair().isOfVariants(); // reports show those without Holm's correction
+        if (!isAgainstABaseline && finding.isSignificantOnlyAlone()) {
             list("Significant alone, but not after Holm's correction for the number of comparisons", label);
         }
-        if (finding.counts()) {
+        if (affectsExitStatus) {
+            if (!comparison.hasBothSides()) {
+                sentences.add(label + " can't be compared: " + reason(finding.pair(), finding.figure()) + ".");
+            }
             comparison.outliers().forEach(sentence -> sentences.add(label + ": " + sentence));
         }
+    }
+
+    /** For example, a p50 of 200 ns against 100 ns looks like a loss, but passes if the timer ticks every 100 ns. */
+    private static boolean passesOnlyByATick(Finding finding) {
+        Comparison comparison = finding.comparison();
+        boolean isWithinATick = comparison.reference().values().tick() > 0 && comparison.isBelowResolution();
+        boolean looksDifferent = !finding.gain().isWithin(Ratio.MARGIN);
+        return isWithinATick && looksDifferent && finding.verdict() == RatioVerdict.NOT_SLOWER;
+    }
+
+    /** Allocation is the only figure that gets a verdict from the iterations of a single fork. */
+    private static boolean isAllocationOfOneFork(Comparison comparison) {
+        return comparison.quantity().isExact() && comparison.ratio().rounds() == 1;
     }
 
     private static String reason(Pair pair, String figure) {
