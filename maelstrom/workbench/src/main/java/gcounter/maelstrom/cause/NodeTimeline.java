@@ -27,6 +27,19 @@ import java.util.stream.Stream;
 /**
  * Selects what happened until a {@link Symptom}: the node's messages around its beginning and before its end, the
  * {@link Onset}, and the faults before. It selects by position and never by content, so it suits any program.
+ *
+ * <p>Say that a node has sent or received 100 messages, at the positions 0 to 99. The last is a wrong reply to the
+ * request at 60. The timeline shows:
+ *
+ * <pre>
+ * 57 to 64   the request, with three messages before it and four after it
+ *            "15 more messages"
+ * 80         the last message from a peer or a service, which is the newest information that the node had
+ *            "16 more messages"
+ * 97 to 99   the last three messages
+ * </pre>
+ *
+ * <p>Kills, pauses, lost messages and the first wrong read join these lines at their times.
  */
 final class NodeTimeline {
     private static final int BEFORE = 3;
@@ -64,12 +77,10 @@ final class NodeTimeline {
 
     private List<Step> select() {
         ClientCall call = symptom.call();
-        int request = call == null ? messages.size() : positionOf(Steps.ofRequest(call), messages);
-        // Many messages may arrive between a crash and the moment at which the workbench notices it.
-        int begin = symptom.kind() == Symptom.Kind.CRASH ? lastOutput() : request;
+        int begin = beginning();
         showRange(begin - BEFORE, begin + 1 + AFTER);
-        int news = lastNews();
-        showRange(news, news + 1);
+        int fromServer = lastFromPeerOrService();
+        showRange(fromServer, fromServer + 1);
         if (trace.isRecorded(symptom.end().time())) {
             showRange(messages.size() - BEFORE, messages.size());
         } else if (!messages.isEmpty()) {
@@ -88,16 +99,24 @@ final class NodeTimeline {
                 .toList();
     }
 
+    /** The position at which the symptom begins: usually that of its request. */
+    private int beginning() {
+        if (symptom.kind() == Symptom.Kind.CRASH) {
+            return lastOutput(); // many messages may arrive between a crash and the moment at which it is noticed
+        }
+        return symptom.call() == null ? messages.size() : positionOf(Steps.ofRequest(symptom.call()), messages);
+    }
+
     private int lastOutput() {
         return Lists.transform(messages, message -> message.packet().src()).lastIndexOf(symptom.node());
     }
 
-    /** The last message from a peer or a service. */
-    private int lastNews() {
+    private int lastFromPeerOrService() {
         return Lists.transform(messages, message -> message.packet().dest().equals(symptom.node())
                 && !Names.isClient(message.packet().src())).lastIndexOf(true);
     }
 
+    /** Shows the messages from one position until before another. It skips positions that have no message. */
     private void showRange(int from, int to) {
         for (int i = Math.max(0, from); i < Math.min(to, messages.size()); i++) {
             shown.putIfAbsent(i, Steps.of(messages.get(i)));
@@ -152,6 +171,7 @@ final class NodeTimeline {
         return Lists.transform(messages, message -> message.packet().id()).indexOf(step.message());
     }
 
+    /** The selected messages, with a count for each gap. A gap of one message shows that message instead. */
     private List<Step> withGaps() {
         List<Step> steps = new ArrayList<>();
         shown.forEach((position, step) -> {
