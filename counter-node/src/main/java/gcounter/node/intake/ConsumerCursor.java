@@ -6,9 +6,9 @@ final class ConsumerCursor extends PaddedCount {
     /** The position of the next request to drain. */
     long drained;
     /** How many of the drained requests were not adds. */
-    long others;
+    long drainedOthers;
     /** How many of the released requests were adds. The handler reads it. */
-    volatile long adds;
+    volatile long releasedAdds;
     private long z1, z2, z3, z4, z5, z6, z7, z8;
 
     /** The position of the oldest request whose place the handler must not reuse yet. */
@@ -18,7 +18,7 @@ final class ConsumerCursor extends PaddedCount {
 
     /** Advances the head over all drained requests. Flusher. */
     void releaseDrained() {
-        adds = drained - others;
+        releasedAdds = drained - drainedOthers;
         lazySet(drained);
     }
 }

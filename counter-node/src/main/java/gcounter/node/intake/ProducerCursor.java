@@ -22,14 +22,14 @@ final class ProducerCursor extends PaddedCount {
     long others;
     private long z1, z2, z3, z4, z5, z6, z7, z8;
 
-    /** Advances the published tail, and returns whether the lane was queued at that moment. Handler. */
+    /** Advances the published tail, and returns whether the lane was already queued. Handler. */
     boolean publish(long requests) {
         return (getAndAdd(requests << TAIL_SHIFT) & QUEUED) != 0;
     }
 
     /** Follows a publication that found the lane not queued. Nobody else writes the word then. Handler. */
     void markQueued() {
-        lazySet((tail << TAIL_SHIFT) | QUEUED);
+        lazySet((tail << TAIL_SHIFT) | QUEUED); // the whole tail is published here
     }
 
     /** The position up to which the flusher may drain. */
