@@ -169,6 +169,21 @@ class TerminalAnswerTest {
     }
 
     @Test
+    void noSmallLossDisplacesAnOpenClearOne() throws IOException {
+        List<JmhJson> entries = new ArrayList<>(List.of(time("a.Map.slow", 99.8, 100, 100.2).param("impl", "old"),
+                time("a.Map.slow", 145, 160, 175).param("impl", "new")));
+        for (int i = 0; i < 60; i++) {
+            double nanos = i < 25 ? 110 : 100;
+            entries.add(time("a.Map.m" + i, 99.9, 100, 100.1).param("impl", "old"));
+            entries.add(time("a.Map.m" + i, nanos - 0.1, nanos, nanos + 0.1).param("impl", "new"));
+        }
+
+        assertThat(report(entries, "--by", "impl").lines())
+                .anyMatch(line -> line.matches("Map.slow time per operation 1.60× .* can't tell .*"))
+                .endsWith("25 worse, 0 better, 35 equal, 1 can't tell.");
+    }
+
+    @Test
     void withOneForkALossLeadsTheLargerWins() throws IOException {
         List<JmhJson> old = new ArrayList<>(List.of(time("a.Suite.loss", 100)));
         List<JmhJson> now = new ArrayList<>(List.of(time("a.Suite.loss", 170)));

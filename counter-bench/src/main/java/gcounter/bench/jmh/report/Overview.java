@@ -45,7 +45,11 @@ public final class Overview {
         }
     }
 
-    private record Line(String label, RatioLabel ratio, boolean isKey) {
+    private record Line(String label, RatioLabel ratio, boolean isHeadline) {
+        boolean isLoss() {
+            return ratio.comparison().verdict().isLoss();
+        }
+
         String sides() {
             return ratio.comparison().sides();
         }
@@ -57,13 +61,16 @@ public final class Overview {
 
     public Overview(List<ChartData> charts) {
         for (ChartData chart : charts) {
-            (chart.question().figures().size() > 1 ? List.of(chart.headline()) : chart.cases())
-                    .forEach(caseName -> chart.comparisons(caseName).forEach(pair -> add(chart, caseName, pair)));
+            for (String caseName : chart.cases()) {
+                boolean isTail = chart.question().figures().size() > 1 && !caseName.equals(chart.headline());
+                chart.comparisons(caseName).stream().filter(pair -> !isTail || pair.verdict().isLoss())
+                        .forEach(pair -> add(chart, caseName, pair));
+            }
         }
         List<Heading> closest = closest();
         groups.forEach((heading, lines) -> {
-            if (!closest.contains(heading) && lines.stream().anyMatch(Line::isKey)) {
-                lines.removeIf(line -> !line.isKey);
+            if (!closest.contains(heading) && lines.stream().anyMatch(Line::isHeadline)) {
+                lines.removeIf(line -> !line.isHeadline && !line.isLoss());
             }
         });
     }
@@ -71,7 +78,7 @@ public final class Overview {
     private void add(ChartData chart, String caseName, Comparison pair) {
         Question question = chart.question();
         boolean isHeadline = caseName.equals(chart.headline()) && Questions.KEY.contains(question);
-        Line line = new Line(question.label(caseName), new RatioLabel(pair), isHeadline || pair.verdict().isLoss());
+        Line line = new Line(question.label(caseName), new RatioLabel(pair), isHeadline);
         all.add(line);
 
         Baselines baselines = question.baselines();
@@ -114,7 +121,7 @@ public final class Overview {
     private List<Line> selection() {
         Set<Line> selected = new HashSet<>();
         closest().forEach(heading -> selected.addAll(groups.get(heading)));
-        all.stream().filter(line -> line.ratio.comparison().verdict().isLoss()).forEach(selected::add);
+        all.stream().filter(Line::isLoss).forEach(selected::add);
         for (Collection<Line> ofBaseline : Multimaps.index(all, Line::sides).asMap().values()) {
             selected.add(Collections.min(ofBaseline, Comparator.comparingDouble(Line::gain)));
         }

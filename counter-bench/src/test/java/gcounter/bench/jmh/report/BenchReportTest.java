@@ -138,4 +138,10 @@ class BenchReportTest {
         assertThat(report(new Sample(1, 0).cold("counter", 60))).doesNotContain("pinned");
         assertThat(report(new Sample(1, 0).addPath("node", 4, 40).addPath("lock", 4, 4))).doesNotContain("pinned");
     }
+
+    @Test
+    void theOverviewShowsALossInTheTailAlone() throws Exception {
+        report(new Sample(1, 0).oneAdd("counter", 10, 10, 10, 10, 90).oneAdd("mutex", 10, 10, 10, 10, 30));
+        assertThat(directory.resolve("plots/overview.svg")).content().containsSubsequence("p99", "3.00×", "worse");
+    }
 }

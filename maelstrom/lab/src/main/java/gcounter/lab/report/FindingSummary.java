@@ -1,6 +1,7 @@
 package gcounter.lab.report;
 
 import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
@@ -95,9 +96,10 @@ public record FindingSummary(Findings findings) {
         Comparator<Finding> lossesFirst = Comparator.comparing(finding -> !finding.leansToALoss());
         Stream<Finding> changes = Stream.concat(clear, notable().stream())
                 .sorted(lossesFirst.thenComparing(Finding.FAILURES_FIRST)).limit(limit);
-        Stream<Finding> suspects = findings.counted(RatioVerdict.UNDECIDED).stream()
-                .filter(finding -> !finding.isClearLoss()).limit(SUSPECTS);
-        return Stream.concat(changes, suspects).distinct().sorted(Finding.FAILURES_FIRST).toList();
+        List<Finding> open = findings.counted(RatioVerdict.UNDECIDED);
+        Stream<Finding> openLosses = open.stream().filter(Finding::isClearLoss).limit(limit);
+        Stream<Finding> suspects = open.stream().filter(finding -> !finding.isClearLoss()).limit(SUSPECTS);
+        return Streams.concat(changes, openLosses, suspects).distinct().sorted(Finding.FAILURES_FIRST).toList();
     }
 
     /** Returns the table of the {@link #leading} findings for a terminal. A gate's is never cut off. */

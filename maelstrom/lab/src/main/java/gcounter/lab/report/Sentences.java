@@ -18,9 +18,9 @@ public final class Sentences {
         return of(findings, Sentences::isStated);
     }
 
-    /** Returns the same, and a sentence on each other figure that differs. */
+    /** Returns the same, and a sentence on each other figure that differs or is a clear loss. */
     public static List<String> withAllDifferences(Findings findings) {
-        return of(findings, one -> isStated(one) || one.differs());
+        return of(findings, one -> isStated(one) || one.differs() || one.isClearLoss());
     }
 
     private static List<String> of(Findings findings, Predicate<Finding> isWanted) {
