@@ -1,12 +1,8 @@
 package gcounter.bench.jmh.report;
 
-import gcounter.bench.jmh.catalog.Catalog;
-import gcounter.bench.jmh.catalog.Description;
-import gcounter.bench.jmh.catalog.ResultKey;
 import gcounter.bench.jmh.results.ComparedResults;
 import gcounter.bench.jmh.results.JmhConditions;
 import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.results.Score;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.report.Block;
 import gcounter.lab.run.Environment;
@@ -28,9 +24,8 @@ record MethodSection(ComparedResults compared) {
     private static final String UNPAIRED = "It comes from Welch's test on the winsorized logarithms of the forks.";
     private static final String VERDICTS = "Equal means within 5 %. Verdicts on variants have Holm's correction for"
             + " their number, so an interval can miss 1 and still not decide.";
-    private static final String PINNING = "Except in a flood, whole nodes that take turns in one fork are pinned to"
-            + " half of the processors, which is one core of two. Their driver gets the other half. Pinning needs Linux"
-            + " and taskset.";
+    private static final String PINNING = "the nodes were pinned to half of the processors (one core of two), if the"
+            + " system was Linux with taskset. A node's start and the figures \"while cold\" are never pinned.";
 
     List<Block> blocks() {
         List<String> lines = new ArrayList<>();
@@ -54,16 +49,12 @@ record MethodSection(ComparedResults compared) {
         return blocks;
     }
 
-    /** Returns the rule for pinning, if a run has several nodes to which it may apply. Results do not record it. */
+    /** Names the benchmarks whose nodes were pinned. */
     Optional<String> pinning() {
-        boolean applies = compared.runs().values().stream()
-                .anyMatch(run -> run.scores().stream().filter(MethodSection::mayBePinned).count() > 1);
-        return applies ? Optional.of(PINNING) : Optional.empty();
-    }
-
-    private static boolean mayBePinned(Score score) {
-        Description benchmark = score.key().description();
-        return benchmark.isWholeNode() && !benchmark.equals(Catalog.FLOOD) && !score.param(ResultKey.NODE).isEmpty();
+        String benchmarks = compared.runs().values().stream().flatMap(run -> run.scores().stream())
+                .filter(score -> JmhConditions.isPinned(score.conditions()))
+                .map(score -> score.key().name()).distinct().collect(Collectors.joining(", "));
+        return benchmarks.isEmpty() ? Optional.empty() : Optional.of("In " + benchmarks + ", " + PINNING);
     }
 
     /** Returns the record of a single run. That of one of two runs says nothing about their comparison. */

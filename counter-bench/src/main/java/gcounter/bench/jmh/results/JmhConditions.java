@@ -23,6 +23,7 @@ public final class JmhConditions {
     private static final String ITERATIONS = "measurementIterations";
     private static final String WARM_UPS = "warmupIterations";
     private static final String PROCESSORS = "processors";
+    private static final String PINNED = "pinned";
     /**
      * These conditions change the meaning of a figure, so results that differ in them are not compared. For example, a
      * pinned node is not compared with a node that was not pinned. Users change the others to see their effect.
@@ -47,10 +48,14 @@ public final class JmhConditions {
             values.put(ITERATIONS, Integer.toString(iterations));
             values.put(WARM_UPS, Integer.toString(entry.path(WARM_UPS).asInt() / nodes));
             if (!key.params().containsKey("cores")) {
-                values.put(PROCESSORS, nodes > 1 ? "pinned" : "not pinned");
+                values.put(PROCESSORS, nodes > 1 ? PINNED : "not pinned");
             }
         }
         return SHARED.intern(new Conditions(values));
+    }
+
+    public static boolean isPinned(Conditions conditions) {
+        return conditions.get(PROCESSORS).equals(PINNED);
     }
 
     private static String text(JsonNode value) {

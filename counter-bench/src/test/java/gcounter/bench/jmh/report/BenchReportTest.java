@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.jmh.catalog.Description;
 import gcounter.bench.jmh.results.Criteria;
+import gcounter.bench.jmh.results.JmhJson;
+import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Sample;
 import gcounter.bench.jmh.results.Score;
 import gcounter.lab.run.Environment;
@@ -11,8 +13,12 @@ import gcounter.lab.stats.ForkValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BenchReportTest {
     @TempDir
@@ -131,12 +137,18 @@ class BenchReportTest {
         assertThat(report(new Sample(5, 0.02).cold("counter", 80))).contains("Nothing is known of the machine");
     }
 
-    @Test
-    void saysThatComparedNodesArePinned() throws Exception {
-        assertThat(report(new Sample(1, 0).cold("counter", 60).cold("mutex", 60))).contains("pinned to half");
-        assertThat(directory.resolve("report.md")).content().contains("pinned to half");
-        assertThat(report(new Sample(1, 0).cold("counter", 60))).doesNotContain("pinned");
-        assertThat(report(new Sample(1, 0).addPath("node", 4, 40).addPath("lock", 4, 4))).doesNotContain("pinned");
+    /** Each node has one iteration, so a fork with two has served both nodes. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void saysThatNodesInOneForkWerePinned(int iterations, boolean arePinned) throws Exception {
+        List<JmhJson> entries = Stream.of("counter", "mutex").map(node -> JmhJson.node(JmhJson.forks(1))
+                .param("node", node).field("measurementIterations", iterations)).toList();
+        BenchReport.write(Results.read(Files.writeString(file(), entries.toString())), Criteria.USUAL, directory);
+
+        for (String name : List.of("report.txt", "report.md", "report.html")) {
+            String text = Files.readString(directory.resolve(name));
+            assertThat(text.contains("the nodes were pinned to half")).as(name).isEqualTo(arePinned);
+        }
     }
 
     @Test
