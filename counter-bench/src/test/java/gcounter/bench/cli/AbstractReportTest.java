@@ -40,6 +40,7 @@ abstract class AbstractReportTest {
         return Bench.execute(directory, out, out, all.toArray(String[]::new));
     }
 
+    /** Returns the output of the last command, with single spaces. */
     String output() {
         return output.toString(StandardCharsets.UTF_8).replaceAll(" +", " ");
     }

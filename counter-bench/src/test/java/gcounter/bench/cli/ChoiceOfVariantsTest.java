@@ -52,7 +52,7 @@ class ChoiceOfVariantsTest extends AbstractReportTest {
     }
 
     @Test
-    void theParameterVariantIsNotComparedIfByNamesAnother() throws IOException {
+    void theByFlagOverridesTheVariantParameter() throws IOException {
         List<JmhJson> results = results(
                 "B.c impl=old: 10 ns", "B.c impl=new: 9 ns",
                 "Other.c variant=small: 1 ns", "Other.c variant=large: 9 ns");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which figures decide a gate's exit status, and in which direction. */
 class CountedFiguresTest extends AbstractReportTest {
     /**
-     * The loss is just significant alone, but not as one of two comparisons. Holm's correction gets milder with each
+     * The loss is barely significant alone, but not as one of two comparisons. Holm's correction gets milder with each
      * clear difference. So if it mixed wins and losses, speeding up the other benchmark would fail the gate.
      */
     @Test
@@ -42,7 +42,7 @@ class CountedFiguresTest extends AbstractReportTest {
     @ParameterizedTest
     @CsvSource({"0.49, 0.51, " + PASSES, "0.0001, 0.0004, " + PASSES, "2, 2.4, " + PASSES,
         "0.0001, 0.8, " + FAILS, "0.3, 24, " + FAILS, "24, 32, " + FAILS})
-    void lessThanHalfAByteOfAllocationDoesNotCount(double old, double now, int status) throws IOException {
+    void aRiseOfLessThanHalfAByteDoesNotCount(double old, double now, int status) throws IOException {
         assertThat(compare("--fail-on alloc", figure(ALLOCATION, old, "B/op"), figure(ALLOCATION, now, "B/op")))
                 .as(this::output).isEqualTo(status);
     }

@@ -70,6 +70,7 @@ class MissingResultsTest extends AbstractReportTest {
         assertThat(json("verdicts.json").get("comparisons")).hasSizeBetween(99, 50 * (2 + 5));
     }
 
+    /** Without exclusions there are four comparisons, because the missing one counts too. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Other         | true  | 2

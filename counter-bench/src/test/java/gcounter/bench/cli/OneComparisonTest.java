@@ -43,7 +43,7 @@ class OneComparisonTest extends AbstractReportTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void twoFilesAndOneFileInAnyOrderGiveTheSameVerdicts(long seed) throws IOException {
-        random = new Random(new SplittableRandom(seed).nextLong());
+        random = new Random(new SplittableRandom(seed).nextLong()); // consecutive seeds would draw alike
         int cases = random.nextInt(1, 7);
         IntStream.range(0, cases).forEach(this::addCase);
         String gate = any(List.of("--threshold 5", "--threshold 10%", "--fail-on alloc"));

@@ -66,22 +66,22 @@ final class Remarks {
         Pair.Member variant = pair.variant();
         Pair.Member reference = pair.reference();
         if (pair.isAddition()) {
-            list(pair, "Only in the " + variant.name() + " run");
+            list("Only in the " + variant.name() + " run", pair);
         } else if (reference.isMissing()) {
-            list(pair, "Missing for " + reference.name() + ", the reference");
+            list("Missing for " + reference.name() + ", the reference", pair);
         }
         if (variant.isMissing()) {
-            list(pair, "Missing for " + variant.name());
+            list("Missing for " + variant.name(), pair);
         }
         if (pair.isComplete()) {
             sentences.addAll(reference.measurement().conditions()
                     .contrast(reference.name(), variant.measurement().conditions(), variant.name()));
         }
         pair.essentialDifference()
-                .ifPresent(condition -> list(pair, "Not compared, because the sides differ in " + condition));
+                .ifPresent(condition -> list("Not compared, because the sides differ in " + condition, pair));
     }
 
-    private void list(Pair pair, String remark) {
+    private void list(String remark, Pair pair) {
         list(remark, labels.apply(pair.inCase().coordinates()));
     }
 
@@ -99,8 +99,8 @@ final class Remarks {
         if (affectsExitStatus && isAllocationOfOneFork(comparison) && finding.needsForks()) {
             list("The iterations of the only fork disagree", label);
         }
-        boolean isAgainstABaseline = !finding.pair().isOfVariants(); // reports show those without Holm's correction
-        if (!isAgainstABaseline && finding.isSignificantOnlyAlone()) {
+        // Our node's ratios to its baselines, such as mutex-node, are not of variants. They fail no gate.
+        if (finding.pair().isOfVariants() && finding.isSignificantOnlyAlone()) {
             list("Significant alone, but not after Holm's correction for the number of comparisons", label);
         }
         if (affectsExitStatus) {

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Selects what happened until a {@link Symptom}: the node's messages around its beginning and before its end, the
- * {@link Onset}, and the faults before. It selects by position and never by content, so it suits any program.
+ * moment from which its reads stayed wrong (the {@link Onset}), and the faults before. It selects by position and never
+ * by content, so it suits any program.
  *
  * <p>Say that a node has sent or received 100 messages, at the positions 0 to 99. The last is a wrong reply to the
  * request at 60. The timeline shows:
@@ -99,7 +100,7 @@ final class NodeTimeline {
                 .toList();
     }
 
-    /** The position at which the symptom begins: usually that of its request. */
+    /** The position at which the symptom begins: usually that of its request. Just before the first if unknown. */
     private int beginning() {
         if (symptom.kind() == Symptom.Kind.CRASH) {
             return lastOutput(); // many messages may arrive between a crash and the moment at which it is noticed
