@@ -2,6 +2,8 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Question;
 import gcounter.bench.jmh.catalog.ResultKey;
@@ -179,6 +181,19 @@ class ReadmeCommandTest {
         assertThat(readme("--from", Repository.path(Readmes.RESULTS).toString())).as(err::toString).isZero();
         assertThat(file).content().containsSubsequence("| a flood, all cores | speed ", "| a flood, one core | speed ",
                 "| a store 20 ms away, pinned | p50 latency ", "Measured on");
+    }
+
+    @Test
+    void drawsBothTablesFromAnOlderRunWithoutTheDisruptorAndTheOptimisingCompiler() throws Exception {
+        Path file = write("README.md", place("mutex") + place("sinks"));
+        ArrayNode entries = (ArrayNode) new ObjectMapper()
+                .readTree(Repository.path(Readmes.RESULTS).resolve(Results.FILE).toFile());
+        entries.removeIf(entry -> entry.at("/params/path").asText().equals("disruptor"));
+        entries.removeIf(entry -> entry.at("/params/compiler").asText().equals("c2"));
+
+        assertThat(readme("--from", write("older.json", entries.toString()).toString())).as(err::toString).isZero();
+        assertThat(file).content().contains("| a flood, one core |", "sink | adder+queue | striped | lock | rounds |")
+                .doesNotContain("optimising", "disruptor");
     }
 
     @Test

@@ -53,6 +53,7 @@ class RecalculationTest {
     private static final List<List<String>> MUTEX = rows("""
             FloodBenchmark.requests mean counter cores=all compiler=    | mutex
             FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
+            FloodBenchmark.requests mean counter compiler=c2            | mutex
             FloodBenchmark.requests mean counter cores=one              | mutex
             NodeBenchmark.request mean counter mix=adds window=64       | mutex
             OneAddBenchmark.add p50 counter                             | mutex
@@ -77,6 +78,15 @@ class RecalculationTest {
         assertLabels(between("README.md", "mutex"), MUTEX);
     }
 
+    @Test
+    void theReadmeHasTheMeansOfTheRawData() throws IOException {
+        assertThat(table("README.md", "mutex")).zipSatisfy(MUTEX, (cells, row) -> {
+            Sides sides = sides(row.get(0), row.get(1));
+            String means = cells.get(2) + " " + cells.get(3);
+            assertThat(shows(means, RawResults.mean(sides.ours), RawResults.mean(sides.theirs))).as(means).isTrue();
+        });
+    }
+
     private void assertLabels(String text, List<List<String>> expected) {
         assertThat(matches(LABEL, text))
                 .zipSatisfy(expected, (label, row) -> assertLabel(label, sides(row.get(0), row.get(1))));
@@ -94,7 +104,7 @@ class RecalculationTest {
 
     @Test
     void eachSinkHasTheRatiosOfTheRawData() throws IOException {
-        List<String> baselines = List.of("adder+queue", "striped", "lock");
+        List<String> baselines = List.of("disruptor", "adder+queue", "striped", "lock");
 
         assertThat(table(FIGURES, "sinks")).hasSize(8).allSatisfy(row -> {
             String ours = row.get(0).replaceFirst("(.*), (.*), (replies)?", "handlers$1 mean node burst=$2 sink=");
