@@ -33,7 +33,10 @@ public final class Intake extends HandOver {
     /** Between two offers to a full queue. Many handlers may wait there, and a doorbell wakes only one thread. */
     private static final long PAUSE_NANOS = 20_000;
 
-    /** The sum of all adds. Never reset. An {@code AtomicLong} is slower, because several handlers contend for it. */
+    /**
+     * The sum of all adds. Never reset. An {@code AtomicLong} loses a third of the speed when four handlers publish
+     * single adds, and shows no difference with one handler: see {@code counter-bench/doc/experiments.md}.
+     */
     private final LongAdder localDelta = new LongAdder();
     /** JCTools' variant without {@code Unsafe}, because newer JDKs warn of that. */
     private final MessagePassingQueue<Event> queue = new MpscAtomicArrayQueue<>(EVENTS);
