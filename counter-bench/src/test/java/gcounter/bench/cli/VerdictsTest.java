@@ -366,7 +366,7 @@ class VerdictsTest {
 
         assertThat(compare(List.of(noisy, time("a.B.c", 100)), List.of(noisier, time("a.B.c", 120)))).isOne();
         assertThat(firstParagraph())
-                .startsWith("The largest loss is in B.c, new against old: time per operation 1.20×");
+                .startsWith("The largest confirmed loss is in B.c, new against old: time per operation 1.20×");
         assertThat(compare(List.of(time("a.B.c", 100), noisy), List.of(time("a.B.c", 10), noisier))).isEqualTo(2);
         assertThat(firstParagraph()).startsWith("There is no verdict on B.noisy");
     }

@@ -47,7 +47,7 @@ public record FindingSummary(Findings findings) {
             return Optional.empty();
         }
         return switch (findings.outcome()) {
-            case SLOWER -> first(findings.counted(RatioVerdict.SLOWER), "The largest loss is in ");
+            case SLOWER -> first(findings.counted(RatioVerdict.SLOWER), "The largest confirmed loss is in ");
             case UNDECIDED -> first(findings.counted(RatioVerdict.UNDECIDED), "There is no verdict on ");
             case NOT_SLOWER -> first(largestChanges(), "Nothing fails the gate. The largest change is in ");
         };
