@@ -5,36 +5,52 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
-/** A release, named by its commit. Its directory records what it offered and stored, which later versions keep. */
+/**
+ * The releases, oldest first. Each has a directory, named by its commit, with the results and etcd's keys that it
+ * stored. Beside these directories are the lists of what all releases have offered.
+ */
 public enum Release {
-    B89B819("b89b819", "g-counter/20261217T224213.567Z"),
-    CA01803("ca01803", "g-counter/20261224T231057.810Z"),
-    R20E1B48("20e1b48", "g-counter/20261225T112342.170Z"),
-    E353EC9("e353ec9", "g-counter/20261225T234504.896Z"),
-    E64FC9B("e64fc9b", "g-counter/20261226T051632.115Z"),
-    FD948D07("fd948d07", "g-counter/20261227T002902.955Z"),
-    ACE35CF0("ace35cf0", "g-counter/20261228T115839.273Z"),
-    R31078F5F("31078f5f", "g-counter/20261230T050839.932Z"),
-    R3BC13F3F("3bc13f3f", "g-counter/20261231T022120.419Z");
+    B89B819("b89b819"),
+    CA01803("ca01803"),
+    R20E1B48("20e1b48"),
+    E353EC9("e353ec9"),
+    E64FC9B("e64fc9b"),
+    FD948D07("fd948d07"),
+    ACE35CF0("ace35cf0"),
+    R31078F5F("31078f5f"),
+    R3BC13F3F("3bc13f3f");
 
-    /** The directory of its stored test, below the store. */
-    public final String test;
-    private final String commit;
+    private static final Path RECORDS = Repository.path("maelstrom/src/test/released");
 
-    Release(String commit, String test) {
+    public final String commit;
+
+    Release(String commit) {
         this.commit = commit;
-        this.test = test;
     }
 
-    Path path(String file) {
-        return Repository.path("maelstrom/src/test/released").resolve(commit).resolve(file);
+    public static Release latest() {
+        return values()[values().length - 1];
     }
 
-    public List<String> lines(String file) throws IOException {
-        return Files.readAllLines(path(file));
+    /** Returns a list to which each release adds, such as {@code flags.txt}. */
+    public static Path offered(String list) {
+        return RECORDS.resolve(list);
+    }
+
+    public Path path(String file) {
+        return RECORDS.resolve(commit).resolve(file);
+    }
+
+    /** Returns the directory of its valid test, below the store. */
+    public String test() throws IOException {
+        return expected("test");
+    }
+
+    /** Returns a fact about its stored files, as the release printed it: for example, 22.3 for {@code test.rate}. */
+    public String expected(String key) throws IOException {
+        return json("expected.json").required(key).asText();
     }
 
     public JsonNode json(String file) throws IOException {

@@ -2,26 +2,22 @@ package gcounter.bench.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Release;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * Programs that were compiled against a release still link: each offered type has all the signatures that it had. The
  * promise holds from 20e1b48 on.
  */
 class SignaturesTest {
-    private static final Path RELEASES = Path.of("../maelstrom/src/test/released");
-
-    @ParameterizedTest
-    @ValueSource(strings = {"20e1b48", "e353ec9", "e64fc9b", "fd948d07", "ace35cf0", "31078f5f", "3bc13f3f"})
-    void noneIsMissing(String release) throws IOException {
-        List<String> released = Files.readAllLines(RELEASES.resolve(release).resolve("signatures.txt"));
+    @Test
+    void noneIsMissing() throws IOException {
+        List<String> released = Files.readAllLines(Release.offered("signatures.txt"));
         Set<String> today = released.stream().map(line -> line.substring(0, line.indexOf(':'))).distinct()
                 .flatMap(type -> signatures(type).stream()).collect(Collectors.toSet());
 

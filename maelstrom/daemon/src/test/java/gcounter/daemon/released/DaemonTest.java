@@ -19,23 +19,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clients and dashboards that were written for a released counterd still get the same answers. */
-@ParameterizedClass
-@EnumSource(Release.class)
 class DaemonTest {
-    @Parameter
-    private Release release;
-
     private final Daemons daemons = new Daemons(2);
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -55,15 +48,20 @@ class DaemonTest {
                 .method(method, HttpRequest.BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
     }
 
+    private static JsonNode releasedDocument() throws IOException {
+        return new ObjectMapper().readTree(Release.offered("openapi.json").toFile());
+    }
+
     /** Texts of errors are for people, and may improve. */
     @Test
     void answersTheSameLines() throws Exception {
+        List<String> dialogue = Files.readAllLines(Release.offered("lines.jsonl"));
         HostAndPort address = daemons.address("n0");
         try (Socket socket = new Socket(address.getHost(), address.getPort());
                 BufferedReader in = new BufferedReader(
                         new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
             socket.setSoTimeout(Await.DEADLINE_MILLIS);
-            for (Iterator<String> lines = release.lines("lines.jsonl").iterator(); lines.hasNext();) {
+            for (Iterator<String> lines = dialogue.iterator(); lines.hasNext();) {
                 String request = lines.next();
                 socket.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));
                 JsonNode reply = new ObjectMapper().readTree(in.readLine());
@@ -75,7 +73,7 @@ class DaemonTest {
 
     @Test
     void answersEachRouteWithTheSameFields() throws Exception {
-        JsonNode document = release.json("openapi.json");
+        JsonNode document = releasedDocument();
         for (var path : document.path("paths").properties()) {
             for (var operation : path.getValue().properties()) {
                 String body = operation.getValue().at("/requestBody/content/application~1json/example").toString();
@@ -98,7 +96,7 @@ class DaemonTest {
     @Test
     void promisesAllThatTheReleasedDocumentDid() throws Exception {
         JsonNode today = new ObjectMapper().readTree(ask("GET", "/openapi.json", "").body());
-        assertThat(OpenApi.missing(release.json("openapi.json"), today)).isEmpty();
+        assertThat(OpenApi.missing(releasedDocument(), today)).isEmpty();
     }
 
     @Test
@@ -106,6 +104,6 @@ class DaemonTest {
         ask("POST", "/v1/counter/add", "{\"delta\":1}");
         List<String> today = ask("GET", "/metrics", "").body().lines().map(line -> line.startsWith("#") ? line
                 : line.replaceAll("=\"[^\"]*\"", "").replaceFirst(" \\S+$", "")).toList();
-        assertThat(today).containsAll(release.lines("metrics.txt"));
+        assertThat(today).containsAll(Files.readAllLines(Release.offered("metrics.txt")));
     }
 }

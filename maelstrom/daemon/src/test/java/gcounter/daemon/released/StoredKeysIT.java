@@ -1,10 +1,10 @@
 package gcounter.daemon.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.Lists;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.DaemonProcess;
 import gcounter.services.Fixtures;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -78,16 +77,14 @@ class StoredKeysIT {
                 daemon::log);
     }
 
-    private static List<Arguments> releases() {
-        return TestSize.sample(1, List.of(arguments(Release.R3BC13F3F, 4008), arguments(Release.R31078F5F, 4008),
-                arguments(Release.ACE35CF0, 4008), arguments(Release.FD948D07, 4008), arguments(Release.E64FC9B, 4008),
-                arguments(Release.E353EC9, 4008), arguments(Release.CA01803, 6008), arguments(Release.R20E1B48, 4008),
-                arguments(Release.B89B819, 14)));
+    private static List<Release> releases() {
+        return TestSize.sample(1, Lists.reverse(List.of(Release.values())));
     }
 
     @ParameterizedTest
     @MethodSource("releases")
-    void countOn(Release release, long stored) throws Exception {
+    void countOn(Release release) throws Exception {
+        long stored = Long.parseLong(release.expected("etcd.value"));
         try (EtcdMembers members = new EtcdMembers(1, directory)) {
             restore(release, members);
             HostAndPort address = Fixtures.freeAddress();

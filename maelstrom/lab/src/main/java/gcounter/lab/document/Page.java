@@ -23,7 +23,7 @@ public final class Page {
             ResourceBundle.getBundle("gcounter.lab.document.uplot", Locale.ROOT).getString("place");
     private static final String TABLES = read("tables.js");
     private static final String CHARTS_AND_TABLES = read("uPlot.iife.min.js") + read("charts.js") + TABLES;
-    /** The scripts of all releases up to 3bc13f3f, which are in the pages that they stored. */
+    /** The scripts of all releases, which are in the pages that they stored. */
     private static final List<String> RELEASED_SCRIPTS = List.of(
             "sha256-sXGrI21CzJxP52ISL/XEbip/VQVRIrBB0tlG0aYvKps=",
             "sha256-1TIN0FbGJ2liWrQDiTmffL5E9+Jz5G0BRfpqXLOdUC8=",

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DamagedResultsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String DAMAGED = "g-counter/20260101T000000.000Z";
-    private static final Release RELEASE = Release.R3BC13F3F;
+    private static final Release RELEASE = Release.latest();
     private static final List<String> ODD_VALUES =
             List.of("null", "{}", "{\"a\":null}", "[null]", "[{}]", "\"text\"", "-1e999");
 
@@ -48,7 +48,7 @@ class DamagedResultsTest {
     void serve() throws IOException {
         store = directory.resolve("store");
         RELEASE.copyStore(store);
-        whole = JSON.readTree(store.resolve(RELEASE.test).resolve("results.json").toFile());
+        whole = JSON.readTree(store.resolve(RELEASE.test()).resolve("results.json").toFile());
         Files.createDirectory(store.resolve(DAMAGED));
         server = new WebServer(store, new InetSocketAddress("localhost", 0), null);
         server.start();
@@ -105,10 +105,10 @@ class DamagedResultsTest {
         Files.setLastModifiedTime(file, FileTime.fromMillis(++version * 1000)); // the server caches by this time
         StringWriter out = new StringWriter();
 
-        assertThat(StoredTestsTest.page(server, "")).as(damage).contains(RELEASE.test, DAMAGED)
+        assertThat(StoredTestsTest.page(server, "")).as(damage).contains(RELEASE.test(), DAMAGED)
                 .doesNotContain("Exception");
         int status = Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(out))
-                .execute("compare", file.getParent().toString(), store.resolve(RELEASE.test).toString());
+                .execute("compare", file.getParent().toString(), store.resolve(RELEASE.test()).toString());
 
         assertThat(out.toString()).as(damage).doesNotContain("Exception");
         return status;

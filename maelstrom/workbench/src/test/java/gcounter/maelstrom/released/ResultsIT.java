@@ -59,7 +59,7 @@ class ResultsIT {
         Set<String> absent = reportsWaits() ? Set.of("/conditions/commit")
                 : Set.of("/conditions/commit", "/latency/workbench/processor-share");
         for (Release release : Release.values()) {
-            JsonNode released = release.json("store/" + release.test + "/results.json");
+            JsonNode released = release.json("store/" + release.test() + "/results.json");
             Stream<String> expected = fields("", released).filter(field -> !absent.contains(field));
             assertThat(fields("", today)).as(release.name()).containsAll(expected.toList());
         }

@@ -20,46 +20,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A failed test and a load of each release from e353ec9 on still open. That one was the first to store a cause. */
 @ParameterizedClass
-@CsvSource({"E353EC9,g-counter/20261225T234511.720Z,load/20261225T234524.436Z,32,c3 at n1,34,7,34,15.5",
-    "E64FC9B,g-counter/20261226T051639.294Z,load/20261226T051828.103Z,35,c3 at n1,22,10,22,17",
-    "FD948D07,g-counter/20261227T002912.110Z,load/20261227T003235.734Z,8,c2 at n0,5,5,16,14",
-    "ACE35CF0,g-counter/20261228T120001.215Z,load/20261228T120007.598Z,35,c3 at n1,16,3,16,17",
-    "R31078F5F,g-counter/20261230T050847.487Z,load/20261230T050903.371Z,9,c3 at n1,3,2,7,15.5",
-    "R3BC13F3F,g-counter/20261231T022130.035Z,load/20261231T022215.510Z,6,c2 at n0,2,1,2,15.5"})
+@EnumSource(value = Release.class, from = "E353EC9")
 class StoredFailureTest {
-    @Parameter(0)
+    @Parameter
     private Release release;
-    @Parameter(1)
-    private String failed;
-    @Parameter(2)
-    private String load;
-    @Parameter(3)
-    private int wrongRead;
-    @Parameter(4)
-    private String reader;
-    @Parameter(5)
-    private String newest;
-    @Parameter(6)
-    private int staleAnswers;
-    @Parameter(7)
-    private String lastNewest;
-    @Parameter(8)
-    private String rate;
 
     @TempDir
     private Path directory;
 
     private final StringWriter out = new StringWriter();
     private Path store;
+    private String failed;
+    private String load;
+    private String wrongRead;
 
     @BeforeEach
     void copy() throws IOException {
         store = directory.resolve("store");
         release.copyStore(store);
+        failed = release.expected("failure");
+        load = release.expected("load");
+        wrongRead = release.expected("failure.wrong-read");
     }
 
     private void run(Object... arguments) {
@@ -70,7 +55,8 @@ class StoredFailureTest {
     }
 
     @Test
-    void lamportDrawsTheCause() {
+    void lamportDrawsTheCause() throws IOException {
+        String newest = release.expected("failure.newest");
         run("lamport", store.resolve(failed), "--cause");
         assertThat(store.resolve(failed).resolve("lamport.svg")).content()
                 .contains("the write it missed", "stale: the newest value is " + newest,
@@ -78,7 +64,8 @@ class StoredFailureTest {
     }
 
     @Test
-    void lamportDrawsTheWrongReadWithItsEvidence() {
+    void lamportDrawsTheWrongReadWithItsEvidence() throws IOException {
+        String reader = release.expected("failure.reader");
         run("lamport", store.resolve(failed), "--operation", wrongRead);
         assertThat(store.resolve(failed).resolve("lamport.svg")).content()
                 .contains("Operation " + wrongRead + ": read by " + reader + ", ok", "the write it missed");
@@ -86,9 +73,10 @@ class StoredFailureTest {
 
     @Test
     void staleAnswersKeepTheNewestValue() throws IOException {
+        int staleAnswers = Integer.parseInt(release.expected("failure.stale-answers"));
         List<TimedMessage> messages = MessageFile.read(store.resolve(failed).resolve("messages.jsonl"));
         assertThat(messages).extracting(TimedMessage::newest).filteredOn(Objects::nonNull).hasSize(staleAnswers)
-                .last().hasToString(lastNewest);
+                .last().hasToString(release.expected("failure.last-newest"));
     }
 
     @Test
@@ -100,6 +88,7 @@ class StoredFailureTest {
 
     @Test
     void serveShowsThem() throws IOException {
+        String rate = release.expected("failure.rate");
         try (WebServer server = new WebServer(store, new InetSocketAddress("localhost", 0), null)) {
             server.start();
             assertThat(StoredTestsTest.page(server, "test/" + failed))

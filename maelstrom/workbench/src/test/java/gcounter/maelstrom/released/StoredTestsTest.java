@@ -28,19 +28,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The tests and sweeps that the released version stored still open. */
 @ParameterizedClass
-@CsvSource({"B89B819,116,22.3", "CA01803,174,18.7", "R20E1B48,220,20", "E353EC9,12.4,21.3", "E64FC9B,9.95,23",
-    "FD948D07,21.7,20", "ACE35CF0,293,21", "R31078F5F,77.2,20", "R3BC13F3F,162,19"})
+@EnumSource(Release.class)
 class StoredTestsTest {
-    @Parameter(0)
+    @Parameter
     private Release release;
-    @Parameter(1)
-    private String testLatency;
-    @Parameter(2)
-    private String testRate;
 
     @TempDir
     private Path directory;
@@ -61,9 +56,9 @@ class StoredTestsTest {
     }
 
     @Test
-    void compareReadsThem() {
-        assertThat(run("compare", stored(release.test), stored("sweep/sample/001-ours-50-1/store/latest"))).isZero();
-        assertThat(out.toString()).contains("p99", testLatency).doesNotContain("Exception");
+    void compareReadsThem() throws IOException {
+        assertThat(run("compare", stored(release.test()), stored("sweep/sample/001-ours-50-1/store/latest"))).isZero();
+        assertThat(out.toString()).contains("p99", release.expected("test.p99")).doesNotContain("Exception");
     }
 
     /** A key that no record has would be lost on the way. Lists are compared by position. */
@@ -97,9 +92,9 @@ class StoredTestsTest {
     }
 
     @Test
-    void lamportDrawsTheirMessages() {
+    void lamportDrawsTheirMessages() throws IOException {
         Path drawing = directory.resolve("drawing.svg");
-        assertThat(run("lamport", stored(release.test), "--operation", "17", "-o", drawing.toString()))
+        assertThat(run("lamport", stored(release.test()), "--operation", "17", "-o", drawing.toString()))
                 .as(out.toString()).isZero();
         assertThat(drawing).content().contains("<svg", "Operation 17: ", "_ok");
     }
@@ -112,11 +107,11 @@ class StoredTestsTest {
             String announcement = Await.value("the server's address", out::toString, text -> text.endsWith("\n"));
             String url = announcement.strip().replaceFirst(".* at ", "");
 
-            assertThat(get(url)).contains(release.test, "2 of 2 done", "ours: 100/s", "AddPathBenchmark.handlers1");
-            assertThat(get(url + "test/" + release.test))
-                    .contains("<strong>valid</strong>", testRate + " of 20 operations/s");
-            assertThat(get(url + "stream/" + release.test)).contains("data: {", "event: end");
-            assertThat(get(url + "store/" + release.test + "/results.json")).contains("\"valid?\"");
+            assertThat(get(url)).contains(release.test(), "2 of 2 done", "ours: 100/s", "AddPathBenchmark.handlers1");
+            assertThat(get(url + "test/" + release.test()))
+                    .contains("<strong>valid</strong>", release.expected("test.rate") + " of 20 operations/s");
+            assertThat(get(url + "stream/" + release.test())).contains("data: {", "event: end");
+            assertThat(get(url + "store/" + release.test() + "/results.json")).contains("\"valid?\"");
         } finally {
             serve.interrupt();
             Await.end(serve);
