@@ -20,7 +20,8 @@ public enum Release {
     FD948D07("fd948d07"),
     ACE35CF0("ace35cf0"),
     R31078F5F("31078f5f"),
-    R3BC13F3F("3bc13f3f");
+    R3BC13F3F("3bc13f3f"),
+    R30B6D2B5("30b6d2b5");
 
     private static final Path RECORDS = Repository.path("maelstrom/src/test/released");
 
