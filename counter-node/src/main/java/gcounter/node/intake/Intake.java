@@ -37,7 +37,7 @@ public final class Intake extends HandOver {
      * The sum of all adds. Never reset. An {@code AtomicLong} loses a third of the speed when four handlers publish
      * single adds, and shows no difference with one handler: see {@code counter-bench/doc/experiments.md}.
      */
-    private final LongAdder localDelta = new LongAdder();
+    private final LongAdder localDelta;
     /** JCTools' variant without {@code Unsafe}, because newer JDKs warn of that. */
     private final MessagePassingQueue<Event> queue = new MpscAtomicArrayQueue<>(EVENTS);
     private final Lane[] lanes;
@@ -50,6 +50,12 @@ public final class Intake extends HandOver {
      * @param capacity how many requests a lane holds; rounded up to a power of two
      */
     public Intake(int handlers, int capacity) {
+        this(handlers, capacity, new LongAdder());
+    }
+
+    /** Lets a test observe the adder. */
+    Intake(int handlers, int capacity, LongAdder localDelta) {
+        this.localDelta = localDelta;
         this.lanes = new Lane[handlers];
         this.held = new Lane[handlers];
         for (int i = 0; i < handlers; i++) {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.node.wire.Client;
 import gcounter.testkit.Await;
 import gcounter.testkit.TestSize;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,18 +117,17 @@ class LaneTest {
 
     /** The flusher drains at the last moment at which the sum lacks the batch. */
     @Test
-    void addsToTheSumBeforeItPublishes() throws ReflectiveOperationException {
-        Intake intake = new Intake(1, SMALL);
-        Lane lane = intake.lane(0);
-        Field adder = Intake.class.getDeclaredField("localDelta");
-        adder.setAccessible(true);
-        adder.set(intake, new LongAdder() {
+    void addsToTheSumBeforeItPublishes() {
+        AtomicReference<Lane> observed = new AtomicReference<>();
+        Intake intake = new Intake(1, SMALL, new LongAdder() {
             @Override
             public void add(long sum) {
-                assertThat(lane.drain((from, id, readAt, delta) -> { }, SMALL)).isZero();
+                assertThat(observed.get().drain((from, id, readAt, delta) -> { }, SMALL)).isZero();
                 super.add(sum);
             }
         });
+        Lane lane = intake.lane(0);
+        observed.set(lane);
         lane.add(client, 1, 0, 5);
         lane.publish();
         assertThat(intake.sum()).isEqualTo(5);
