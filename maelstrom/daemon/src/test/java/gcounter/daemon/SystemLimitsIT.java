@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
 import gcounter.services.Fixtures;
+import gcounter.services.etcd.EtcdMembers;
+import gcounter.services.tls.Credentials;
+import gcounter.services.tls.TestAuthority;
 import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
@@ -26,7 +29,9 @@ class SystemLimitsIT {
 
     @AfterEach
     void kill() throws InterruptedException {
-        daemon.kill();
+        if (daemon != null) { // null if the machine has no etcd
+            daemon.kill();
+        }
     }
 
     @Test
@@ -63,5 +68,23 @@ class SystemLimitsIT {
         Await.value("a failed call", daemon::log, log -> log.contains("etcd can't be reached"));
 
         assertThat(daemon.threadDump()).containsOnlyOnce("\"etcd-").doesNotContain("\"grpc-default-worker");
+    }
+
+    @Test
+    void startsNoThreadForAHandshakeWithEtcd(@TempDir Path directory) throws Exception {
+        TestAuthority authority = new TestAuthority(directory.resolve("authority"));
+        Credentials own = authority.issue("n0");
+        try (EtcdMembers members = new EtcdMembers(1, directory, authority.issue("etcd"))) {
+            daemon = new DaemonProcess("n0", directory, List.of("--listen", address.toString(),
+                    "--store", members.flag(), "--etcd-ca", own.authority().toString(),
+                    "--etcd-cert", own.certificate().toString(), "--etcd-key", own.key().toString()));
+            daemon.start();
+            daemon.awaitListening(address);
+            try (Talker client = new Talker(address, "n0")) {
+                client.add("me", 3);
+            }
+
+            assertThat(daemon.threadDump()).doesNotContain("\"grpc-");
+        }
     }
 }
