@@ -40,6 +40,8 @@ final class Member {
     private final Patience probePatience;
 
     private Health health = Health.UNKNOWN;
+    /** Why the last call or probe failed; null if it did not. */
+    private String reason;
     /** What the last probe has found. */
     private Contents contents = Contents.UNKNOWN;
     private long id;
@@ -126,13 +128,19 @@ final class Member {
     private void learn(EtcdResult<?> result, Health afterAnError) {
         if (result.answer() != null) {
             health = Health.SERVES;
+            reason = null;
         } else {
             health = result.blamesTheMember() ? Health.FAILS : afterAnError;
+            reason = result.text();
         }
     }
 
     Health health() {
         return health;
+    }
+
+    String reason() {
+        return reason;
     }
 
     /** Returns whether it answers, and its contents are known. */

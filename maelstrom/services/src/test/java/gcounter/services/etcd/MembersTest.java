@@ -505,6 +505,23 @@ class MembersTest {
         assertThat(servers.get(0).transactions).isZero();
     }
 
+    /** No call reports the failures of the last member: either there is no store yet, or another member serves. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void logsEachNewReasonOfAFailingMemberOnce(int members) {
+        connect(members);
+        Server failing = servers.get(members - 1);
+        failing.isDead = true;
+        load(RECOVERY);
+        assertThat(log).filteredOn(line -> line.contains("nothing listens there")).hasSize(1);
+
+        failing.isDead = false;
+        failing.isLearner = true;
+        load(60_000);
+
+        assertThat(log).filteredOn(line -> line.contains("not supported for learner")).hasSize(1);
+    }
+
     @Test
     void aWipedMemberDoesNotWinBecauseOursRefuseThePassword() {
         connect(Layout.THREE_ADDRESSES, Security.LOGIN, 3, 1, new Random(1));
