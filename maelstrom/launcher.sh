@@ -4,6 +4,8 @@
 
 name=${script##*/}
 home=${script%/*/*}
+# The programs find the launchers through this variable, to start nodes and to offer commands.
+export GCOUNTER_HOME="$home"
 
 # Prints a message and exits with 255. Nodes choose another status in $failure.
 fail() {

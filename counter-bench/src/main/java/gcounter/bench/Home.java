@@ -1,5 +1,6 @@
 package gcounter.bench;
 
+import gcounter.services.flags.Launcher;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -11,17 +12,13 @@ public final class Home {
 
     /** Returns the directory that the launcher names. Without a launcher, this code is in a clone's target folder. */
     public static Path path() {
-        String named = System.getenv("GCOUNTER_HOME");
-        return named != null ? Path.of(named) : code().resolve("../../..").normalize();
+        return Launcher.HOME != null ? Path.of(Launcher.HOME) : code().resolve("../../..").normalize();
     }
 
-    /** Returns a launcher. A clone has the launchers beside their modules, and a package has all in one place. */
+    /** Returns a launcher of the clone or the package. */
     public static Path launcher(String pathInClone) throws IOException {
-        Path program = path().resolve(pathInClone);
-        Path packaged = path().resolve("bin").resolve(program.getFileName());
-        if (Files.isExecutable(packaged)) {
-            return packaged;
-        } else if (!Files.isExecutable(program)) {
+        Path program = path().resolve(Launcher.pathIn(path().toFile(), pathInClone));
+        if (!Files.isExecutable(program)) {
             throw new IOException(program + " is missing: nodes can be measured in a clone or a package only");
         }
         return program;

@@ -1,5 +1,6 @@
 package gcounter.bench.cli;
 
+import com.google.common.collect.Lists;
 import gcounter.bench.Home;
 import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.runner.Experiment;
@@ -7,7 +8,7 @@ import gcounter.bench.jmh.runner.FileErrors;
 import gcounter.bench.jmh.runner.MachineLock;
 import gcounter.lab.run.Environment;
 import gcounter.node.ProgramVersion;
-import gcounter.services.flags.CommandText;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TimeSpan;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
@@ -95,11 +95,12 @@ public final class Bench {
     }
 
     private static String advice(CommandLine commandLine, String... args) {
+        String help = "see " + Launcher.BENCH.command("--help");
         if (Stream.of(args).anyMatch(commandLine.getSubcommands()::containsKey)) {
-            return "see bench --help";
+            return help;
         }
-        String quoted = Stream.of(args).map(CommandText::quoted).collect(Collectors.joining(" "));
-        return "see bench --help. JMH's patterns and options come after 'run': bench run " + quoted;
+        return help + ". JMH's patterns and options come after 'run': "
+                + Launcher.BENCH.command(Lists.asList("run", args));
     }
 
     /** No failure may exit with 1 as the JVM would, because a script takes that for "slower". */

@@ -7,7 +7,7 @@ import gcounter.bench.jmh.runner.Experiment;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.RatioVerdict;
-import gcounter.services.flags.CommandText;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -71,8 +71,8 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
         experiment.ignoredOptions().ifPresent(err::println);
         printAnswer(directory.path(), report, listsAll);
         if (report.findings().counted(RatioVerdict.UNDECIDED).stream().anyMatch(Finding::needsForks)) {
-            err.println("To add rounds: counter-bench/bench resume " + CommandText.quoted(directory.path().toString())
-                    + " --budget 5m");
+            err.println("To add rounds: "
+                    + Launcher.BENCH.command("resume", directory.path().toString(), "--budget", "5m"));
         }
         return report;
     }

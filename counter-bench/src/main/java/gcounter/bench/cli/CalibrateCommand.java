@@ -25,6 +25,7 @@ import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.StoppingRule;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TimeSpan;
 import java.io.IOException;
@@ -152,7 +153,7 @@ final class CalibrateCommand implements Callable<Integer> {
                 .write(directory.resolve(Results.FILE));
         List<List<String>> rows = Calibration.rows(scores);
         context.out().println("\n" + TextTable.of(rows.get(0), rows.subList(1, rows.size()))
-                + "\nTo put this into the manual: counter-bench/bench readme --from " + directory);
+                + "\nTo put this into the manual: " + Launcher.BENCH.command("readme", "--from", directory.toString()));
         return Calibration.isPassed(scores) ? 0 : NOT_PASSED;
     }
 

@@ -7,6 +7,7 @@ import gcounter.bench.jmh.results.Results;
 import gcounter.bench.jmh.results.Score;
 import gcounter.bench.jmh.runner.FileErrors;
 import gcounter.lab.comparison.Case;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ final class ReportCommand implements Callable<Integer> {
         if (cases.stream().noneMatch(Case::hasVariants)) {
             List<String> choices = Axes.choices(scores);
             throw new OptionRules.InvalidOptionException("--threshold and --fail-on need variants to compare; "
-                    + (choices.isEmpty() ? "for two files, use bench compare."
+                    + (choices.isEmpty() ? "for two files, use: " + Launcher.BENCH.command("compare", "OLD", "NEW")
                             : "add --by " + String.join(" or --by ", choices) + "."));
         }
     }

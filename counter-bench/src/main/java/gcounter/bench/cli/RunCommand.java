@@ -12,6 +12,7 @@ import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Revision;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TimeSpan;
 import java.nio.file.Path;
@@ -89,8 +90,8 @@ final class RunCommand implements Callable<Integer> {
             options.showHelp();
         } else if (!printList(options)) {
             if (options.getIncludes().isEmpty()) {
-                throw new CommandLineOptionException("which benchmarks? Give a part of their names, or . for all;"
-                        + " bench list shows them");
+                throw new CommandLineOptionException("which benchmarks? Give a part of their names, or . for all; "
+                        + Launcher.BENCH.command("list") + " shows them");
             }
             if (options.getWarmupMode().hasValue() && options.getWarmupMode().get().isBulk()) {
                 throw new CommandLineOptionException("-wm " + options.getWarmupMode().get() + " is not possible,"
@@ -113,8 +114,8 @@ final class RunCommand implements Callable<Integer> {
             options.getExcludes().forEach(Pattern::compile);
             options.getWarmupIncludes().forEach(Pattern::compile);
         } catch (PatternSyntaxException e) {
-            throw new CommandLineOptionException(
-                    GateFlags.Regex.explain(e) + ", such as AddPath; bench list shows all", e);
+            throw new CommandLineOptionException(GateFlags.Regex.explain(e) + ", such as AddPath; "
+                    + Launcher.BENCH.command("list") + " shows all", e);
         }
     }
 
@@ -124,7 +125,8 @@ final class RunCommand implements Callable<Integer> {
         boolean isGate = criteria.gate().hasThreshold();
         OptionRules.require(wanted.size() == 1 || criteria.by().isEmpty(),
                 "--by is not possible with --rev, --jdk or --java-opts, because a run compares along one thing only;"
-                + " run without it, and then use 'bench report DIR --by " + criteria.by() + "'");
+                + " run without it, and then use: "
+                + Launcher.BENCH.command("report", "DIR", "--by", criteria.by()));
         if (!wanted.contains(Variant.NONE) && options.getForkCount().orElse(1) == 0) {
             throw new CommandLineOptionException("-f 0 is not possible with --rev, --jdk or --java-opts, because each"
                     + " variant needs processes of its own");
@@ -145,7 +147,7 @@ final class RunCommand implements Callable<Integer> {
         }
         BenchReport report = context.answer(context.directory(directory), experiment, criteriaFlags.listsAll());
         if (profile == null) {
-            Explanation.hint(report.findings(), "counter-bench/bench", typed).ifPresent(context.err()::println);
+            Explanation.hint(report.findings(), Launcher.BENCH, typed).ifPresent(context.err()::println);
         }
         OverallVerdict outcome = report.findings().outcome();
         if (bisect) {

@@ -251,7 +251,7 @@ class RunIT {
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-foe false");
         assertThat(run("-p", "path=none")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("bench: no add path is called \"none\"; bench list shows all; JMH's log is");
+                .contains("bench: no add path is called \"none\"; counter-bench/bench list shows all; JMH's log is");
         assertThat(run("-p", "burst=0")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-p burst takes a number of adds from 1 on, not 0");
         assertThat(run("-p", "sink=none")).isEqualTo(254);

@@ -18,6 +18,7 @@ import gcounter.lab.measurement.Phase;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
+import gcounter.services.flags.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -229,7 +230,8 @@ public enum FigureTable {
 
     IOException missing(String figure) {
         return new IOException("the table " + this + " lacks a figure: " + figure
-                + "; measure it with 'bench readme --table " + this + "'" + (this == MUTEX ? " on Linux" : ""));
+                + "; measure it" + (this == MUTEX ? " on Linux" : "") + " with: "
+                + Launcher.BENCH.command("readme", "--table", toString()));
     }
 
     private static List<List<String>> ranges(ChartData chart) {

@@ -6,7 +6,7 @@ import gcounter.bench.jmh.results.Results;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.report.Block;
 import gcounter.lab.run.Environment;
-import gcounter.services.flags.CommandText;
+import gcounter.services.flags.Launcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +93,7 @@ record MethodSection(ComparedResults compared) {
             arguments.subList(out, out + 2).clear();
         }
         arguments.removeIf(argument -> argument.startsWith("--out="));
-        String words = arguments.stream().map(CommandText::quoted).collect(Collectors.joining(" "));
-        return words.isEmpty() ? Optional.empty() : Optional.of(new Block.ShellCommand("counter-bench/bench " + words));
+        Block command = new Block.ShellCommand(Launcher.BENCH.portableCommand(arguments));
+        return arguments.isEmpty() ? Optional.empty() : Optional.of(command);
     }
 }

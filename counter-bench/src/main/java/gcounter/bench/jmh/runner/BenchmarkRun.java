@@ -11,6 +11,7 @@ import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.RunDirectory;
+import gcounter.services.flags.Launcher;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -160,7 +161,7 @@ public final class BenchmarkRun {
     }
 
     static String howToGoOn(Path directory) {
-        return "To go on: counter-bench/bench resume " + directory;
+        return "To go on: " + Launcher.BENCH.command("resume", directory.toString());
     }
 
     private Environment environment(List<String> flags) {

@@ -12,6 +12,7 @@ import gcounter.lab.experiment.Variant;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Revision;
 import gcounter.lab.stats.StoppingRule;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules.InvalidOptionException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -133,7 +134,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         }
         if (trials.isEmpty()) {
             throw new InvalidOptionException("no benchmark is called " + String.join(" or ", jmh().getIncludes())
-                    + "; bench list shows all");
+                    + "; " + Launcher.BENCH.command("list") + " shows all");
         }
         trials.removeIf(one -> criteria.excludes(one.resultKey()));
         if (trials.isEmpty()) {

@@ -1,6 +1,7 @@
 package gcounter.bench.jmh.runner;
 
 import gcounter.lab.experiment.ExperimentException;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules.InvalidOptionException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -37,8 +38,8 @@ record JmhProfilers(List<ProfilerConfig> asked, Path directory) {
                 String start = "-prof " + profiler.getKlass() + " can't start: ";
                 String advice = "\nFor a flame graph, use --profile cpu, which needs nothing installed.";
                 if (e.getCause() instanceof ClassNotFoundException) {
-                    throw new InvalidOptionException(
-                            start + "there is no such profiler; 'bench run -lprof' lists them." + advice);
+                    throw new InvalidOptionException(start + "there is no such profiler; "
+                            + Launcher.BENCH.command("run", "-lprof") + " lists them." + advice);
                 }
                 throw new ExperimentException(start + e.getMessage().strip() + advice);
             }

@@ -6,6 +6,6 @@ import picocli.CommandLine;
 class DaemonFlagsTest extends FlagsContract {
     @Override
     protected CommandLine program() {
-        return new CommandLine(new Counterd()).setSeparator("=");
+        return Counterd.commandLine();
     }
 }

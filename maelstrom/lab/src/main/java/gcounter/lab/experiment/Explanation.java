@@ -9,7 +9,7 @@ import gcounter.lab.document.text.TextTable;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.run.RunDirectory;
-import gcounter.services.flags.CommandText;
+import gcounter.services.flags.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -88,7 +87,7 @@ public record Explanation(String title, Comparison cpu, List<Change> changes, Pa
      *
      * @param arguments those of the experiment, beginning with the name of the command
      */
-    public static Optional<String> hint(Findings findings, String launcher, List<String> arguments) {
+    public static Optional<String> hint(Findings findings, Launcher launcher, List<String> arguments) {
         boolean showsDifference = findings.all().stream().filter(Finding::isDecisive)
                 .map(finding -> finding.comparison().verdict()).anyMatch(one -> one.isWin() || one.isLoss());
         if (!showsDifference) {
@@ -97,8 +96,7 @@ public record Explanation(String title, Comparison cpu, List<Change> changes, Pa
         List<String> words = new ArrayList<>(arguments);
         words.remove("--again");
         words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), List.of("--profile", "cpu"));
-        return Optional.of("To see why: " + launcher + " "
-                + words.stream().map(CommandText::quoted).collect(Collectors.joining(" ")));
+        return Optional.of("To see why: " + launcher.command(words));
     }
 
     /** Returns the table and the path of the graph, for a terminal. */

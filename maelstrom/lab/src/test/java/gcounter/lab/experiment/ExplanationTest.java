@@ -8,6 +8,7 @@ import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.comparison.TwoSides;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
+import gcounter.services.flags.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,9 +28,9 @@ class ExplanationTest {
     void namesTheCommandThatExplainsADifference() {
         List<String> typed = List.of("sweep", "--again", "--with", "a b", "--", "x");
 
-        assertThat(Explanation.hint(findings(Phase.WARM, 2), "m", typed))
-                .hasValue("To see why: m sweep --with 'a b' --profile cpu -- x");
-        assertThat(Explanation.hint(findings(Phase.WARM, 1), "m", typed)).isEmpty();
+        assertThat(Explanation.hint(findings(Phase.WARM, 2), Launcher.WORKBENCH, typed))
+                .hasValue("To see why: maelstrom/maelstrom sweep --with 'a b' --profile cpu -- x");
+        assertThat(Explanation.hint(findings(Phase.WARM, 1), Launcher.WORKBENCH, typed)).isEmpty();
     }
 
     private Path graph(String name, double scan, double read) throws IOException {

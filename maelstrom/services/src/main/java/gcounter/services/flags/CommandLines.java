@@ -26,9 +26,10 @@ public final class CommandLines {
      *
      * @param reporter prints an exception that is neither an invalid flag nor an interrupt
      */
-    public static CommandLine prepared(CommandLine commandLine, BiConsumer<Exception, PrintWriter> reporter) {
-        commandLine.setParameterExceptionHandler(CommandLines::reject);
-        commandLine.setExecutionExceptionHandler((e, command, parsed) -> fail(e, command, reporter));
+    public static CommandLine prepared(CommandLine commandLine, Launcher launcher,
+            BiConsumer<Exception, PrintWriter> reporter) {
+        commandLine.setParameterExceptionHandler((e, args) -> reject(e, launcher));
+        commandLine.setExecutionExceptionHandler((e, command, parsed) -> fail(e, command, launcher, reporter));
         commandLine.setUsageHelpAutoWidth(true);
         // Maelstrom takes --rate=5 as well as --rate 5; the help shows the latter.
         commandLine.setSeparator("=");
@@ -64,20 +65,23 @@ public final class CommandLines {
         commandLine.registerConverter(type, converter);
     }
 
-    private static int reject(ParameterException e, String... args) {
+    private static int reject(ParameterException e, Launcher launcher) {
         CommandLine command = e.getCommandLine();
         PrintWriter err = command.getErr();
         String message = e.getMessage();
         err.println(message.endsWith(".") || message.endsWith("?") ? message : message + ".");
         UnmatchedArgumentException.printSuggestions(e, err);
-        err.println("Try: " + command.getCommandSpec().qualifiedName() + " --help");
+        List<String> help = command.getParent() == null ? List.of("--help")
+                : List.of(command.getCommandName(), "--help");
+        err.println("Try: " + launcher.command(help));
         return ExitStatus.BAD_ARGUMENTS;
     }
 
     /** Returns the exit status of a command that has thrown. An invalid flag is reported like a syntax error. */
-    private static int fail(Exception e, CommandLine command, BiConsumer<Exception, PrintWriter> reporter) {
+    private static int fail(Exception e, CommandLine command, Launcher launcher,
+            BiConsumer<Exception, PrintWriter> reporter) {
         if (e instanceof OptionRules.InvalidOptionException) {
-            return reject(new ParameterException(command, e.getMessage()));
+            return reject(new ParameterException(command, e.getMessage()), launcher);
         }
         if (e instanceof InterruptedException) {
             return ExitStatus.INTERRUPTED;

@@ -3,6 +3,7 @@ package gcounter.services.flags;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats a command line with the quotes that a shell needs. Stateless. */
 public final class CommandText {
@@ -11,8 +12,9 @@ public final class CommandText {
     private CommandText() {
     }
 
-    public static String of(List<String> arguments) {
-        return "maelstrom/maelstrom " + arguments.stream().map(CommandText::quoted).collect(Collectors.joining(" "));
+    static String of(String program, List<String> arguments) {
+        Stream<String> words = Stream.concat(Stream.of(program), arguments.stream());
+        return words.map(CommandText::quoted).collect(Collectors.joining(" "));
     }
 
     public static String quoted(String argument) {

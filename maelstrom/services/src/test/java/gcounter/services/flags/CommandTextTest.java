@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class CommandTextTest {
     @Test
     void quotesWhatAShellWouldTakeApart() {
-        assertThat(CommandText.of(List.of("test", "--bin", "my node", "--nodes", "a,b", "it's", "")))
-                .isEqualTo("maelstrom/maelstrom test --bin 'my node' --nodes a,b 'it'\\''s' ''");
+        assertThat(CommandText.of("my tool", List.of("test", "--bin", "my node", "--nodes", "a,b", "it's", "")))
+                .isEqualTo("'my tool' test --bin 'my node' --nodes a,b 'it'\\''s' ''");
     }
 }

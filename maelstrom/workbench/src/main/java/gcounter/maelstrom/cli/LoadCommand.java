@@ -10,8 +10,8 @@ import gcounter.maelstrom.results.DelayRemark;
 import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.store.TestDirectory;
-import gcounter.services.flags.CommandText;
 import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.NetworkFlags;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TlsFlags;
@@ -125,7 +125,7 @@ final class LoadCommand implements Callable<Integer> {
     private LoadResults run(LoadOptions options, Console console) throws IOException, InterruptedException {
         LoadRun run = new LoadRun(options, console::line);
         TestDirectory store = store();
-        String command = CommandText.of(spec.commandLine().getParseResult().originalArgs());
+        String command = Launcher.WORKBENCH.command(spec.commandLine().getParseResult().originalArgs());
         try (LiveFile file = new LiveFile(store.directory(), command, ResultsJson.tree(options.results()));
                 Progress progress = new Progress(console, file, run::latest)) {
             try {

@@ -4,6 +4,7 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 
 import gcounter.maelstrom.run.TestException;
 import gcounter.services.flags.CommandLines;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ public final class Main implements Runnable {
         commandLine.addSubcommand(new LamportCommand());
         commandLine.addSubcommand(new WebCommand(directory));
         commandLine.addSubcommand(new LoadCommand(directory));
-        return CommandLines.prepared(commandLine, Main::reportFailure);
+        return CommandLines.prepared(commandLine, Launcher.WORKBENCH, Main::reportFailure);
     }
 
     /** Checks the command line of a test or a sweep, and returns the error message; empty if it is valid. */

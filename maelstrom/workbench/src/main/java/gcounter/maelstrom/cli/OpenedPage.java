@@ -2,6 +2,7 @@ package gcounter.maelstrom.cli;
 
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.web.WebServer;
+import gcounter.services.flags.Launcher;
 import java.awt.Desktop;
 import java.awt.GraphicsEnvironment;
 import java.io.IOException;
@@ -28,7 +29,8 @@ final class OpenedPage implements AutoCloseable {
     void show() {
         if (GraphicsEnvironment.isHeadless() || !Desktop.isDesktopSupported()
                 || !Desktop.getDesktop().isSupported(Desktop.Action.BROWSE)) {
-            console.line("There is no desktop to open a page on: maelstrom serve shows it to any browser.");
+            console.line("There is no desktop to open a page on: " + Launcher.WORKBENCH.command("serve")
+                    + " shows it to any browser.");
             return;
         }
         try {

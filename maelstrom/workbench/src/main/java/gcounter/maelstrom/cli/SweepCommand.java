@@ -20,8 +20,8 @@ import gcounter.maelstrom.sweep.SweepDirectory;
 import gcounter.maelstrom.sweep.SweepReport;
 import gcounter.maelstrom.sweep.SweepTests;
 import gcounter.node.ProgramVersion;
-import gcounter.services.flags.CommandText;
 import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TimeSpan;
 import java.io.IOException;
@@ -246,14 +246,14 @@ final class SweepCommand implements Callable<Integer> {
             return;
         }
         List<String> typed = spec.commandLine().getParseResult().originalArgs();
-        report.write(sweep, CommandText.of(typed));
+        report.write(sweep, Launcher.WORKBENCH.portableCommand(typed));
         PrintWriter out = spec.commandLine().getOut();
         out.println(report.figures(sweep));
         out.println("Report: " + sweep.resolve("report.html"));
         out.print(report.answer());
         out.flush();
         if (profile == null) {
-            Explanation.hint(report.answers().findings(), "maelstrom/maelstrom", typed).ifPresent(console::line);
+            Explanation.hint(report.answers().findings(), Launcher.WORKBENCH, typed).ifPresent(console::line);
         }
     }
 

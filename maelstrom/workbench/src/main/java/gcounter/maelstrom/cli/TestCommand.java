@@ -4,8 +4,8 @@ import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.run.TestException;
 import gcounter.maelstrom.run.TestOptions;
 import gcounter.maelstrom.run.TestRun;
-import gcounter.services.flags.CommandText;
 import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
 import java.nio.file.Path;
 import java.util.List;
@@ -104,6 +104,6 @@ final class TestCommand implements Callable<Integer> {
      */
     TestOptions options() {
         OptionRules.requireRange("--test-count", testCount, 1, MOST_TESTS);
-        return flags.options(CommandText.of(spec.commandLine().getParseResult().originalArgs()));
+        return flags.options(Launcher.WORKBENCH.command(spec.commandLine().getParseResult().originalArgs()));
     }
 }

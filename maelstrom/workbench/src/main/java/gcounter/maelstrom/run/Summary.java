@@ -13,6 +13,7 @@ import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.HistoryFile;
 import gcounter.maelstrom.store.TestDirectory;
+import gcounter.services.flags.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -134,7 +135,7 @@ final class Summary {
     private void drawing() {
         CauseResult cause = results.cause();
         if (cause != null && cause.hasMessages()) {
-            line("to draw it", "maelstrom/maelstrom lamport store/latest --cause");
+            line("to draw it", Launcher.WORKBENCH.command("lamport", "store/latest", "--cause"));
         }
     }
 

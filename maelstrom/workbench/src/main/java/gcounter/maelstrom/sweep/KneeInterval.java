@@ -2,6 +2,7 @@ package gcounter.maelstrom.sweep;
 
 import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.results.RateResult.Limit;
+import gcounter.services.flags.Launcher;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,8 @@ import java.util.Optional;
  * @param mostP99 how long 99 % of the operations may take, in milliseconds
  */
 record KneeInterval(List<RateStep> steps, double mostP99) {
-    private static final String FURTHER = "To load a node alone, use counter-bench/bench run FloodBenchmark";
+    private static final String FURTHER =
+            "To load a node alone, use " + Launcher.BENCH.command("run", "FloodBenchmark");
     private static final Map<Limit, String> REASONS = Map.of(
             Limit.WORKBENCH, "the workbench gave out before the nodes did",
             Limit.MACHINE, "the machine had no processor to spare",

@@ -247,7 +247,7 @@ class TestCommandTest {
     @Test
     void aSweepIsAnOrdinaryCommand() {
         assertThat(run("sweep", "--rate", "1")).isEqualTo(254);
-        assertThat(err.toString()).contains("--bin", "Try: maelstrom sweep --help");
+        assertThat(err.toString()).contains("--bin", "Try: maelstrom/maelstrom sweep --help");
     }
 
     @Test

@@ -84,6 +84,29 @@ class LauncherIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"maelstrom, .", "maelstrom, a checkout", "bin, .", "bin, a checkout", "bin, a checkout/bin"})
+    void anOfferedCommandWorksWhenPasted(String launchers, String workingDirectory) throws Exception {
+        Path root = checkout();
+        if (launchers.equals("bin")) {
+            rearrangeAsPackage(root);
+        }
+        Path place = directory.resolve(workingDirectory);
+        String error = output(launch(place, root.resolve(launchers + "/maelstrom"), "lamport", "--never").start());
+        String offered = error.replaceFirst("(?s).*Try: ", "");
+
+        Process pasted = launch(place, Path.of("sh"), "-c", offered).start();
+
+        assertThat(output(pasted)).as(offered).startsWith("Usage: maelstrom lamport");
+        assertThat(offered.startsWith(launchers)).as("%s is relative", offered).isEqualTo(place.equals(root));
+    }
+
+    private static void rearrangeAsPackage(Path checkout) throws IOException {
+        Files.delete(checkout.resolve(".mvn/build"));
+        Files.move(checkout.resolve("maelstrom/workbench/target"), checkout.resolve("lib"));
+        Files.move(checkout.resolve("maelstrom"), checkout.resolve("bin"));
+    }
+
+    @ParameterizedTest
     @CsvSource({"maelstrom, MAELSTROM_JAVA_OPTS", "counterd, COUNTERD_JAVA_OPTS"})
     void passesOptionsToTheJvm(String launcher, String variable) throws Exception {
         Path root = checkout();
