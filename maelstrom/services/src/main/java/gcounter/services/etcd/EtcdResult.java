@@ -8,6 +8,7 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.ssl.NotSslRecordException;
 import java.net.ConnectException;
 
 /**
@@ -78,6 +79,9 @@ record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
         // The system translates its messages, so only the type shows a refusal. Netty times out before the system does.
         if (root instanceof ConnectException && !(root instanceof ConnectTimeoutException)) {
             return "nothing listens there";
+        }
+        if (root instanceof NotSslRecordException) {
+            return "it does not speak TLS"; // Netty's message is a hex dump of the whole answer
         }
         if (isTooLate()) {
             return isSent ? "there was no answer in time" : "there was no connection in time";

@@ -7,6 +7,8 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import java.net.InetAddress;
 import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -20,6 +22,8 @@ final class Member {
     private static final int MOST_TIMEOUTS = 2;
     /** A probe's round trip says nothing after so many times {@link EtcdOptions#timeout}. */
     private static final int FRESH_TIMEOUTS = 3;
+    /** Bounds the log if the text of a failure varies, for example because a proxy puts the time into it. */
+    private static final int MAX_REASONS = 8;
 
     /** What the last response has shown, the best first. */
     enum Health {
@@ -38,10 +42,10 @@ final class Member {
     private final long freshNanos;
     private final Patience callPatience;
     private final Patience probePatience;
+    /** Why probes have failed since its last answer. One fault may alternate between several reasons. */
+    private final Set<String> reasons = new HashSet<>();
 
     private Health health = Health.UNKNOWN;
-    /** Why the last call or probe failed; null if it did not. */
-    private String reason;
     /** What the last probe has found. */
     private Contents contents = Contents.UNKNOWN;
     private long id;
@@ -128,19 +132,19 @@ final class Member {
     private void learn(EtcdResult<?> result, Health afterAnError) {
         if (result.answer() != null) {
             health = Health.SERVES;
-            reason = null;
+            reasons.clear();
         } else {
             health = result.blamesTheMember() ? Health.FAILS : afterAnError;
-            reason = result.text();
         }
+    }
+
+    /** Records why a probe has failed. Returns false if the reason is known, or if there are too many. */
+    boolean addReason(String reason) {
+        return reasons.size() < MAX_REASONS && reasons.add(reason);
     }
 
     Health health() {
         return health;
-    }
-
-    String reason() {
-        return reason;
     }
 
     /** Returns whether it answers, and its contents are known. */

@@ -505,21 +505,39 @@ class MembersTest {
         assertThat(servers.get(0).transactions).isZero();
     }
 
-    /** No call reports the failures of the last member: either there is no store yet, or another member serves. */
+    /** Only probes reach the failing member: either there is no store yet, or another member serves. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void logsEachNewReasonOfAFailingMemberOnce(int members) {
+    void logsEachReasonOfAFailingMemberOnce(int members) {
         connect(members);
-        Server failing = servers.get(members - 1);
-        failing.isDead = true;
+
+        failInTurn(servers.get(members - 1), List.of("refused", "bad certificate", "refused", "bad certificate"));
+
+        assertThat(log).filteredOn(line -> line.endsWith(": refused.")).hasSize(1);
+        assertThat(log).filteredOn(line -> line.endsWith(": bad certificate.")).hasSize(1);
+    }
+
+    @Test
+    void logsAtMostEightReasonsForEachOutageOfAMember() {
+        connect(3);
+        Server failing = servers.get(2);
+        List<String> errors = LongStream.range(0, 20).mapToObj(number -> "error " + number).toList();
+
+        failInTurn(failing, errors);
+        assertThat(log).hasSize(8);
+
+        restart(failing, ours);
         load(RECOVERY);
-        assertThat(log).filteredOn(line -> line.contains("nothing listens there")).hasSize(1);
+        failInTurn(failing, errors);
+        assertThat(log).hasSize(16);
+    }
 
-        failing.isDead = false;
-        failing.isLearner = true;
-        load(60_000);
-
-        assertThat(log).filteredOn(line -> line.contains("not supported for learner")).hasSize(1);
+    private void failInTurn(Server server, List<String> errors) {
+        server.isDead = true;
+        for (String error : errors) {
+            server.connectError = error;
+            load(RECOVERY);
+        }
     }
 
     @Test

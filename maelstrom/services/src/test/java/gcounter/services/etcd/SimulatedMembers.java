@@ -52,6 +52,8 @@ final class SimulatedMembers implements EtcdNetwork {
         /** A proxy gives each error the code UNKNOWN. */
         boolean isProxied;
         boolean isDead;
+        /** The error of a connection that can't be made. */
+        String connectError = "nothing listens there";
         /** Its name no longer has its address. */
         boolean isUnlisted;
         boolean rejectsThePassword;
@@ -211,7 +213,7 @@ final class SimulatedMembers implements EtcdNetwork {
 
         private <A> void send(Socket used, Call<A> call, Object request, Metadata headers) {
             if (used.state == State.FAILED) {
-                call.end(null, Status.UNAVAILABLE.withDescription("nothing listens there"));
+                call.end(null, Status.UNAVAILABLE.withDescription(used.server.connectError));
             } else if (!call.isOver) {
                 call.isSent = true;
                 time.after(trip(used.server) / 2, () -> whenAwake(used, () -> serve(used, call, request, headers)));
