@@ -1,6 +1,6 @@
 package gcounter.bench;
 
-import gcounter.services.flags.Launcher;
+import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

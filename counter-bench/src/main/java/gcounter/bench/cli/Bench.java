@@ -8,9 +8,9 @@ import gcounter.bench.jmh.runner.FileErrors;
 import gcounter.bench.jmh.runner.MachineLock;
 import gcounter.lab.run.Environment;
 import gcounter.node.ProgramVersion;
-import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TimeSpan;
+import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -99,7 +99,7 @@ public final class Bench {
         if (Stream.of(args).anyMatch(commandLine.getSubcommands()::containsKey)) {
             return help;
         }
-        return help + ". JMH's patterns and options come after 'run': "
+        return help + " for the commands. JMH's patterns and options come after 'run': "
                 + Launcher.BENCH.command(Lists.asList("run", args));
     }
 

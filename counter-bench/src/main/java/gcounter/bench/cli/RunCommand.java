@@ -12,9 +12,9 @@ import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Revision;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.services.flags.ExitStatus;
-import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TimeSpan;
+import gcounter.services.shell.Launcher;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,8 +125,8 @@ final class RunCommand implements Callable<Integer> {
         boolean isGate = criteria.gate().hasThreshold();
         OptionRules.require(wanted.size() == 1 || criteria.by().isEmpty(),
                 "--by is not possible with --rev, --jdk or --java-opts, because a run compares along one thing only;"
-                + " run without it, and then use: "
-                + Launcher.BENCH.command("report", "DIR", "--by", criteria.by()));
+                + " run without it, and then use "
+                + Launcher.BENCH.command("report", "DIR", "--by", criteria.by()) + " on its results");
         if (!wanted.contains(Variant.NONE) && options.getForkCount().orElse(1) == 0) {
             throw new CommandLineOptionException("-f 0 is not possible with --rev, --jdk or --java-opts, because each"
                     + " variant needs processes of its own");

@@ -18,7 +18,7 @@ import gcounter.lab.measurement.Phase;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
-import gcounter.services.flags.Launcher;
+import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

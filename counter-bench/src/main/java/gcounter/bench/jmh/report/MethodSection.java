@@ -6,7 +6,7 @@ import gcounter.bench.jmh.results.Results;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.report.Block;
 import gcounter.lab.run.Environment;
-import gcounter.services.flags.Launcher;
+import gcounter.services.shell.Launcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.RunDirectory;
-import gcounter.services.flags.Launcher;
+import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package gcounter.bench.jmh.runner;
 
 import gcounter.lab.experiment.ExperimentException;
-import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules.InvalidOptionException;
+import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

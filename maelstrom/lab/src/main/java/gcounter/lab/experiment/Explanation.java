@@ -9,7 +9,7 @@ import gcounter.lab.document.text.TextTable;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.run.RunDirectory;
-import gcounter.services.flags.Launcher;
+import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

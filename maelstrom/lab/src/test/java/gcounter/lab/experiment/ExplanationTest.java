@@ -8,7 +8,7 @@ import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.comparison.TwoSides;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
-import gcounter.services.flags.Launcher;
+import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,6 +2,7 @@ package gcounter.services.etcd;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
+import gcounter.services.shell.CommandText;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.ReloadingSslContext;
 import io.grpc.netty.GrpcSslContexts;
@@ -75,7 +76,7 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
     }
 
     private static String flag(String name, Object value) {
-        return value == null ? "" : " " + name + " '" + value + "'";
+        return value == null ? "" : " " + name + " " + CommandText.quoted(value.toString());
     }
 
     /** Without the password. */

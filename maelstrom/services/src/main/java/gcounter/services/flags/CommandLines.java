@@ -3,6 +3,7 @@ package gcounter.services.flags;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST;
 
 import gcounter.node.ProgramVersion;
+import gcounter.services.shell.Launcher;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -4,8 +4,8 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 
 import gcounter.maelstrom.run.TestException;
 import gcounter.services.flags.CommandLines;
-import gcounter.services.flags.Launcher;
 import gcounter.services.flags.OptionRules;
+import gcounter.services.shell.Launcher;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

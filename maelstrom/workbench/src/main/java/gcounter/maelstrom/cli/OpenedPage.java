@@ -2,7 +2,7 @@ package gcounter.maelstrom.cli;
 
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.web.WebServer;
-import gcounter.services.flags.Launcher;
+import gcounter.services.shell.Launcher;
 import java.awt.Desktop;
 import java.awt.GraphicsEnvironment;
 import java.io.IOException;

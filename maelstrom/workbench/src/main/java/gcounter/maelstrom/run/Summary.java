@@ -13,7 +13,7 @@ import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.HistoryFile;
 import gcounter.maelstrom.store.TestDirectory;
-import gcounter.services.flags.Launcher;
+import gcounter.services.shell.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

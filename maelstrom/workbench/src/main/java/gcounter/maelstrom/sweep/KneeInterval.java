@@ -2,7 +2,7 @@ package gcounter.maelstrom.sweep;
 
 import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.results.RateResult.Limit;
-import gcounter.services.flags.Launcher;
+import gcounter.services.shell.Launcher;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.cause.Mistake;
 import gcounter.maelstrom.cause.ModelNode;
-import gcounter.services.flags.CommandText;
+import gcounter.services.shell.CommandText;
 import gcounter.testkit.Programs;
 import gcounter.testkit.Thorough;
 import java.io.IOException;

@@ -1,9 +1,9 @@
-package gcounter.services.flags;
+package gcounter.services.shell;
 
 import java.io.File;
 import java.util.List;
 
-/** The launchers that start the commands which we offer to the user. Any thread. */
+/** A program's launcher. It formats the commands that we offer to the user. Any thread. */
 public enum Launcher {
     WORKBENCH("maelstrom/maelstrom"),
     DAEMON("maelstrom/counterd"),

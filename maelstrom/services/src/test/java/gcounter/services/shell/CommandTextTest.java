@@ -1,4 +1,4 @@
-package gcounter.services.flags;
+package gcounter.services.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

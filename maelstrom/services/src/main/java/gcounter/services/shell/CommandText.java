@@ -1,4 +1,4 @@
-package gcounter.services.flags;
+package gcounter.services.shell;
 
 import java.util.List;
 import java.util.regex.Pattern;
