@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,9 +56,12 @@ class ResultsIT {
         assertThat(status).as(out.toString()).isBetween(0, 2);
         assertEachFileIsInTheManual(directory.resolve("store/latest"));
         JsonNode today = new ObjectMapper().readTree(directory.resolve("store/latest/results.json").toFile());
-        // This test's node is in no repository, so it has no commit.
-        Set<String> absent = reportsWaits() ? Set.of("/conditions/commit")
-                : Set.of("/conditions/commit", "/latency/workbench/processor-share");
+        Set<String> absent = new HashSet<>();
+        absent.add("/conditions/commit"); // this test's node is in no repository
+        absent.add("/latency/workbench/processors-taken-by"); // only if the workbench had to wait for a processor
+        if (!reportsWaits()) {
+            absent.add("/latency/workbench/processor-share");
+        }
         for (Release release : Release.values()) {
             JsonNode released = release.json("store/" + release.test() + "/results.json");
             Stream<String> expected = fields("", released).filter(field -> !absent.contains(field));
