@@ -27,11 +27,11 @@ class LayoutTest {
     private static final Map<String, Layer> MODULES = Map.of(
             "counter-node", new Layer(NODE, List.of()),
             "maelstrom/services", new Layer(SERVICES, List.of(NODE)),
-            "maelstrom/lab", new Layer(LAB, List.of(SERVICES + ".flags")),
+            "maelstrom/lab", new Layer(LAB, List.of(SERVICES + ".flags", SERVICES + ".shell")),
             "maelstrom/daemon", new Layer("gcounter.daemon", List.of(NODE, SERVICES)),
             "maelstrom/workbench", new Layer("gcounter.maelstrom", List.of(NODE, SERVICES, LAB)),
             "counter-bench", new Layer("gcounter.bench",
-                    List.of(NODE, SERVICES + ".flags", SERVICES + ".message", LAB)));
+                    List.of(NODE, SERVICES + ".flags", SERVICES + ".shell", SERVICES + ".message", LAB)));
 
     /** Main classes that only keep a released name. */
     private static final Set<String> FORWARDERS =
