@@ -72,7 +72,8 @@ public final class ClientTable {
     private int home(long key) {
         long mixed = key * MIXER;
         long hash = (mixed ^ (mixed >>> Integer.SIZE)) * MIXER;
-        return (int) (hash >>> Long.numberOfLeadingZeros(keys.length - 1L));
+        long fraction = hash >>> Integer.SIZE; // of 2^32; a shift would need numberOfLeadingZeros, a call under C1
+        return (int) ((fraction * keys.length) >>> Integer.SIZE);
     }
 
     private Client enter(int vacancy, long key, String name) {
