@@ -33,6 +33,8 @@ public class DelayBenchmark extends AbstractBenchmark {
     /** The work of a busy handler for each add, in JMH's tokens. It takes about as long as parsing a request. */
     private static final int PARSING = 32;
     private static final long LONGEST_SLEEP = TimeUnit.MILLISECONDS.toNanos(100);
+    /** An add is lost after so many sleeps. A deadline would put a look at the clock into the measured time. */
+    private static final int MAX_SLEEPS = 100;
 
     /** Which path: see {@link AddPath#named}. */
     @Param({"node", "striped", "lock"})
@@ -61,7 +63,11 @@ public class DelayBenchmark extends AbstractBenchmark {
         if (busy < 0) {
             throw new BadParameterException("-p busy takes a number of handlers from 0 on, not " + busy);
         }
-        addPath = AddPath.named(path, busy + 1);
+        startThreadsOn(AddPath.named(path, busy + 1));
+    }
+
+    void startThreadsOn(AddPath measuredPath) {
+        addPath = measuredPath;
         flusher = new FlusherThread(addPath, this::onDrained);
         flusher.start();
         for (int i = 0; i < busy; i++) {
@@ -105,7 +111,12 @@ public class DelayBenchmark extends AbstractBenchmark {
         hasArrived = false;
         addPath.put(busy, measured, 0, 1, 1);
         addPath.wake();
-        while (!hasArrived) {
+        for (int sleeps = 0; !hasArrived; sleeps++) {
+            if (sleeps == MAX_SLEEPS) {
+                ended = true; // JMH skips the tear-down after a failure
+                throw new IllegalStateException("the path " + path + " has lost an add: the flusher did not get it in "
+                        + TimeUnit.NANOSECONDS.toSeconds(MAX_SLEEPS * LONGEST_SLEEP) + " s");
+            }
             arrival.sleep(LONGEST_SLEEP, () -> hasArrived);
         }
     }
