@@ -1,5 +1,6 @@
 package gcounter.bench.addpath;
 
+import gcounter.node.intake.Doorbell;
 import gcounter.node.intake.Lane;
 import gcounter.node.wire.Client;
 import java.util.concurrent.atomic.LongAdder;
@@ -21,7 +22,7 @@ final class QueueAddPath extends SharedQueueAddPath {
     private final boolean isUnbounded;
 
     QueueAddPath(int handlers, int capacity, String queue) {
-        super(handlers);
+        super(handlers, new Doorbell());
         this.capacity = capacity;
         adds = MpscQueues.named(queue, capacity);
         isUnbounded = adds.capacity() == MessagePassingQueue.UNBOUNDED_CAPACITY;
@@ -66,7 +67,7 @@ final class QueueAddPath extends SharedQueueAddPath {
 
     @Override
     public long drain(Lane.Sink sink) {
-        adds.drain(add -> sink.onRequest(add.client, add.messageId, add.readAt, add.delta), GROUP);
+        adds.drain(add -> sink.onRequest(add.client, add.messageId, add.readAt, add.delta), group);
         wakeHandlersIfHalfFree();
         return adder.sum();
     }

@@ -10,10 +10,15 @@ import java.util.stream.Stream;
  * the queue is free.
  */
 abstract class SharedQueueAddPath extends DoorbellAddPath {
+    /** The limit of a drain: as many adds as the node drains from all its lanes together. */
+    final int group;
+
     /** One for each handler. */
     private final List<Doorbell> rooms;
 
-    SharedQueueAddPath(int handlers) {
+    SharedQueueAddPath(int handlers, Doorbell flusher) {
+        super(flusher);
+        group = handlers * GROUP;
         rooms = Stream.generate(Doorbell::new).limit(handlers).toList();
     }
 

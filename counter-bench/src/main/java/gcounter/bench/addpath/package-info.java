@@ -15,6 +15,7 @@
  *     queue's tail and its slots. It is the only path that allocates an object for each add.
  * <li>{@code disruptor} takes no atomic operation with one handler. With more, it takes one to claim the places, and
  *     marks each place as published. All handlers then write the cursor, the marks and the events.
+ * <li>{@code disruptor-rings} takes no atomic operation. Its handlers write no common memory.
  * </ul>
  *
  * <p>Memory that all handlers write limits a path on many cores, because only one core at a time can write a cache
