@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
  * </ol>
  */
 @Command(name = "full", mixinStandardHelpOptions = true, sortOptions = false,
-        description = {"Every question, the workbench and the daemon: an hour on two cores.",
+        description = {"Every question, the workbench and the daemon: 85 minutes on two cores.",
             "Then writes the tables of the manual, and counter-bench/results."})
 final class FullCommand implements Callable<Integer> {
     /** The files of a run that are committed. */
@@ -41,9 +41,9 @@ final class FullCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
     private Path wanted;
 
-    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "46m", converter = TimeSpan.class,
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "70m", converter = TimeSpan.class,
             description = "How long the benchmarks may take; the workbench and the daemon take 15m more. The rows of"
-                + " the pictures get their seven rounds first, then all others six. Default: 46m")
+                + " the pictures get their seven rounds first, then all others six. Default: 70m")
     private Duration budget;
 
     private final BenchContext context;

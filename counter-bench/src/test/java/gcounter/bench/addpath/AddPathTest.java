@@ -30,10 +30,21 @@ class AddPathTest {
     private long drained;
     private long adds;
 
+    static Stream<String> paths() throws ReflectiveOperationException {
+        return defaultPaths(ContentionBenchmark.class);
+    }
+
+    private static Stream<String> defaultPaths(Class<?> benchmark) throws ReflectiveOperationException {
+        return Stream.of(benchmark.getField("path").getAnnotation(Param.class).value());
+    }
+
     /** With the small capacity, handlers often wait for room, also in the middle of a burst. */
     static Stream<Arguments> variants() throws ReflectiveOperationException {
-        return Stream.of(AddPathBenchmark.class.getField("path").getAnnotation(Param.class).value())
-                .flatMap(name -> Stream.of(arguments(name, AddPath.CAPACITY), arguments(name, SMALL_CAPACITY)));
+        return paths().flatMap(name -> Stream.of(arguments(name, AddPath.CAPACITY), arguments(name, SMALL_CAPACITY)));
+    }
+
+    static Stream<Handler> handlers() {
+        return Stream.of(new Handler(), new ParsingHandler());
     }
 
     @ParameterizedTest
@@ -44,23 +55,56 @@ class AddPathTest {
 
     @ParameterizedTest
     @ValueSource(ints = {LESS_THAN_A_BURST, SMALL_CAPACITY})
-    void soItDoesInTheDisruptorsModeForOneHandler(int capacity) throws InterruptedException {
+    void theSingleProducerDisruptorKeepsTheContract(int capacity) throws InterruptedException {
         assertContract(AddPath.named("disruptor", 1, capacity), 1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"atomic", "array", "chunked", "growable", "unbounded", "xadd"})
-    void soItDoesWithEachQueue(String queue) throws InterruptedException {
+    void eachQueueKeepsTheContract(String queue) throws InterruptedException {
         assertContract(AddPath.named("adder+queue", HANDLERS, SMALL_CAPACITY, queue), HANDLERS);
     }
 
-    /** The Disruptor's total comes from the drained adds, so only the handlers' own sum can show a loss. */
+    @ParameterizedTest
+    @MethodSource("paths")
+    void oneDrainTakesAWholeGroupOfEachHandler(String name) {
+        AddPath path = AddPath.named(name, HANDLERS);
+        for (int handler = 0; handler < HANDLERS; handler++) {
+            path.put(handler, new Client("c1"), /* messageId= */ 0, /* delta= */ 1, AddPath.GROUP);
+        }
+
+        path.drain((client, messageId, readAt, delta) -> adds++);
+
+        assertThat(adds).isEqualTo((long) HANDLERS * AddPath.GROUP);
+    }
+
+    /** A gate with {@code --by path} would count a further path. */
     @Test
-    void theBenchmarkFailsIfAnAddIsLost() {
+    void theHandOverAloneKeepsItsDefaultPaths() throws ReflectiveOperationException {
+        assertThat(defaultPaths(AddPathBenchmark.class))
+                .containsExactly("node", "striped", "adder+queue", "disruptor", "lock", "synchronized");
+    }
+
+    @ParameterizedTest
+    @MethodSource("handlers")
+    void eachBurstHasTheNextClientAndItsDelta(Handler handler) {
+        AddPath path = AddPath.named("node", 1);
+        List<String> arrived = new ArrayList<>();
+
+        handler.add(path, 1);
+        handler.add(path, 2);
+        path.drain((client, messageId, readAt, delta) -> arrived.add(messageId + ": " + client.name() + " +" + delta));
+
+        assertThat(arrived).containsExactly("0: c0 +1", "1: c1 +2", "2: c1 +2");
+    }
+
+    /** The Disruptor's total comes from the drained adds, so only the handlers' own sum can show a loss. */
+    @ParameterizedTest
+    @MethodSource("handlers")
+    void theBenchmarkFailsIfAnAddIsLost(Handler handler) {
         AddPath path = AddPath.named("disruptor", 1);
         AddPath neverDrained = AddPath.named("disruptor", 1);
         FlusherThread flusher = new FlusherThread(path, new ChecksumSink());
-        Handler handler = new Handler();
         flusher.start();
 
         handler.add(path, 1);

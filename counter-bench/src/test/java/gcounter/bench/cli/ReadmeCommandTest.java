@@ -164,7 +164,7 @@ class ReadmeCommandTest {
         }
         assertThat(readme("--from", results())).as(err::toString).isZero();
         assertThat(file).content()
-                .contains("| The contended add path: 4 handlers | speed 3.00× (no interval), can't tell"
+                .contains("| The hand-over alone: 4 handlers | speed 3.00× (no interval), can't tell"
                         + " | `lock` | 60 ops/µs | 1 |")
                 .contains("""
                         | adds/µs | 4 handlers | rounds |
@@ -188,7 +188,7 @@ class ReadmeCommandTest {
         Path file = write("README.md", place("mutex") + place("sinks"));
         ArrayNode entries = (ArrayNode) new ObjectMapper()
                 .readTree(Repository.path(Readmes.RESULTS).resolve(Results.FILE).toFile());
-        entries.removeIf(entry -> entry.at("/params/path").asText().equals("disruptor"));
+        entries.removeIf(entry -> entry.at("/params/path").asText().startsWith("disruptor"));
         entries.removeIf(entry -> entry.at("/params/compiler").asText().equals("c2"));
 
         assertThat(readme("--from", write("older.json", entries.toString()).toString())).as(err::toString).isZero();

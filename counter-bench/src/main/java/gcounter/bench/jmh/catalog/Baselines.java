@@ -18,6 +18,9 @@ import java.util.Set;
 public record Baselines(String param, String ours, String subject, List<String> names, String best) {
     static final Baselines PATHS = new Baselines("path", "node", "the node's add path",
             List.of("striped", "lock", "synchronized"), "the best mutex");
+    /** The shared locks and the lock for each handler answer different questions, so the overview shows each. */
+    static final Baselines CONTENDED_PATHS = new Baselines("path", "node", "the add path with parsing",
+            List.of("lock", "synchronized", "striped"), "");
     static final Baselines NODES =
             new Baselines("node", "counter", "the whole node", List.of("mutex", "locked", "cas_per_add"), "");
     static final Baselines IDLE_STRATEGIES =
@@ -43,6 +46,7 @@ public record Baselines(String param, String ours, String subject, List<String> 
             .put("synchronized", "one buffer for all handlers")
             .put("adder+queue", "lock-free too, with an object for each add")
             .put("disruptor", "the LMAX Disruptor, one ring for all handlers")
+            .put("disruptor-rings", "a Disruptor for each handler")
             .put("scanner", "the node's general parser")
             .put("databind", "Jackson Databind")
             .buildOrThrow();

@@ -10,6 +10,7 @@ public final class Catalog {
     private static final AuxCounter NODE_CPU = AuxCounter.microsPerRequest(AuxCounter.NODE_CPU, "CPU time per request");
     private static final AuxCounter P50 = AuxCounter.percentile(Description.P50);
 
+    static final Description CONTENTION = part("addpath", "ContentionBenchmark", Baselines.CONTENDED_PATHS);
     public static final Description ADD_PATH = part("addpath", "AddPathBenchmark", Baselines.PATHS);
     static final Description DELAY = part("addpath", "DelayBenchmark", Baselines.PATHS);
     static final Description PARSER = part("parser", "ParserBenchmark", Baselines.PARSERS);
@@ -34,7 +35,7 @@ public final class Catalog {
             AuxCounter.mean(AuxCounter.CPU, "idle CPU time", AuxCounter.CORES));
 
     private static final List<Description> ALL =
-            List.of(ADD_PATH, DELAY, PARSER, FLOOD, NODE, STORE, ONE_ADD, ARRIVAL, COLD, WAKE_UP, NAP);
+            List.of(CONTENTION, ADD_PATH, DELAY, PARSER, FLOOD, NODE, STORE, ONE_ADD, ARRIVAL, COLD, WAKE_UP, NAP);
 
     /** {@code bench full} stores the daemon's figures in JMH's format. */
     private static final Description LOAD = new Description("", "maelstrom.load", Kind.IN_PROCESS, Baselines.NONE,

@@ -107,8 +107,18 @@ public record PictureRow(Step step, String label, Question question, String figu
     public static PictureRow ofAddPath(String baseline, int handlers, int burst, String sink) {
         Question withReplies = burst == 1 ? Questions.ADD_PATH : Questions.BURSTS;
         Question question = sink.equals("checksum") ? Questions.CHECKSUM : withReplies;
-        Map<String, String> params = Map.of("threads", Integer.toString(handlers), "burst", Integer.toString(burst));
-        return new Step("", "node", baseline).row(handlers + ", " + burst + ", " + sink, question, params);
+        String label = handlers + ", " + burst + ", " + sink;
+        return new Step("", "node", baseline).row(label, question, handOver(handlers, burst));
+    }
+
+    /** Compares our add path with another, in one case of {@code ContentionBenchmark}. */
+    public static PictureRow ofContention(String baseline, int handlers, int burst) {
+        Question question = burst == 1 ? Questions.CONTENTION : Questions.CONTENTION_BURSTS;
+        return new Step("", "node", baseline).row(handlers + ", " + burst, question, handOver(handlers, burst));
+    }
+
+    private static Map<String, String> handOver(int handlers, int burst) {
+        return Map.of("threads", Integer.toString(handlers), "burst", Integer.toString(burst));
     }
 
     /** Names the row and its sides, for a message. */

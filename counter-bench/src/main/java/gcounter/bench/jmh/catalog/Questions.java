@@ -12,6 +12,9 @@ public final class Questions {
 
     private static final Cases HANDLERS = Cases.named("{threads} handlers").where("sink", "")
             .headline(Map.of("threads", "4"));
+    private static final Cases PARSING_HANDLERS = Cases.named("{threads} handlers").where("sink", "")
+            .headline(Map.of("threads", "2"))
+            .headline(Map.of());
     private static final Cases FLOODS = Cases.named("{mix}, {cores} cores")
             .headline(Map.of("mix", "mixed", "cores", "all"))
             .headline(Map.of());
@@ -20,16 +23,22 @@ public final class Questions {
             .headline(Map.of("mix", "adds", "window", "64"))
             .headline(Map.of("mix", "mixed", "window", "4096"));
 
+    static final Question CONTENTION = new Question("contention", "Contention: handlers that parse", "%s, parsing",
+            Catalog.CONTENTION, SCORE, "ops/us", PARSING_HANDLERS.where("burst", "1"));
+    static final Question CONTENTION_BURSTS = new Question("contention-bursts",
+            "Contention, with 64 adds in each operation", "%s, parsing, bursts of 64",
+            Catalog.CONTENTION, SCORE, "ops/us", PARSING_HANDLERS.where("burst", "64"));
     /** The throughput of the add path over the number of handlers. */
-    public static final Question ADD_PATH = new Question("add-path", "The contended add path", "%s",
+    public static final Question ADD_PATH = new Question("add-path", "The hand-over alone", "%s",
             Catalog.ADD_PATH, SCORE, "ops/us", HANDLERS.where("burst", "1").headline(Map.of()));
-    static final Question BURSTS = new Question("add-path-bursts", "The add path, with 64 adds in each operation",
+    static final Question BURSTS = new Question("add-path-bursts",
+            "The hand-over alone, with 64 adds in each operation",
             "%s, bursts of 64", Catalog.ADD_PATH, SCORE, "ops/us", HANDLERS.where("burst", "64")
                     .headline(Map.of("threads", "1"))
                     .headline(Map.of("threads", "2"))
                     .headline(Map.of("threads", "16")));
     public static final Question CHECKSUM = new Question("add-path-checksum",
-            "The add path, with the checksum as its sink", "%s, checksum", Catalog.ADD_PATH, SCORE, "ops/us",
+            "The hand-over alone, with the checksum as its sink", "%s, checksum", Catalog.ADD_PATH, SCORE, "ops/us",
             Cases.named("{threads} handlers, {burst} at a time").where("sink", "checksum")
                     .headline(Map.of("threads", "4")).headline(Map.of()));
     static final Question DELAY = new Question("add-path-delay", "An add's way to the flusher, beside busy handlers",
@@ -59,10 +68,12 @@ public final class Questions {
             cold("cold-started", "A cold node, including its start", AuxCounter.STARTED);
 
     /** The questions for which the overview shows every baseline. */
-    public static final List<Question> KEY = List.of(ADD_PATH, FLOOD, NODE, COLD);
+    public static final List<Question> KEY = List.of(CONTENTION, ADD_PATH, FLOOD, NODE, COLD);
 
     /** All questions, in the order of the report. */
     public static final List<Question> ALL = List.of(
+            CONTENTION,
+            CONTENTION_BURSTS,
             ADD_PATH,
             BURSTS,
             CHECKSUM,

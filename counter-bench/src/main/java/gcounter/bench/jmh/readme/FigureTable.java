@@ -48,14 +48,17 @@ public enum FigureTable {
     /** Our add path against its baselines, with each sink. */
     SINKS("AddPathBenchmark"),
     /** The whole node against {@code mutex-node}. */
-    MUTEX("gcounter.bench.wholenode");
+    MUTEX("gcounter.bench.wholenode"),
+    /** Our add path against all others, with handlers that parse. */
+    CONTENTION("ContentionBenchmark");
 
     private static final String FLOOD = "FloodBenchmark -p cores=all -p mix=mixed -p node=counter,locked,queue,mutex";
     private static final String C2_FLOOD = FLOOD + " -p compiler=c2";
     private static final String ONE_CORE_FLOOD = "FloodBenchmark -p cores=one -p mix=mixed -p node=counter,mutex";
-    private static final List<String> BASELINE_PATHS = List.of("disruptor", "adder+queue", "striped", "lock");
     private static final String PATHS =
-            "AddPathBenchmark.handlers(1|4)$ -p path=node," + String.join(",", BASELINE_PATHS);
+            "AddPathBenchmark.handlers(1|4)$ -p path=node," + String.join(",", PathTable.SINK_BASELINES);
+    private static final String CONTENDED_ADDS = "ContentionBenchmark -p burst=1";
+    private static final String CONTENDED_BURSTS = "ContentionBenchmark.handlers2 -p burst=64";
 
     /** A pattern for the benchmarks that it needs. */
     private final String benchmarks;
@@ -84,7 +87,7 @@ public enum FigureTable {
             return mutexRows(scores(results)).stream().allMatch(row -> ratio(row, scores(results)).isPresent());
         }
         if (this == SINKS) {
-            return scores(results).stream().anyMatch(score -> score.param("sink").equals("checksum"));
+            return scores(results).stream().map(Score::key).anyMatch(Questions.CHECKSUM::asks);
         }
         if (this == OPTIONS) {
             return comparisons(scores(results), FigureTable::againstOwnOptions).size() > 1; // the first is the head
@@ -106,7 +109,8 @@ public enum FigureTable {
                     "DelayBenchmark -p path=node,striped",
                     FLOOD, C2_FLOOD, ONE_CORE_FLOOD,
                     "ColdBenchmark -p requests=3000 -p node=counter,own_thread,mutex");
-            case QUESTIONS -> List.of("AddPathBenchmark -p burst=1",
+            case QUESTIONS -> List.of(CONTENDED_ADDS, CONTENDED_BURSTS, "AddPathBenchmark -p burst=1",
+                    "AddPathBenchmark -p burst=1 -p path=disruptor-rings",
                     "AddPathBenchmark.handlers(1|4)$ -p burst=64",
                     "DelayBenchmark -p path=node,striped", FLOOD, C2_FLOOD, ONE_CORE_FLOOD, "ArrivalBenchmark",
                     "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex,locked",
@@ -115,6 +119,7 @@ public enum FigureTable {
             case OPTIONS -> List.of("ArrivalBenchmark -p node=counter,one_slot",
                     "ColdBenchmark -p requests=3000 -p node=counter,own_thread", "ParserBenchmark", "IdleBenchmark");
             case SINKS -> List.of(PATHS, PATHS + " -p sink=checksum");
+            case CONTENTION -> List.of(CONTENDED_ADDS, CONTENDED_BURSTS);
             case MUTEX -> List.of(FLOOD, C2_FLOOD, ONE_CORE_FLOOD, "ArrivalBenchmark -p node=counter,mutex",
                     "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex",
                     "OneAddBenchmark -p node=counter,mutex", "ColdBenchmark -p requests=3000 -p node=counter,mutex");
@@ -141,7 +146,8 @@ public enum FigureTable {
             case ADD_PATH -> table(ranges(ChartData.of(Questions.ADD_PATH, scores)));
             case QUESTIONS -> table(comparisons(scores, FigureTable::againstBestBaseline));
             case OPTIONS -> table(comparisons(scores, FigureTable::againstOwnOptions));
-            case SINKS -> table(sinks(scores));
+            case SINKS -> table(PathTable.sinks(scores));
+            case CONTENTION -> table(PathTable.contention(scores));
             case MUTEX -> table(againstMutex(scores));
             case WORKBENCH -> table(WorkbenchRuns.testRows(scores));
             case DAEMON -> table(WorkbenchRuns.daemonRows(scores));
@@ -197,35 +203,6 @@ public enum FigureTable {
 
     private static String mean(ForkValues forks, String unit) {
         return Numbers.brief(forks.mean()) + " " + Figure.unitText(unit);
-    }
-
-    /** Runs from before version 1.7 have no Disruptor, so their table lacks its column. */
-    private List<List<String>> sinks(List<Score> scores) throws IOException {
-        List<String> paths = new ArrayList<>(BASELINE_PATHS);
-        if (scores.stream().noneMatch(score -> score.param("path").equals("disruptor"))) {
-            paths.remove("disruptor");
-        }
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(row("handlers, burst, sink", Stream.concat(paths.stream(), Stream.of("rounds"))));
-        for (int handlers : List.of(1, 4)) {
-            for (int burst : List.of(1, 64)) {
-                rows.add(sinkRow(scores, paths, handlers, burst, "replies"));
-                rows.add(sinkRow(scores, paths, handlers, burst, "checksum"));
-            }
-        }
-        return rows;
-    }
-
-    private List<String> sinkRow(List<Score> scores, List<String> paths, int handlers, int burst, String sink)
-            throws IOException {
-        List<PictureRow> cells =
-                paths.stream().map(baseline -> PictureRow.ofAddPath(baseline, handlers, burst, sink)).toList();
-        List<RatioLabel> ratios = new ArrayList<>();
-        for (PictureRow cell : cells) {
-            ratios.add(ratio(cell, scores).orElseThrow(() -> missing(cell.describe())));
-        }
-        int rounds = ratios.stream().mapToInt(label -> label.comparison().ratio().rounds()).min().orElseThrow();
-        return row(cells.get(0).label(), Stream.concat(ratios.stream(), Stream.of(rounds)));
     }
 
     IOException missing(String figure) {
@@ -285,7 +262,7 @@ public enum FigureTable {
                 comparison.variant().values() + " " + chart.unit(), rounds));
     }
 
-    private static List<String> row(String first, Stream<?> others) {
+    static List<String> row(String first, Stream<?> others) {
         return Stream.concat(Stream.of(first), others.map(Object::toString)).toList();
     }
 

@@ -1,0 +1,53 @@
+package gcounter.bench.addpath;
+
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Threads;
+import org.openjdk.jmh.infra.ThreadParams;
+
+/**
+ * Measures what it costs handlers to share a lock or a buffer. Each handler parses each add before it hands it over,
+ * as in a node. That takes longer than the flusher's work for the add, so the handlers run at the same time.
+ *
+ * <p>Run with {@code counter-bench/bench run ContentionBenchmark}.
+ */
+public class ContentionBenchmark extends AbstractAddPathBenchmark {
+    /** Which path: see {@link AddPath#named}. */
+    @Param({"node", "lock", "synchronized", "adder+queue", "disruptor", "striped", "disruptor-rings"})
+    public String path;
+
+    /** The handler of one of JMH's threads. */
+    @State(Scope.Thread)
+    public static class HandlerState extends ParsingHandler {
+        @Setup
+        public void register(ContentionBenchmark benchmark, ThreadParams thread) {
+            benchmark.register(this, thread);
+        }
+    }
+
+    @Override
+    String pathName() {
+        return path;
+    }
+
+    @Benchmark
+    @Threads(1)
+    public void handlers1(HandlerState handler) {
+        handler.add(addPath, burst);
+    }
+
+    @Benchmark
+    @Threads(2)
+    public void handlers2(HandlerState handler) {
+        handler.add(addPath, burst);
+    }
+
+    @Benchmark
+    @Threads(4)
+    public void handlers4(HandlerState handler) {
+        handler.add(addPath, burst);
+    }
+}

@@ -1,0 +1,67 @@
+package gcounter.bench.jmh.readme;
+
+import gcounter.bench.jmh.catalog.PictureRow;
+import gcounter.bench.jmh.catalog.Questions;
+import gcounter.bench.jmh.results.Score;
+import gcounter.lab.report.RatioLabel;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Lays out the ratios of our add path, with a column for each baseline and a row for each case. Immutable. */
+record PathTable(FigureTable table, List<String> baselines, List<Score> scores) {
+    static final List<String> SINK_BASELINES =
+            List.of("disruptor", "disruptor-rings", "adder+queue", "striped", "lock");
+
+    /** Those whose handlers share a buffer come first. */
+    private static final List<String> CONTENTION_BASELINES =
+            List.of("lock", "synchronized", "adder+queue", "disruptor", "striped", "disruptor-rings");
+    /** Runs of earlier releases lack these paths, so their table lacks the columns. */
+    private static final List<String> OPTIONAL = List.of("disruptor", "disruptor-rings");
+
+    /** Returns the head and the rows for {@code ContentionBenchmark}. */
+    static List<List<String>> contention(List<Score> scores) throws IOException {
+        PathTable table = new PathTable(FigureTable.CONTENTION, CONTENTION_BASELINES, scores);
+        List<List<String>> lines = new ArrayList<>();
+        lines.add(table.head("handlers, burst"));
+        for (int handlers : List.of(1, 2, 4)) {
+            lines.add(table.row(baseline -> PictureRow.ofContention(baseline, handlers, /* burst= */ 1)));
+        }
+        lines.add(table.row(baseline -> PictureRow.ofContention(baseline, /* handlers= */ 2, /* burst= */ 64)));
+        return lines;
+    }
+
+    /** Returns the head and the rows for {@code AddPathBenchmark}. */
+    static List<List<String>> sinks(List<Score> scores) throws IOException {
+        List<String> measured = scores.stream().filter(score -> Questions.CHECKSUM.asks(score.key()))
+                .map(score -> score.param("path")).toList();
+        List<String> baselines =
+                SINK_BASELINES.stream().filter(path -> measured.contains(path) || !OPTIONAL.contains(path)).toList();
+        PathTable table = new PathTable(FigureTable.SINKS, baselines, scores);
+        List<List<String>> lines = new ArrayList<>();
+        lines.add(table.head("handlers, burst, sink"));
+        for (int handlers : List.of(1, 4)) {
+            for (int burst : List.of(1, 64)) {
+                lines.add(table.row(baseline -> PictureRow.ofAddPath(baseline, handlers, burst, "replies")));
+                lines.add(table.row(baseline -> PictureRow.ofAddPath(baseline, handlers, burst, "checksum")));
+            }
+        }
+        return lines;
+    }
+
+    private List<String> head(String cases) {
+        return FigureTable.row(cases, Stream.concat(baselines.stream(), Stream.of("rounds")));
+    }
+
+    private List<String> row(Function<String, PictureRow> cellOfBaseline) throws IOException {
+        List<PictureRow> cells = baselines.stream().map(cellOfBaseline).toList();
+        List<RatioLabel> ratios = new ArrayList<>();
+        for (PictureRow cell : cells) {
+            ratios.add(FigureTable.ratio(cell, scores).orElseThrow(() -> table.missing(cell.describe())));
+        }
+        int rounds = ratios.stream().mapToInt(label -> label.comparison().ratio().rounds()).min().orElseThrow();
+        return FigureTable.row(cells.get(0).label(), Stream.concat(ratios.stream(), Stream.of(rounds)));
+    }
+}
