@@ -15,7 +15,7 @@ public final class ForkPlots {
     /** The heading over {@link #sharedMeans}. */
     public static final String SHARED_MEANS = "#means in shared rounds";
 
-    private static final List<String> COLORS = List.of("blue", "orange", "purple", "teal", "ochre", "slate");
+    private static final List<String> COLORS = List.of("blue", "orange", "purple", "teal", "ochre", "slate", "ink");
 
     private ForkPlots() {}
 
