@@ -72,8 +72,8 @@ public final class ClientTable {
     private int home(long key) {
         long mixed = key * MIXER;
         long hash = (mixed ^ (mixed >>> Integer.SIZE)) * MIXER;
-        long fraction = hash >>> Integer.SIZE; // of 2^32; a shift would need numberOfLeadingZeros, a call under C1
-        return (int) ((fraction * keys.length) >>> Integer.SIZE);
+        long highHalf = hash >>> Integer.SIZE;
+        return (int) ((highHalf * keys.length) >>> Integer.SIZE); // scales 32 bits down to the number of places
     }
 
     private Client enter(int vacancy, long key, String name) {

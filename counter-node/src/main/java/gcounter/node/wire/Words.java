@@ -85,7 +85,7 @@ final class Words {
             return lastEight + Long.BYTES;
         }
         long digits = eightDigits(number);
-        long aboveZero = (digits | LAST_DIGIT) + (0x80 - 1) * EACH_BYTE;
+        long aboveZero = (digits | LAST_DIGIT) + (0x80 - 1) * EACH_BYTE; // sets the high bit unless a digit is 0
         int leadingZeros = bytesBefore(aboveZero);
         put(bytes, at, (digits | ZEROS) >>> (Byte.SIZE * leadingZeros));
         return at + Long.BYTES - leadingZeros;
