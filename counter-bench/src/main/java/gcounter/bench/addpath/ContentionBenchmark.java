@@ -2,15 +2,14 @@ package gcounter.bench.addpath;
 
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.infra.ThreadParams;
 
 /**
  * Measures what it costs handlers to share a lock or a buffer. Each handler parses each add before it hands it over,
- * as in a node. That takes longer than the flusher's work for the add, so the handlers run at the same time.
+ * with the node's parser for small reads. That takes longer than the flusher's work for the add, so the handlers run at
+ * the same time. The node's parser for floods is faster, as {@code ParserBenchmark} shows.
  *
  * <p>Run with {@code counter-bench/bench run ContentionBenchmark}.
  */
@@ -20,7 +19,6 @@ public class ContentionBenchmark extends AbstractAddPathBenchmark {
     public String path;
 
     /** The handler of one of JMH's threads. */
-    @State(Scope.Thread)
     public static class HandlerState extends ParsingHandler {
         @Setup
         public void register(ContentionBenchmark benchmark, ThreadParams thread) {

@@ -33,7 +33,7 @@ public class DelayBenchmark extends AbstractBenchmark {
     /** The work of a busy handler for each add, in JMH's tokens. It takes about as long as parsing a request. */
     private static final int PARSING = 32;
     private static final long LONGEST_SLEEP = TimeUnit.MILLISECONDS.toNanos(100);
-    /** An add is lost after so many sleeps. A deadline would put a look at the clock into the measured time. */
+    /** An add is lost after this many sleeps. A deadline would put a look at the clock into the measured time. */
     private static final int MAX_SLEEPS = 100;
 
     /** Which path: see {@link AddPath#named}. */

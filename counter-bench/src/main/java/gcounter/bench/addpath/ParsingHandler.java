@@ -5,11 +5,14 @@ import gcounter.node.wire.ClientTable;
 import gcounter.node.wire.RequestScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
 
 /**
  * A handler that parses a line for each add with the node's scanner. It hands over the client and the delta that it has
  * read, so the check of the sum covers the parsing too. Used by one handler thread.
  */
+@State(Scope.Thread)
 public class ParsingHandler extends Handler {
     private final RequestScanner scanner = new RequestScanner(new ClientTable(null));
     private final byte[][] lines = IntStream.range(0, CLIENTS).mapToObj(ParsingHandler::lineOf).toArray(byte[][]::new);

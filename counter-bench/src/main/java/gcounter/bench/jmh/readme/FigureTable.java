@@ -86,6 +86,9 @@ public enum FigureTable {
         if (this == MUTEX) {
             return mutexRows(scores(results)).stream().allMatch(row -> ratio(row, scores(results)).isPresent());
         }
+        if (this == CONTENTION) {
+            return PathTable.hasContention(scores(results));
+        }
         if (this == SINKS) {
             return scores(results).stream().map(Score::key).anyMatch(Questions.CHECKSUM::asks);
         }

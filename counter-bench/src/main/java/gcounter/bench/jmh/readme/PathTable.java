@@ -18,18 +18,31 @@ record PathTable(FigureTable table, List<String> baselines, List<Score> scores) 
     /** Those whose handlers share a buffer come first. */
     private static final List<String> CONTENTION_BASELINES =
             List.of("lock", "synchronized", "adder+queue", "disruptor", "striped", "disruptor-rings");
+    private static final List<Load> CONTENTION_LOADS =
+            List.of(new Load(1, 1), new Load(2, 1), new Load(4, 1), new Load(2, 64));
     /** Runs of earlier releases lack these paths, so their table lacks the columns. */
     private static final List<String> OPTIONAL = List.of("disruptor", "disruptor-rings");
+
+    private record Load(int handlers, int burst) {
+        PictureRow against(String baseline) {
+            return PictureRow.ofContention(baseline, handlers, burst);
+        }
+    }
+
+    /** Returns whether the scores have every cell of {@link #contention}. */
+    static boolean hasContention(List<Score> scores) {
+        return CONTENTION_LOADS.stream().flatMap(load -> CONTENTION_BASELINES.stream().map(load::against))
+                .allMatch(cell -> FigureTable.ratio(cell, scores).isPresent());
+    }
 
     /** Returns the head and the rows for {@code ContentionBenchmark}. */
     static List<List<String>> contention(List<Score> scores) throws IOException {
         PathTable table = new PathTable(FigureTable.CONTENTION, CONTENTION_BASELINES, scores);
         List<List<String>> lines = new ArrayList<>();
         lines.add(table.head("handlers, burst"));
-        for (int handlers : List.of(1, 2, 4)) {
-            lines.add(table.row(baseline -> PictureRow.ofContention(baseline, handlers, /* burst= */ 1)));
+        for (Load load : CONTENTION_LOADS) {
+            lines.add(table.row(load::against));
         }
-        lines.add(table.row(baseline -> PictureRow.ofContention(baseline, /* handlers= */ 2, /* burst= */ 64)));
         return lines;
     }
 
