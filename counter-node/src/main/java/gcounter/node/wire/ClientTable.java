@@ -72,8 +72,7 @@ public final class ClientTable {
     private int home(long key) {
         long mixed = key * MIXER;
         long hash = (mixed ^ (mixed >>> Integer.SIZE)) * MIXER;
-        long highHalf = hash >>> Integer.SIZE;
-        return (int) ((highHalf * keys.length) >>> Integer.SIZE); // scales 32 bits down to the number of places
+        return (int) (hash >>> Long.numberOfLeadingZeros(keys.length - 1L));
     }
 
     private Client enter(int vacancy, long key, String name) {

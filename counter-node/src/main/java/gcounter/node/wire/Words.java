@@ -15,6 +15,7 @@ final class Words {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private static final long EACH_BYTE = 0x0101_0101_0101_0101L;
+    private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
     private static final long ZEROS = '0' * EACH_BYTE;
     private static final long LAST_DIGIT = 1L << 56;
     /** The smallest number whose digits don't fit into a word. */
@@ -50,14 +51,8 @@ final class Words {
         return bytesBefore(word | controls | quotes | backslashes);
     }
 
-    /**
-     * Counts the bytes before the first failure, from 0 to 8. {@link Long#numberOfTrailingZeros} would do, but under
-     * C1, the launcher's compiler, that is a call with several branches. This has none, so mixed lengths cost no more.
-     */
-    static int bytesBefore(long failures) {
-        long failed = (failures >>> 7) & EACH_BYTE;
-        long passed = (failed - 1) & ~failed & EACH_BYTE; // a 1 in each byte before the first failure
-        return (int) ((passed * EACH_BYTE) >>> 56); // the product has the sum of all bytes in its highest
+    private static int bytesBefore(long failures) {
+        return Long.numberOfTrailingZeros(failures & HIGH_BITS) >>> 3;
     }
 
     /** Converts 1 to 18 digits. May read seven bytes after them. */
@@ -85,8 +80,7 @@ final class Words {
             return lastEight + Long.BYTES;
         }
         long digits = eightDigits(number);
-        long aboveZero = (digits | LAST_DIGIT) + (0x80 - 1) * EACH_BYTE; // sets the high bit unless a digit is 0
-        int leadingZeros = bytesBefore(aboveZero);
+        int leadingZeros = Long.numberOfTrailingZeros(digits | LAST_DIGIT) >>> 3;
         put(bytes, at, (digits | ZEROS) >>> (Byte.SIZE * leadingZeros));
         return at + Long.BYTES - leadingZeros;
     }

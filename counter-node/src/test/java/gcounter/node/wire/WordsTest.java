@@ -22,21 +22,6 @@ class WordsTest {
     }
 
     @Test
-    void findsTheFirstFailureWhereTheJdkDoes() {
-        long lowBits = 0x7F7F_7F7F_7F7F_7F7FL;
-        for (long failingBytes = 0; failingBytes < 1 << Long.BYTES; failingBytes++) {
-            long failures = 0;
-            for (int place = 0; place < Long.BYTES; place++) {
-                long fails = (failingBytes >>> place) & 1;
-                failures |= (fails * 0x80) << (Byte.SIZE * place);
-            }
-            int expected = Long.numberOfTrailingZeros(failures) / Byte.SIZE;
-            assertThat(Words.bytesBefore(failures)).as("%016x", failures).isEqualTo(expected);
-            assertThat(Words.bytesBefore(failures | lowBits)).as("%016x with low bits", failures).isEqualTo(expected);
-        }
-    }
-
-    @Test
     void writesEveryGroupOfFourDigitsAndEveryLength() {
         for (long group = 0; group < 10_000; group++) {
             assertWrites(group);
