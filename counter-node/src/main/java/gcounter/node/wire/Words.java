@@ -51,6 +51,7 @@ final class Words {
         return bytesBefore(word | controls | quotes | backslashes);
     }
 
+    /** Under C1 this is a call. Branches or a multiplication gain a little there, but lose as much or more with C2. */
     private static int bytesBefore(long failures) {
         return Long.numberOfTrailingZeros(failures & HIGH_BITS) >>> 3;
     }
