@@ -35,8 +35,10 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
     private static final int MAX_OPEN_SENTENCES = 8;
     /** With more sections, a gate's page folds those in which nothing has changed. */
     private static final int MAX_OPEN_SECTIONS = 4;
-    /** A page draws so many ratios, and so many sections. Each drawing is far larger than its rows in a table. */
+    /** A page draws so many ratios. Each drawing is far larger than its rows in a table. */
     private static final int MAX_DRAWN = 100;
+    /** A page draws so many sections, which is enough to compare two runs of {@code bench full}. */
+    private static final int MAX_SECTIONS = 150;
     /** With more findings or scores, a page has one row for each, and no details. */
     public static final int MAX_DETAILED = 1000;
 
@@ -170,7 +172,7 @@ public record ComparisonReport(Findings findings, List<String> sentences, List<E
     /** Returns a heading, a plot and a table for each section, or one table if there are too many. */
     public List<Block> details() {
         List<Section> sections = Section.of(findings.all());
-        if (sections.size() > MAX_DRAWN || findings.all().size() > MAX_DETAILED) {
+        if (sections.size() > MAX_SECTIONS || findings.all().size() > MAX_DETAILED) {
             List<Finding> all = findings.failuresFirst();
             return List.of(new Block.Folded("All " + all.size() + " comparisons", summary().table(all)));
         }
