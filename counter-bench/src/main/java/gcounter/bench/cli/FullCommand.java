@@ -30,20 +30,20 @@ import picocli.CommandLine.Option;
  * </ol>
  */
 @Command(name = "full", mixinStandardHelpOptions = true, sortOptions = false,
-        description = {"Every question, the workbench and the daemon: 85 minutes on two cores.",
+        description = {"Every question, the workbench and the daemon: 95 minutes on two cores.",
             "Then writes the tables of the manual, and counter-bench/results."})
 final class FullCommand implements Callable<Integer> {
     /** The files of a run that are committed. */
     private static final List<String> KEPT = List.of(Results.FILE, "results.environment.json", "report.txt",
-            "report.html", "plots/add-path.svg", "plots/flood.svg", "plots/node.svg", "workbench.json",
-            "workbench.environment.json", "daemon.json", "daemon.environment.json");
+            "report.html", "plots/contention.svg", "plots/add-path.svg", "plots/flood.svg", "plots/node.svg",
+            "workbench.json", "workbench.environment.json", "daemon.json", "daemon.environment.json");
 
     @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
     private Path wanted;
 
-    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "70m", converter = TimeSpan.class,
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "80m", converter = TimeSpan.class,
             description = "How long the benchmarks may take; the workbench and the daemon take 15m more. The rows of"
-                + " the pictures get their seven rounds first, then all others six. Default: 70m")
+                + " the pictures get their seven rounds first, then all others six. Default: 80m")
     private Duration budget;
 
     private final BenchContext context;
