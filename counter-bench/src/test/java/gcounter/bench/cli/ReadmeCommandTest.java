@@ -186,14 +186,27 @@ class ReadmeCommandTest {
     @Test
     void drawsBothTablesFromAnOlderRunWithoutTheDisruptorAndTheOptimisingCompiler() throws Exception {
         Path file = write("README.md", place("mutex") + place("sinks"));
-        ArrayNode entries = (ArrayNode) new ObjectMapper()
-                .readTree(Repository.path(Readmes.RESULTS).resolve(Results.FILE).toFile());
+        ArrayNode entries = committedEntries();
         entries.removeIf(entry -> entry.at("/params/path").asText().startsWith("disruptor"));
         entries.removeIf(entry -> entry.at("/params/compiler").asText().equals("c2"));
 
         assertThat(readme("--from", write("older.json", entries.toString()).toString())).as(err::toString).isZero();
         assertThat(file).content().contains("| a flood, one core |", "sink | adder+queue | striped | lock | rounds |")
                 .doesNotContain("optimising", "disruptor");
+    }
+
+    @Test
+    void leavesTheContentionTableAloneIfARunHasOnlySomeOfItsCells() throws Exception {
+        Path file = write("README.md", place("mutex") + place("contention"));
+        ArrayNode entries = committedEntries();
+        entries.removeIf(entry -> entry.get("benchmark").asText().endsWith("ContentionBenchmark.handlers1"));
+
+        assertThat(readme("--from", write("part.json", entries.toString()).toString())).as(err::toString).isZero();
+        assertThat(file).content().contains("| a flood, one core |").endsWith(place("contention"));
+    }
+
+    private static ArrayNode committedEntries() throws IOException {
+        return (ArrayNode) new ObjectMapper().readTree(Repository.path(Readmes.RESULTS).resolve(Results.FILE).toFile());
     }
 
     @Test

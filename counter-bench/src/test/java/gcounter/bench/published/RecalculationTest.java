@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -41,7 +42,7 @@ class RecalculationTest {
     private static final List<List<String>> IDEAS = rows("""
             StoreBenchmark.add mean no_groups storeMicros=1000          | cas_per_add
             StoreBenchmark.add mean mutex storeMicros=1000              | no_groups
-            handlers4 mean node burst=1 sink=                           | adder+queue
+            AddPathBenchmark.handlers4 mean node burst=1 sink=          | adder+queue
             FloodBenchmark.requests mean counter cores=all compiler=    | queue
             FloodBenchmark.requests mean counter compiler=c2            | queue
             FloodBenchmark.requests mean counter cores=all compiler=    | locked
@@ -65,7 +66,7 @@ class RecalculationTest {
 
     RecalculationTest() throws IOException {}
 
-    /** The forks of both sides of a comparison. */
+    /** The forks of both sides of a comparison, in the rounds that both have. */
     private record Sides(double[] ours, double[] theirs, boolean moreIsBetter) {}
 
     @Test
@@ -104,14 +105,27 @@ class RecalculationTest {
 
     @Test
     void eachSinkHasTheRatiosOfTheRawData() throws IOException {
-        List<String> baselines = List.of("disruptor", "adder+queue", "striped", "lock");
+        String ours = "AddPathBenchmark.handlers$1 mean node burst=$2 sink=";
+        List<String> baselines = List.of("disruptor", "disruptor-rings", "adder+queue", "striped", "lock");
 
-        assertThat(table(FIGURES, "sinks")).hasSize(8).allSatisfy(row -> {
-            String ours = row.get(0).replaceFirst("(.*), (.*), (replies)?", "handlers$1 mean node burst=$2 sink=");
-            for (int column = 0; column < baselines.size(); column++) {
-                assertLabel(row.get(column + 1), sides(ours, baselines.get(column)));
-            }
-        });
+        assertThat(table(FIGURES, "sinks")).hasSize(8).allSatisfy(row ->
+                assertColumns(row, row.get(0).replaceFirst("(.*), (.*), (replies)?", ours), baselines));
+    }
+
+    @Test
+    void theContentionTableHasTheRatiosOfTheRawData() throws IOException {
+        String ours = "ContentionBenchmark.handlers$1 mean node burst=$2";
+        List<String> baselines =
+                List.of("lock", "synchronized", "adder+queue", "disruptor", "striped", "disruptor-rings");
+
+        assertThat(table(FIGURES, "contention")).hasSize(4).allSatisfy(row ->
+                assertColumns(row, row.get(0).replaceFirst("(.*), (.*)", ours), baselines));
+    }
+
+    private void assertColumns(List<String> row, String ours, List<String> baselines) {
+        for (int column = 0; column < baselines.size(); column++) {
+            assertLabel(row.get(column + 1), sides(ours, baselines.get(column)));
+        }
     }
 
     @ParameterizedTest
@@ -162,7 +176,10 @@ class RecalculationTest {
 
         assertThat(other.get("rounds")).as("the rounds of %s", ours).isEqualTo(own.get("rounds"));
         boolean isRate = figure.equals("mean") && own.get("mode").asText().equals("thrpt");
-        return new Sides(RawResults.forks(own, figure), RawResults.forks(other, figure), isRate);
+        double[] ownForks = RawResults.forks(own, figure);
+        double[] otherForks = RawResults.forks(other, figure);
+        int shared = Math.min(ownForks.length, otherForks.length);
+        return new Sides(Arrays.copyOf(ownForks, shared), Arrays.copyOf(otherForks, shared), isRate);
     }
 
     private static void assertLabel(String label, Sides sides) {
