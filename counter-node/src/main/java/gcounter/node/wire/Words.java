@@ -51,7 +51,7 @@ final class Words {
         return bytesBefore(word | controls | quotes | backslashes);
     }
 
-    /** Under C1 this is a call. Branches or a multiplication gain a little there, but lose as much or more with C2. */
+    /** C1 has no intrinsic for the bit count. Branches or a multiplication gain a little there, but lose with C2. */
     private static int bytesBefore(long failures) {
         return Long.numberOfTrailingZeros(failures & HIGH_BITS) >>> 3;
     }
