@@ -1,6 +1,5 @@
 package gcounter.bench.published;
 
-import java.util.Arrays;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.TDistribution;
@@ -10,11 +9,11 @@ import org.apache.commons.math3.distribution.TDistribution;
  * worked out with none of the product's code.
  */
 record ExpectedRatio(double value, double low, double high) {
-    /** Returns the ratio of the rounds that both sides have. */
+    /** Returns the ratio of two sides that have the same rounds. */
     static ExpectedRatio of(double[] ours, double[] theirs) {
-        int rounds = Math.min(ours.length, theirs.length);
+        int rounds = ours.length;
         double[] logs = IntStream.range(0, rounds).mapToDouble(i -> Math.log(ours[i] / theirs[i])).sorted().toArray();
-        double ofMeans = RawResults.mean(Arrays.copyOf(ours, rounds)) / RawResults.mean(Arrays.copyOf(theirs, rounds));
+        double ofMeans = RawResults.mean(ours) / RawResults.mean(theirs);
         double floor = logs[winsorized(rounds)];
         double ceiling = logs[rounds - 1 - winsorized(rounds)];
         double[] capped = DoubleStream.of(logs).map(log -> Math.min(log, ceiling)).toArray();
