@@ -56,20 +56,15 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
 
     /** Runs an experiment, prints its answer, and returns its results. */
     Results measure(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
-        answer(directory, experiment, false);
+        answer(directory, experiment);
         return Results.read(directory.results());
     }
 
-    /**
-     * Runs an experiment, and prints the path of its report and then its answer.
-     *
-     * @param listsAll whether the answer lists every comparison
-     */
-    BenchReport answer(RunDirectory directory, Experiment experiment, boolean listsAll)
-            throws IOException, InterruptedException {
+    /** Runs an experiment, and prints the path of its report and then its answer. */
+    BenchReport answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
         BenchReport report = new BenchmarkRun(experiment, home, directory, err).measure(extraBudget);
         experiment.ignoredOptions().ifPresent(err::println);
-        printAnswer(directory.path(), report, listsAll);
+        printAnswer(directory.path(), report);
         if (report.findings().counted(RatioVerdict.UNDECIDED).stream().anyMatch(Finding::needsForks)) {
             err.println("To add rounds: "
                     + Launcher.BENCH.command("resume", directory.path().toString(), "--budget", "5m"));
@@ -78,10 +73,10 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
     }
 
     /** Prints the path of a report, its warning, and then its answer. */
-    void printAnswer(Path reportDirectory, BenchReport report, boolean listsAll) {
+    void printAnswer(Path reportDirectory, BenchReport report) {
         out.println("Report: " + reportDirectory.resolve(BenchReport.PAGE));
         report.warning().ifPresent(err::println);
-        out.println(report.answer(listsAll));
+        out.println(report.answer());
         out.flush();
     }
 

@@ -43,9 +43,9 @@ final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Criteria criteria = new Criteria("", flags.excluded(), flags.gateWithThreshold());
+        Criteria criteria = new Criteria("", flags.excluded(), flags.gateWithThreshold(), flags.listsAll());
         ComparedResults compared = ComparedResults.of(Results.read(old), Results.read(now), criteria);
-        BenchReport report = new BenchReport(compared, List.of());
+        BenchReport report = new BenchReport(compared, List.of(), criteria.listsAll());
         BenchContext.requireDistinct(old, directory.resolve(BenchReport.COMPARISON_JSON));
         BenchContext.requireDistinct(now, directory.resolve(BenchReport.COMPARISON_JSON));
         Path page = directory.resolve(BenchReport.COMPARISON_PAGE);
@@ -55,7 +55,7 @@ final class CompareCommand implements Callable<Integer> {
         } catch (IOException e) { // a script in a read-only directory still needs the verdict
             err.println("bench: " + page + " can't be written; choose another directory with --out");
         }
-        out.println(report.answer(flags.listsAll()));
+        out.println(report.answer());
         return report.findings().outcome().status();
     }
 }

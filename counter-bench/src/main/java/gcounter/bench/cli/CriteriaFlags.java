@@ -20,11 +20,7 @@ final class CriteriaFlags {
     private final GateFlags gate = new GateFlags();
 
     Criteria criteria() {
-        return new Criteria(by.strip(), gate.excluded(), gate.gate());
-    }
-
-    boolean listsAll() {
-        return gate.listsAll();
+        return new Criteria(by.strip(), gate.excluded(), gate.gate(), gate.listsAll());
     }
 
     /**

@@ -58,7 +58,7 @@ final class ReportCommand implements Callable<Integer> {
             throw new IOException("the report can't be written to " + target + ": " + FileErrors.describe(e)
                     + "; choose another directory with --out", e);
         }
-        context.printAnswer(target, report, flags.listsAll());
+        context.printAnswer(target, report);
         return isGate ? report.findings().outcome().status() : 0;
     }
 

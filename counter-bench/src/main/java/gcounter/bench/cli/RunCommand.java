@@ -145,7 +145,7 @@ final class RunCommand implements Callable<Integer> {
             context.err().println("bench: " + e.getMessage());
             return bisect && e.isBrokenRevision() ? OverallVerdict.UNDECIDED.bisectStatus() : ExitStatus.COULD_NOT_RUN;
         }
-        BenchReport report = context.answer(context.directory(directory), experiment, criteriaFlags.listsAll());
+        BenchReport report = context.answer(context.directory(directory), experiment);
         if (profile == null) {
             Explanation.hint(report.findings(), Launcher.BENCH, typed).ifPresent(context.err()::println);
         }

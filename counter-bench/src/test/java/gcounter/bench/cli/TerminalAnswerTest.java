@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.jmh.results.JmhJson;
 import gcounter.lab.comparison.OverallVerdict;
+import gcounter.lab.report.SummaryRows;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -79,7 +80,7 @@ class TerminalAnswerTest {
     /** Among so many benchmarks, Holm's correction leaves these losses open, and the noisy ones have worse ends. */
     @ParameterizedTest
     @ValueSource(ints = {1, 5})
-    void clearLossesLeadTheWinsAndDisplaceNoOpenResult(int losses) throws IOException {
+    void clearLossesLeadTheWinsAndTheOtherOpenResults(int losses) throws IOException {
         double[] steady = {99.8, 100, 100.2};
         List<JmhJson> old = new ArrayList<>(List.of(time("a.Suite.win", steady)));
         List<JmhJson> now = new ArrayList<>(List.of(time("a.Suite.win", 9.98, 10, 10.02)));
@@ -96,7 +97,7 @@ class TerminalAnswerTest {
 
         assertThat(answer.status()).isEqualTo(OverallVerdict.UNDECIDED.status());
         assertThat(rows.subList(0, losses)).allMatch(row -> row.contains("1.60× (1.46 to 1.75), can't tell"));
-        assertThat(rows).filteredOn(row -> row.startsWith("Suite.noisy")).hasSize(3);
+        assertThat(rows).hasSize(SummaryRows.ROOM).last().asString().startsWith("Suite.win");
         assertThat(answer.lines()).anyMatch(line -> line.startsWith("There is no verdict on Suite.loss0,"));
         assertThat(directory.resolve("comparison.html")).content().contains("There is no verdict on Suite.loss0,");
     }
@@ -146,7 +147,7 @@ class TerminalAnswerTest {
 
         assertThat(report(entries, "--by", "impl").lines()).hasSizeLessThan(30)
                 .anyMatch(line -> line.startsWith("Map.m59 "))
-                .endsWith("Comparisons left out: 40; --all lists them.", "60 worse, 0 better, 0 equal, 0 can't tell.");
+                .endsWith("Left out: 40 worse; --all lists them.", "60 worse, 0 better, 0 equal, 0 can't tell.");
         assertThat(report(entries, "--by", "impl", "--all").lines()).filteredOn(line -> line.startsWith("Map.m"))
                 .hasSize(60);
     }
@@ -223,7 +224,7 @@ class TerminalAnswerTest {
     }
 
     @Test
-    void aLargeRunShowsEachLossAndTheWorstRatioAgainstEachBaseline() throws IOException {
+    void aLargeRunShowsTheLargestWinOrLossAgainstEachBaseline() throws IOException {
         List<JmhJson> entries = new ArrayList<>();
         for (int threads = 1; threads <= 8; threads++) {
             entries.add(addPath("node", 40).field("threads", threads));
@@ -233,9 +234,29 @@ class TerminalAnswerTest {
         }
         List<String> lines = report(entries).lines();
 
-        assertThat(lines).filteredOn(line -> line.contains("against disruptor: speed 0.50×")).hasSize(8);
-        assertThat(lines).filteredOn(line -> line.contains("against adder+queue")).singleElement().asString()
-                .contains("8 handlers", "speed 5.00×");
+        assertThat(lines).filteredOn(line -> line.contains("against disruptor: speed 0.50×")).hasSize(4);
+        assertThat(lines).filteredOn(line -> line.matches("1 handler.* speed 40×.*")).hasSize(4);
+        assertThat(lines).endsWith("Left out: 16 better, 4 worse; --all lists them.");
+        assertThat(report(entries, "--all").lines()).filteredOn(line -> line.contains("×")).hasSize(40);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"report.txt", "report.md", "report.html"})
+    void openLossesHideNoWinInAnyForm(String file) throws IOException {
+        List<JmhJson> entries = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            entries.add(time("a.Map.open" + i, 99.8, 100, 100.2).param("impl", "old"));
+            entries.add(time("a.Map.open" + i, 124, 130, 136).param("impl", "new"));
+        }
+        entries.add(time("a.Map.winner", 99.8, 100, 100.2).param("impl", "old"));
+        entries.add(time("a.Map.winner", 9.98, 10, 10.02).param("impl", "new"));
+
+        assertThat(report(entries, "--by", "impl").lines()).anyMatch(line -> line.startsWith("Map.winner "))
+                .contains("Left out: 1 can't tell; --all lists them.");
+        assertThat(directory.resolve(file)).content().containsSubsequence("Map.winner", "Left out: 1 can");
+
+        report(entries, "--by", "impl", "--all");
+        assertThat(directory.resolve(file)).content().contains("Map.open19").doesNotContain("Left out");
     }
 
     private static JmhJson addPath(String path, double rate) {

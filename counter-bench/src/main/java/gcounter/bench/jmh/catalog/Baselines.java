@@ -13,21 +13,19 @@ import java.util.Set;
  * @param ours    the variant that the product uses
  * @param subject what sentences call ours
  * @param names   the baselines that ours should beat
- * @param best    what the overview calls the best of those; empty if it shows each of them
  */
-public record Baselines(String param, String ours, String subject, List<String> names, String best) {
+public record Baselines(String param, String ours, String subject, List<String> names) {
     static final Baselines PATHS = new Baselines("path", "node", "the node's add path",
-            List.of("striped", "lock", "synchronized"), "the best mutex");
-    /** The shared locks and the lock for each handler answer different questions, so the overview shows each. */
+            List.of("striped", "lock", "synchronized"));
     static final Baselines CONTENDED_PATHS = new Baselines("path", "node", "the add path with parsing",
-            List.of("lock", "synchronized", "striped"), "");
+            List.of("lock", "synchronized", "striped"));
     static final Baselines NODES =
-            new Baselines("node", "counter", "the whole node", List.of("mutex", "locked", "cas_per_add"), "");
+            new Baselines("node", "counter", "the whole node", List.of("mutex", "locked", "cas_per_add"));
     static final Baselines IDLE_STRATEGIES =
-            new Baselines("idle", "park", "the parked node", List.of("yield", "spin"), "one that yields or spins");
+            new Baselines("idle", "park", "the parked node", List.of("yield", "spin"));
     static final Baselines PARSERS =
-            new Baselines("parser", "shapes", "the parser for floods", List.of("databind"), "");
-    static final Baselines NONE = new Baselines("", "", "", List.of(), "");
+            new Baselines("parser", "shapes", "the parser for floods", List.of("databind"));
+    static final Baselines NONE = new Baselines("", "", "", List.of());
 
     /** The variants that are the product itself, in another mode. */
     private static final Set<String> OWN_OPTIONS = Set.of("one_slot", "own_thread", "yield", "spin", "scanner");

@@ -67,17 +67,8 @@ public final class Questions {
     static final Question COLD_WITH_START =
             cold("cold-started", "A cold node, including its start", AuxCounter.STARTED);
 
-    /** The questions for which the overview shows every baseline. */
-    public static final List<Question> KEY = List.of(CONTENTION, ADD_PATH, FLOOD, NODE, COLD);
-
-    /** All questions, in the order of the report. */
+    /** All questions, in the order of the report, which follows that of the {@link Topic}s. */
     public static final List<Question> ALL = List.of(
-            CONTENTION,
-            CONTENTION_BURSTS,
-            ADD_PATH,
-            BURSTS,
-            CHECKSUM,
-            DELAY,
             FLOOD,
             FLOOD_CPU,
             C2_FLOOD,
@@ -92,12 +83,18 @@ public final class Questions {
             COLD_WITH_START,
             cold("cold-start", "From the start to init_ok", AuxCounter.START),
             cold("cold-latency", "Latency of a cold node", Description.P50),
+            CONTENTION,
+            CONTENTION_BURSTS,
             new Question("parser", "Parsing a request", "One line",
                     Catalog.PARSER, SCORE, "ns/op", Cases.ONE),
             new Question("wake-up", "An add that finds the node idle", "After a pause",
                     Catalog.WAKE_UP, TAIL, "us/op", Cases.ONE),
             new Question("idle-cpu", "The cost of an idle node", "Idle",
-                    Catalog.NAP, List.of(AuxCounter.CPU), "", Cases.ONE));
+                    Catalog.NAP, List.of(AuxCounter.CPU), "", Cases.ONE),
+            ADD_PATH,
+            BURSTS,
+            CHECKSUM,
+            DELAY);
 
     private Questions() {}
 

@@ -14,8 +14,8 @@ import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.ForkPlots;
 import gcounter.lab.report.HtmlRenderer;
 import gcounter.lab.report.MarkdownRenderer;
-import gcounter.lab.report.RatioLabel;
-import gcounter.lab.report.Sentences;
+import gcounter.lab.report.SummaryRows;
+import gcounter.lab.report.SummaryRows.Row;
 import gcounter.lab.report.TextRenderer;
 import gcounter.lab.run.RunDirectory;
 import java.io.IOException;
@@ -48,6 +48,8 @@ public final class BenchReport {
     private final ComparedResults compared;
     private final List<ChartData> charts;
     private final Overview overview;
+    private final int room;
+    private final SummaryRows rows;
     private final ComparisonReport variants;
     private final ScoreSection scores;
     private final MethodSection method;
@@ -56,14 +58,17 @@ public final class BenchReport {
     /** The pictures that also get files of their own, by name. */
     private final Map<String, Drawing> plots = new LinkedHashMap<>();
 
-    public BenchReport(ComparedResults compared, List<Explanation> explanations) {
+    /** @param listsAll whether the summary has every comparison */
+    public BenchReport(ComparedResults compared, List<Explanation> explanations, boolean listsAll) {
         this.compared = compared;
+        room = listsAll ? SummaryRows.UNLIMITED : SummaryRows.ROOM;
         charts = ChartData.of(compared.scoresToChart());
         overview = new Overview(charts);
         Findings ofVariants = compared.findings().only(finding -> finding.pair().inCase().hasVariants());
-        List<String> sentences = new ArrayList<>(overview.sentences());
-        sentences.addAll(Sentences.of(ofVariants));
-        variants = new ComparisonReport(ofVariants, sentences, explanations);
+        List<List<Row>> parts = new ArrayList<>(new FindingSummary(ofVariants).parts());
+        parts.addAll(overview.parts());
+        rows = new SummaryRows(parts, room);
+        variants = ComparisonReport.of(ofVariants, rows, explanations);
         scores = new ScoreSection(compared, charts);
         method = new MethodSection(compared);
 
@@ -76,7 +81,7 @@ public final class BenchReport {
     /** Writes the report on a run. The flame graphs in the directory explain its differences. */
     public static BenchReport write(Results results, Criteria criteria, Path directory) throws IOException {
         ComparedResults compared = ComparedResults.of(results, criteria);
-        BenchReport report = new BenchReport(compared, Profiles.explain(compared, directory));
+        BenchReport report = new BenchReport(compared, Profiles.explain(compared, directory), criteria.listsAll());
         report.writePlots(Files.createDirectories(directory.resolve("plots")));
         report.linkFlameGraphs(directory.resolve(RunDirectory.FLAME_GRAPHS));
         Files.writeString(directory.resolve(TEXT), report.title() + "\n\n" + TextRenderer.render(report.blocks) + "\n");
@@ -110,16 +115,12 @@ public final class BenchReport {
         return method.busyMachine().map(warning -> TextRenderer.render(List.of(warning)));
     }
 
-    /**
-     * Returns the answer for a terminal. If nothing was compared, it is the scores.
-     *
-     * @param listsAll whether to list every comparison of variants
-     */
-    public String answer(boolean listsAll) {
+    /** Returns the answer for a terminal. If nothing was compared, it is the scores. */
+    public String answer() {
         if (compared.hasVariants() || !overview.isEmpty()) {
-            return variants.terminal(listsAll);
+            return variants.terminal(overview.lines(rows));
         }
-        List<Block> answer = new ArrayList<>(new ScoreSection(compared, List.of()).briefTable());
+        List<Block> answer = new ArrayList<>(new ScoreSection(compared, List.of()).briefTable(room));
         findings().remarks().forEach(remark -> answer.add(new Block.Paragraph(remark)));
         List<String> flags = Axes.choices(compared.scores()).stream().map(name -> "--by " + name).toList();
         if (!flags.isEmpty()) {
@@ -129,11 +130,10 @@ public final class BenchReport {
     }
 
     private List<Block> brief() {
-        List<Block> brief = new ArrayList<>(variants.brief(title()));
-        brief.addAll(new FindingSummary(findings()).shortTable());
-        brief.addAll(scores.briefTable());
+        List<Block> brief = new ArrayList<>(variants.brief(title(), overview.tables(rows)));
+        brief.addAll(scores.briefTable(room));
         method.busyMachine().ifPresent(brief::add);
-        List<String> notes = new ArrayList<>(findings().remarks().stream().limit(FindingSummary.MAX_ROWS).toList());
+        List<String> notes = new ArrayList<>(findings().remarks().stream().limit(room).toList());
         notes.add(findings().all().isEmpty() ? ScoreSection.CAPTION : MethodSection.INTERVALS);
         method.pinning().ifPresent(notes::add);
         notes.addAll(method.variants());
@@ -159,11 +159,8 @@ public final class BenchReport {
             pictures.add(ratios);
             plots.put("experiment", ratios.drawing());
         });
-        if (!overview.isEmpty()) {
-            pictures.add(new Block.Plot(overview.plot(), RatioLabel.CAPTION));
-        }
-        blocks.addAll(variants.opening(pictures, method.variants()));
         method.busyMachine().ifPresent(blocks::add);
+        variants.opening(pictures, method.variants(), overview.plots(rows)).forEach(this::add);
         variants.details().forEach(this::add);
         if (compared.hasVariants()) {
             method.command(List.of()).ifPresent(blocks::add);
@@ -204,7 +201,7 @@ public final class BenchReport {
                     plot.getValue().svg(Drawing.Screen.WIDE).text());
         }
         if (!overview.isEmpty()) {
-            Overview.write(overview.plot(), pictures, Overview.ID);
+            Overview.write(overview.plot(rows), pictures, Overview.ID);
         }
     }
 

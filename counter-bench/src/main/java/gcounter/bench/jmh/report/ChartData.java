@@ -4,6 +4,7 @@ import gcounter.bench.jmh.catalog.PictureRow;
 import gcounter.bench.jmh.catalog.Question;
 import gcounter.bench.jmh.catalog.Questions;
 import gcounter.bench.jmh.catalog.ResultKey;
+import gcounter.bench.jmh.catalog.Topic;
 import gcounter.bench.jmh.results.Axes;
 import gcounter.bench.jmh.results.Criteria;
 import gcounter.bench.jmh.results.Labels;
@@ -13,6 +14,7 @@ import gcounter.lab.comparison.Comparison;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.measurement.Quantity;
+import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -103,12 +105,13 @@ public final class ChartData {
         return question.figures().contains(figure) && scores.contains(score);
     }
 
-    /** The measured variants: ours, its usual baselines, and then the rest. */
+    /** The measured variants: ours, its usual baselines, the rest, and then the bounds. */
     public List<String> variants() {
         List<String> measured = scores.stream().map(this::variantOf).toList();
         List<String> ours = scores.stream().filter(score -> score.key().isProduct()).map(this::variantOf).toList();
         return Stream.of(ours, question.baselines().names(), measured)
-                .flatMap(List::stream).distinct().filter(measured::contains).toList();
+                .flatMap(List::stream).distinct().filter(measured::contains)
+                .sorted(Comparator.comparing(this::isBound)).toList();
     }
 
     private String variantOf(Score score) {
@@ -184,6 +187,15 @@ public final class ChartData {
     /** The subject against each other variant that was measured in a case. */
     public List<Comparison> comparisons(String caseName) {
         return variants().stream().flatMap(other -> comparison(other, caseName).stream()).toList();
+    }
+
+    /** Returns the label of one of the comparisons. */
+    RatioLabel label(Comparison comparison) {
+        return new RatioLabel(comparison, isBound(comparison.reference().name()));
+    }
+
+    private boolean isBound(String variant) {
+        return Topic.of(question, variant) == Topic.BOUNDS;
     }
 
     /** The subject against another variant; empty if either was not measured. */

@@ -1,31 +1,26 @@
 package gcounter.bench.jmh.report;
 
-import com.google.common.collect.Multimaps;
 import gcounter.bench.jmh.catalog.Baselines;
 import gcounter.bench.jmh.catalog.Question;
-import gcounter.bench.jmh.catalog.Questions;
+import gcounter.bench.jmh.catalog.Topic;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
+import gcounter.lab.report.Block;
 import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.RatioLabel;
+import gcounter.lab.report.SummaryRows;
+import gcounter.lab.report.SummaryRows.Row;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Function;
 
-/**
- * The first screen of a report: the main ratios of a run, grouped by baseline. It shows every case against the closest
- * baseline. Against the others, it shows the headlines of {@link Questions#KEY}, and each loss.
- */
+/** The start of a report with baselines: it draws the chosen ratios, topic by topic. Immutable. */
 public final class Overview {
     /** The file name of the plot. */
     public static final String ID = "overview";
@@ -34,65 +29,24 @@ public final class Overview {
     /** A larger factor would squeeze the close comparisons together. */
     private static final double LIMIT = 6;
 
-    private final Map<Heading, List<Line>> groups = new LinkedHashMap<>();
-    /** Includes the lines that the plot leaves out. */
-    private final List<Line> all = new ArrayList<>();
+    private final Map<Topic, List<Row>> topics = new EnumMap<>(Topic.class);
 
-    private record Heading(String subject, String baseline) {
-        @Override
-        public String toString() {
-            return Baselines.heading(subject, baseline);
-        }
-    }
-
-    private record Line(String label, RatioLabel ratio, boolean isHeadline) {
-        boolean isLoss() {
-            return ratio.comparison().verdict().isLoss();
-        }
-
-        String sides() {
-            return ratio.comparison().sides();
-        }
-
-        double gain() {
-            return ratio.comparison().gain().value();
-        }
-    }
-
-    public Overview(List<ChartData> charts) {
+    Overview(List<ChartData> charts) {
         for (ChartData chart : charts) {
             for (String caseName : chart.cases()) {
-                boolean isTail = chart.question().figures().size() > 1 && !caseName.equals(chart.headline());
-                chart.comparisons(caseName).stream().filter(pair -> !isTail || pair.verdict().isLoss())
-                        .forEach(pair -> add(chart, caseName, pair));
+                chart.comparisons(caseName).forEach(comparison -> add(chart, caseName, comparison));
             }
         }
-        List<Heading> closest = closest();
-        groups.forEach((heading, lines) -> {
-            if (!closest.contains(heading) && lines.stream().anyMatch(Line::isHeadline)) {
-                lines.removeIf(line -> !line.isHeadline && !line.isLoss());
-            }
-        });
     }
 
-    private void add(ChartData chart, String caseName, Comparison pair) {
+    private void add(ChartData chart, String caseName, Comparison comparison) {
         Question question = chart.question();
-        boolean isHeadline = caseName.equals(chart.headline()) && Questions.KEY.contains(question);
-        Line line = new Line(question.label(caseName), new RatioLabel(pair), isHeadline);
-        all.add(line);
-
         Baselines baselines = question.baselines();
-        String baseline = pair.reference().name();
-        boolean isOurs = pair.variant().name().equals(baselines.ours());
-        boolean isUsual = baselines.names().contains(baseline);
-        boolean isMerged = isUsual && isOurs && !baselines.best().isEmpty()
-                && chart.variants().containsAll(baselines.names());
-        if (isMerged && !chart.againstBest(caseName).orElseThrow().reference().name().equals(baseline)) {
-            return;
-        }
-        String subject = isOurs ? baselines.subject() : pair.variant().name();
-        Heading heading = new Heading(subject, isMerged ? baselines.best() : label(baselines, baseline));
-        groups.computeIfAbsent(heading, unseen -> new ArrayList<>()).add(line);
+        String baseline = comparison.reference().name();
+        String subject = chart.subject().equals(baselines.ours()) ? baselines.subject() : chart.subject();
+        String heading = Baselines.heading(subject, label(baselines, baseline));
+        Row row = new Row(question.label(caseName), chart.label(comparison), heading, false);
+        topics.computeIfAbsent(Topic.of(question, baseline), unseen -> new ArrayList<>()).add(row);
     }
 
     /** Returns the label of a baseline. When our node runs with options, its name and the options are the label. */
@@ -100,42 +54,61 @@ public final class Overview {
         return baseline.startsWith(baselines.ours() + " ") ? baseline : baselines.nameOf(baseline);
     }
 
-    /** Returns the first heading of each subject, which is that of its closest baseline. */
-    private List<Heading> closest() {
-        Map<String, Heading> first = new LinkedHashMap<>();
-        groups.keySet().forEach(heading -> first.putIfAbsent(heading.subject, heading));
-        return List.copyOf(first.values());
+    boolean isEmpty() {
+        return topics.isEmpty();
     }
 
-    public boolean isEmpty() {
-        return groups.isEmpty();
+    /** Returns the rows of each topic. */
+    List<List<Row>> parts() {
+        return List.copyOf(topics.values());
     }
 
-    /** Returns a line for each comparison, or a selection if there are many. Each baseline that ran has a line. */
-    public List<String> sentences() {
-        List<Line> shown = all.size() <= FindingSummary.MAX_ROWS ? all : selection();
-        return shown.stream().map(line -> line.ratio.line(line.label)).toList();
+    /** Returns the overview for a terminal. A single topic needs no heading there. */
+    List<Block> lines(SummaryRows chosen) {
+        return topics.size() == 1 ? lines(chosen.shownOf(parts().get(0))) : byTopic(chosen, Overview::lines);
     }
 
-    /** Selects each case against the closest baselines, each loss, and the worst ratio against each baseline. */
-    private List<Line> selection() {
-        Set<Line> selected = new HashSet<>();
-        closest().forEach(heading -> selected.addAll(groups.get(heading)));
-        all.stream().filter(Line::isLoss).forEach(selected::add);
-        for (Collection<Line> ofBaseline : Multimaps.index(all, Line::sides).asMap().values()) {
-            selected.add(Collections.min(ofBaseline, Comparator.comparingDouble(Line::gain)));
-        }
-        return all.stream().filter(selected::contains).toList();
+    private static List<Block> lines(List<Row> rows) {
+        return rows.stream().<Block>map(row -> new Block.Paragraph(row.ratio().line(row.caseName()))).toList();
+    }
+
+    /** Returns the overview for Markdown. */
+    List<Block> tables(SummaryRows chosen) {
+        return byTopic(chosen, FindingSummary::table);
+    }
+
+    /** Returns the overview for a page and for its text. */
+    List<Block> plots(SummaryRows chosen) {
+        return byTopic(chosen, rows -> List.of(new Block.Plot(plot(rows), RatioLabel.CAPTION, lines(rows))));
+    }
+
+    private List<Block> byTopic(SummaryRows chosen, Function<List<Row>, List<Block>> form) {
+        List<Block> blocks = new ArrayList<>();
+        topics.forEach((topic, rows) -> {
+            List<Row> shown = chosen.shownOf(rows);
+            blocks.add(new Block.Heading(topic.heading()));
+            if (topic != Topic.BOUNDS && rows.size() > 1) {
+                String verdicts = RatioLabel.tally(rows.stream().map(Row::ratio));
+                String selection = shown.size() < rows.size() ? " The extremes follow." : "";
+                blocks.add(new Block.Lead("Of " + rows.size() + " figures: " + verdicts + "." + selection));
+            }
+            blocks.addAll(form.apply(shown));
+        });
+        return blocks;
     }
 
     public static DotPlot emptyPlot() {
         return DotPlot.ofRatios(TITLE, LIMIT);
     }
 
-    public Drawing plot() {
+    /** Returns one plot of all topics. */
+    Drawing plot(SummaryRows chosen) {
+        return plot(chosen.shownOf(parts().stream().flatMap(List::stream).toList()));
+    }
+
+    private static Drawing plot(List<Row> rows) {
         DotPlot plot = emptyPlot();
-        groups.forEach((heading, lines) ->
-                lines.forEach(line -> plot.add(heading.toString(), line.ratio.row(line.label))));
+        rows.forEach(row -> plot.add(row.baseline(), row.ratio().row(row.caseName())));
         return plot;
     }
 

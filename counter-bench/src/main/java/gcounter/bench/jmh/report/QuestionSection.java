@@ -9,7 +9,6 @@ import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.document.plot.LinePlot;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.report.ForkPlots;
-import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +25,8 @@ record QuestionSection(ChartData data) {
                 .orElse(List.of("There is nothing to compare " + data.subject() + " with in these results."));
     }
 
-    private static List<String> withOutliers(Comparison comparison, String caseName) {
-        String line = new RatioLabel(comparison).line(caseName);
+    private List<String> withOutliers(Comparison comparison, String caseName) {
+        String line = data.label(comparison).line(caseName);
         return Stream.concat(Stream.of(line), comparison.outliers().stream()).toList();
     }
 
@@ -68,7 +67,7 @@ record QuestionSection(ChartData data) {
         forEachCell((variant, caseName) -> {
             ForkValues forks = data.forks(variant, caseName);
             Optional<Comparison> comparison = data.comparison(variant, caseName);
-            Object verdict = comparison.<Object>map(pair -> new RatioLabel(pair).cell()).orElse("");
+            Object verdict = comparison.<Object>map(pair -> data.label(pair).cell()).orElse("");
             rows.add(List.of(caseName, variant, verdict, Numbers.format(forks.mean()), forks, forks.forks(),
                     data.score(variant, caseName).allocation(),
                     comparison.map(ForkPlots::sharedMeans).orElse("")));

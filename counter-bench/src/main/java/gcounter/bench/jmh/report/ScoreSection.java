@@ -12,7 +12,6 @@ import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Quantity;
 import gcounter.lab.report.Block;
 import gcounter.lab.report.ComparisonReport;
-import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.ForkPlots;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -124,15 +123,15 @@ final class ScoreSection {
     }
 
     /** Returns a short table with the main figure of each score. */
-    List<Block> briefTable() {
+    List<Block> briefTable(int room) {
         List<Row> main = rows.stream().filter(Row::isMain).toList();
         if (main.isEmpty()) {
             return List.of();
         }
-        DataTable table = table(main.stream().limit(FindingSummary.MAX_ROWS));
+        DataTable table = table(main.stream().limit(room));
         List<Block> blocks = new ArrayList<>(ForkPlots.withFootnote(table));
-        if (main.size() > FindingSummary.MAX_ROWS) {
-            blocks.add(FindingSummary.moreRows(main.size() - FindingSummary.MAX_ROWS));
+        if (main.size() > room) {
+            blocks.add(new Block.Paragraph("Scores left out: " + (main.size() - room) + "; --all lists them."));
         }
         return blocks;
     }

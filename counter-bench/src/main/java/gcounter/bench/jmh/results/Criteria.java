@@ -12,16 +12,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The user's choice of what is compared, and of what fails. Immutable.
+ * The user's choice of what is compared, what fails, and what is listed. Immutable.
  *
  * @param by       the value of {@code --by}: a coordinate, perhaps with = and the reference; empty for the usual axes
  * @param excluded the values of {@code --exclude}
+ * @param listsAll whether the summary has every comparison
  */
-public record Criteria(String by, List<Pattern> excluded, QualityGate gate) {
+public record Criteria(String by, List<Pattern> excluded, QualityGate gate, boolean listsAll) {
     public static final Criteria USUAL = new Criteria("", QualityGate.USUAL);
 
     public Criteria(String by, QualityGate gate) {
-        this(by, List.of(), gate);
+        this(by, List.of(), gate, false);
     }
 
     /** Returns the name of the coordinate in {@link #by}. */

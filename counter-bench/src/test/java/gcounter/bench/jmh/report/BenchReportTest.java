@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BenchReportTest {
     @TempDir
@@ -53,11 +54,29 @@ class BenchReportTest {
     }
 
     @Test
-    void theOverviewNamesEachBaselineAndShowsLosses() throws Exception {
+    void theOverviewNamesEachBaseline() throws Exception {
         report(new Sample(1, 0).cold("counter", 60).cold("mutex", 60).cold("locked", 90).cold("commit", 20));
         assertThat(directory.resolve("plots/overview.svg")).content().containsSubsequence("mutex-node", ", equal<",
                 "a lock in its add path", "0.67× (0.67 to 0.67), better",
-                "the least that keeps the promise", "3.00× (3.00 to 3.00), worse");
+                "the least that keeps the promise", "3.00× (3.00 to 3.00), against a bound");
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {10, 1000})
+    void theOrderOfTopicsDoesNotDependOnWhoWins(double ours) throws Exception {
+        report(new Sample(1, 0).addPath("node", 4, ours).addPath("lock", 4, 40).cold("floor", 5).cold("locked", 90)
+                .cold("cas_per_add", 200).cold("mutex", 60).cold("counter", ours));
+
+        for (String name : List.of("report.txt", "report.md", "report.html")) {
+            assertThat(directory.resolve(name)).content()
+                    .containsSubsequence("a mutex", "the usual", "each idea", "hand-over", "nodes that do");
+        }
+    }
+
+    @Test
+    void theDistanceToABoundIsNoLoss() throws Exception {
+        assertThat(report(new Sample(1, 0).cold("counter", 60).cold("floor", 20)))
+                .contains("3.00× (3.00 to 3.00), against a bound").doesNotContain(", worse");
     }
 
     @Test

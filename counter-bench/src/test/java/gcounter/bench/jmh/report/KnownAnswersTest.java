@@ -87,7 +87,7 @@ class KnownAnswersTest {
             throws Exception {
         ComparedResults compared = ComparedResults.of(read(entry("A.b", "", mode, oldUnit, thrice(old))),
                 read(entry("A.b", "", mode, unit, thrice(now))), Sample.FIVE_PERCENT);
-        assertThat(new BenchReport(compared, List.of()).answer(true).replaceAll(" +", " ")).contains(expected);
+        assertThat(new BenchReport(compared, List.of(), true).answer().replaceAll(" +", " ")).contains(expected);
     }
 
     @Test

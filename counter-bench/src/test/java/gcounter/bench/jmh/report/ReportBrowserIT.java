@@ -44,7 +44,7 @@ class ReportBrowserIT {
                 Criteria.USUAL, directory.resolve("experiment"));
         String json = Files.readString(Path.of("results", Results.FILE)).replace("ops/s", "ops/ms");
         Results faster = Results.read(Files.writeString(directory.resolve("faster.json"), json));
-        new BenchReport(ComparedResults.of(committed, faster, Sample.FIVE_PERCENT), List.of())
+        new BenchReport(ComparedResults.of(committed, faster, Sample.FIVE_PERCENT), List.of(), false)
                 .writeComparison(directory);
         Sample scale = new Sample(1, 0.05);
         for (int handlers = 1; handlers <= 30; handlers++) {

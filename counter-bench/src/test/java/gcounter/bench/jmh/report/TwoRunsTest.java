@@ -36,26 +36,26 @@ class TwoRunsTest {
     }
 
     private static String text(ComparedResults compared) {
-        return new BenchReport(compared, List.of()).answer(false);
+        return new BenchReport(compared, List.of(), false).answer();
     }
 
     @Test
     @Thorough
-    void beginsWithWhatIsDecidedAndFoldsTheRest() throws Exception {
+    void beginsWithWhatDecidesTheStatusAndFoldsTheRest() throws Exception {
         List<Score> before = new ArrayList<>(rates("Clear", 100, 101, 102).scores());
         List<Score> now = new ArrayList<>(rates("Clear", 200, 202, 204).scores());
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < 26; i++) {
             before.addAll(rates("Noisy" + i, 50, 100).scores());
             now.addAll(rates("Noisy" + i, 40, 90).scores());
         }
-        BenchReport report = new BenchReport(
-                ComparedResults.of(new Results(before, null), new Results(now, null), THRESHOLD), List.of());
+        ComparedResults compared = ComparedResults.of(new Results(before, null), new Results(now, null), THRESHOLD);
+        BenchReport report = new BenchReport(compared, List.of(), false);
         report.writeComparison(directory);
-        assertThat(report.answer(false)).containsSubsequence("2.00× (", "Noisy0", "Can't tell for 7 more")
-                .doesNotContain("Noisy9");
-        assertThat(report.answer(true)).contains("Noisy9");
+
+        assertThat(report.answer()).containsSubsequence("Noisy0", "2.00× (", "Left out: 7 can't tell")
+                .doesNotContain("Noisy25");
         assertThat(directory.resolve("comparison.html")).content()
-                .containsSubsequence("<svg", "2.00× (", "<summary>Not slower, or can't tell: 7 more", "Noisy9");
+                .containsSubsequence("<svg", "2.00× (", "<summary>Other benchmarks: 7", "Noisy25");
     }
 
     @Test
@@ -64,7 +64,7 @@ class TwoRunsTest {
                 new Sample(1, 0.02).addPath("lock", 1, 40).addPath("lock", 4, 40).cold("counter", 80),
                 new Sample(2, 0.02).addPath("lock", 1, 30).addPath("lock", 4, 40).cold("counter", 60));
         assertThat(compared.findings().outcome()).isEqualTo(OverallVerdict.SLOWER);
-        assertThat(text(compared)).contains("handlers1").doesNotContain("handlers4")
+        assertThat(text(compared)).containsSubsequence("handlers1", "ColdBenchmark", "handlers4")
                 .contains("1 slower, 1 faster, 1 not slower by more than 5 %, 0 can't tell.");
     }
 

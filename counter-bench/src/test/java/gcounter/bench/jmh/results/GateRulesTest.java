@@ -8,6 +8,7 @@ import gcounter.bench.jmh.report.BenchReport;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.comparison.QualityGate;
+import gcounter.lab.report.SummaryRows;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.testkit.TestSize;
 import java.io.IOException;
@@ -188,7 +189,9 @@ class GateRulesTest {
         }
 
         for (QualityGate gate : List.of(QualityGate.USUAL, gate(5))) {
-            String answer = new BenchReport(compare(entries, gate), List.of()).answer(false);
+            ComparedResults compared = compare(entries, gate);
+            boolean needsAll = compared.findings().only(Finding::counts).all().size() > SummaryRows.ROOM;
+            String answer = new BenchReport(compared, List.of(), needsAll).answer();
             for (int number = 0; number < suite.size(); number++) {
                 String label = suite.size() == 1 ? "" : "B" + number + ".run";
                 assertThat(answer).as("%s", changed).containsPattern(label + ".*\\d(× \\(| ns/op against)");

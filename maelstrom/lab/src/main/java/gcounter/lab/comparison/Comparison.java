@@ -131,6 +131,21 @@ public final class Comparison {
         return quantity.moreIsBetter() ? ratio : ratio.inverse();
     }
 
+    /** Returns the factor between the sides, from 1 on; 0 if they have no ratio. */
+    public double size() {
+        if (isBelowResolution()) {
+            return 1;
+        }
+        double factor = gain().factor();
+        return Double.isNaN(factor) ? 0 : factor;
+    }
+
+    /** Returns whether the whole interval is a loss beyond the threshold. Holm's correction may still leave it open. */
+    public boolean isClearLoss() {
+        Ratio gain = gain();
+        return gain.hasInterval() && gain.high() * standard.limit() < 1 && !isBelowResolution();
+    }
+
     /** Returns the variant's cost divided by that of its reference. The cost of a rate is the time per operation. */
     private Ratio cost() {
         return cost(estimate.ratio());

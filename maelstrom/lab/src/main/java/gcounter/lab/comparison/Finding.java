@@ -10,16 +10,8 @@ import java.util.function.Function;
 /** The comparison of one figure of a pair, with the gate's verdict. Immutable. */
 public final class Finding {
     /** Puts the largest change first, for better or for worse, and those without a ratio last. */
-    public static final Comparator<Finding> LARGEST_FIRST = Comparator.comparingDouble(finding -> -finding.size());
-    /**
-     * Puts the slowdowns that count first, then the other {@linkplain #isClearLoss clear losses}, then other
-     * differences, then open results, and then those that pass.
-     */
-    public static final Comparator<Finding> FAILURES_FIRST = Comparator.comparingInt(Finding::rank)
-            .thenComparingDouble(finding -> -finding.weight())
-            .thenComparing(LARGEST_FIRST);
-
-    private static final double STRIKING = 2;
+    public static final Comparator<Finding> LARGEST_FIRST =
+            Comparator.comparingDouble(finding -> -finding.comparison.size());
 
     private final Pair pair;
     private final String figure;
@@ -78,26 +70,6 @@ public final class Finding {
         return verdict;
     }
 
-    private int rank() {
-        if (counts && verdict == RatioVerdict.SLOWER) {
-            return 0;
-        }
-        if (isClearLoss()) {
-            return counts ? 1 : 2;
-        }
-        return switch (verdict) {
-            case SLOWER, FASTER -> 3;
-            case UNDECIDED -> 4;
-            default -> 5;
-        };
-    }
-
-    /** Returns whether the whole interval is a loss beyond the threshold. Holm's correction may still leave it open. */
-    public boolean isClearLoss() {
-        boolean isBeyondThreshold = gain.hasInterval() && gain.high() * comparison.standard().limit() < 1;
-        return isBeyondThreshold && !comparison.isBelowResolution();
-    }
-
     /** Returns whether the verdict is a win or a loss. */
     public boolean differs() {
         return verdict.isWin() || verdict.isLoss();
@@ -117,20 +89,6 @@ public final class Finding {
         return verdict == RatioVerdict.UNDECIDED && comparison.gainsFromForks();
     }
 
-    /** Returns the factor between the sides, from 1 on; 0 if they have no ratio. */
-    public double size() {
-        if (comparison.isBelowResolution()) {
-            return 1;
-        }
-        return Double.isNaN(gain.factor()) ? 0 : gain.factor();
-    }
-
-    /** An unclear result weighs as much as the worse end of its interval, because its ratio may hide a collapse. */
-    private double weight() {
-        double worstGain = gain.hasInterval() ? gain.low() : gain.value();
-        return verdict == RatioVerdict.UNDECIDED && !isClearLoss() ? 1 / worstGain : size();
-    }
-
     /** Returns whether it would have a verdict if it were the only comparison. */
     boolean isSignificantOnlyAlone() {
         return comparison.shownVerdict() == RatioVerdict.UNDECIDED
@@ -139,11 +97,6 @@ public final class Finding {
 
     /** Returns whether the sides differ by more than the threshold, be it by chance or not. */
     public boolean isLarge() {
-        return size() > comparison.standard().limit();
-    }
-
-    /** Returns whether one side has twice the figure of the other. A reader should see that, even without a verdict. */
-    public boolean isStriking() {
-        return size() >= STRIKING;
+        return comparison.size() > comparison.standard().limit();
     }
 }

@@ -40,13 +40,9 @@ public record Findings(QualityGate gate, List<Finding> all, Function<Coordinates
         return all.stream().sorted(Finding.LARGEST_FIRST).toList();
     }
 
-    public List<Finding> failuresFirst() {
-        return all.stream().sorted(Finding.FAILURES_FIRST).toList();
-    }
-
-    /** Returns the findings that enter the outcome and have this verdict, the weightiest first. */
+    /** Returns the findings that enter the outcome and have this verdict. */
     public List<Finding> counted(RatioVerdict verdict) {
-        return only(finding -> finding.counts() && finding.verdict() == verdict).failuresFirst();
+        return only(finding -> finding.counts() && finding.verdict() == verdict).all();
     }
 
     public String label(Pair pair) {

@@ -39,8 +39,16 @@ public sealed interface Block {
     /** A table of figures. */
     record Table(DataTable data) implements Block {}
 
-    /** A drawing, with a caption that says how to read it. */
-    record Plot(Drawing drawing, String caption) implements Block {}
+    /**
+     * A drawing, with a caption that says how to read it.
+     *
+     * @param asText takes its place in a text
+     */
+    record Plot(Drawing drawing, String caption, List<Block> asText) implements Block {
+        public Plot(Drawing drawing, String caption) {
+            this(drawing, caption, List.of());
+        }
+    }
 
     /** The functions that explain a difference. */
     record Reason(Explanation explanation) implements Block {}

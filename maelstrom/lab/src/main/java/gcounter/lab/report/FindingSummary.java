@@ -1,7 +1,6 @@
 package gcounter.lab.report;
 
-import com.google.common.collect.Sets;
-import com.google.common.collect.Streams;
+import com.google.common.collect.Multimaps;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
@@ -9,21 +8,57 @@ import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.measurement.Figure;
+import gcounter.lab.report.SummaryRows.Row;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.lab.stats.Samples;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Presents findings in brief: it counts them, picks those that matter, and puts them into one table. Immutable. */
+/** Puts findings into words: as sentences, as the rows of a table, and as a count of verdicts. Immutable. */
 public record FindingSummary(Findings findings) {
-    /** More rows would bury the rest of a pull request. */
-    public static final int MAX_ROWS = 20;
-    /** So many open findings are always shown, because a collapse may hide behind too few forks. */
-    private static final int SUSPECTS = 3;
+    /** Returns the rows of the figures that count, and then those of the others. Each part has its worst row first. */
+    public List<List<Row>> parts() {
+        return List.of(worstFirst(Finding::counts), worstFirst(finding -> !finding.counts()));
+    }
+
+    List<Row> worstFirst() {
+        return parts().stream().flatMap(List::stream).toList();
+    }
+
+    private List<Row> worstFirst(Predicate<Finding> isWanted) {
+        return findings.all().stream().filter(isWanted).map(this::row).sorted(SummaryRows.WORST_FIRST).toList();
+    }
+
+    Row row(Finding finding) {
+        boolean fails = findings.gate().hasThreshold() && finding.counts() && finding.verdict().isLoss();
+        return new Row(findings.label(finding.pair()), new RatioLabel(finding.comparison()), "", fails);
+    }
+
+    /** Returns whether a finding answers its experiment: the decisive figure, or the cost of cold or warm nodes. */
+    public static boolean isAnswer(Finding finding) {
+        Comparison comparison = finding.comparison();
+        if (finding.isDecisive()) {
+            return comparison.hasBothSides();
+        }
+        return comparison.phase().isPart() && comparison.isMeasured();
+    }
+
+    /** Returns a sentence on each wanted finding. That on the decisive figure of a pair comes last. */
+    public List<String> sentences(Predicate<Finding> isWanted) {
+        boolean hasOneCase = findings.all().stream().map(one -> one.pair().inCase()).distinct().count() == 1;
+        return Section.of(findings.all()).stream().flatMap(FindingSummary::decisiveLast).filter(isWanted)
+                .map(one -> new RatioLabel(one.comparison()).line(hasOneCase ? "" : findings.label(one.pair())))
+                .toList();
+    }
+
+    private static Stream<Finding> decisiveLast(Section section) {
+        return Multimaps.index(section.findings(), Finding::pair).asMap().values().stream()
+                .flatMap(ofPair -> ofPair.stream().sorted(Comparator.comparing(Finding::isDecisive)));
+    }
 
     /** Counts the verdicts, against the threshold if there is one. */
     String tally() {
@@ -46,20 +81,18 @@ public record FindingSummary(Findings findings) {
         if (!findings.gate().hasThreshold()) {
             return Optional.empty();
         }
+        Comparator<Finding> worstFirst = Comparator.comparing(this::row, SummaryRows.WORST_FIRST);
         return switch (findings.outcome()) {
-            case SLOWER -> first(findings.counted(RatioVerdict.SLOWER), "The largest confirmed loss is in ");
-            case UNDECIDED -> first(findings.counted(RatioVerdict.UNDECIDED), "There is no verdict on ");
-            case NOT_SLOWER -> first(largestChanges(), "Nothing fails the gate. The largest change is in ");
+            case SLOWER -> first(findings.counted(RatioVerdict.SLOWER), worstFirst,
+                    "The largest confirmed loss is in ");
+            case UNDECIDED -> first(findings.counted(RatioVerdict.UNDECIDED), worstFirst, "There is no verdict on ");
+            case NOT_SLOWER -> first(findings.only(Finding::differs).all(), Finding.LARGEST_FIRST,
+                    "Nothing fails the gate. The largest change is in ");
         };
     }
 
-    private List<Finding> largestChanges() {
-        Comparator<Finding> decidedFirst = Comparator.comparing(finding -> !finding.differs());
-        return leading().stream().sorted(decidedFirst.thenComparing(Finding.LARGEST_FIRST)).toList();
-    }
-
-    private Optional<String> first(List<Finding> some, String start) {
-        return some.stream().findFirst().map(one -> start + describe(one) + ".");
+    private Optional<String> first(List<Finding> some, Comparator<Finding> order, String start) {
+        return some.stream().min(order).map(one -> start + describe(one) + ".");
     }
 
     private String describe(Finding finding) {
@@ -76,50 +109,11 @@ public record FindingSummary(Findings findings) {
         return findings.all().stream().filter(one -> one.counts() && one.comparison().verdict() == verdict).count();
     }
 
-    /** Returns the large changes that don't count, if they are decided, clear losses or striking. */
-    List<Finding> notable() {
-        return findings.only(finding -> !finding.counts() && finding.isLarge() && standsOut(finding)).largestFirst();
-    }
-
-    private static boolean standsOut(Finding finding) {
-        return finding.differs() || finding.isClearLoss() || finding.isStriking();
-    }
-
-    /** Returns the findings that stand out, the worst open ones and the notable ones. */
-    List<Finding> leading() {
-        return leading(Integer.MAX_VALUE);
-    }
-
-    /** @param limit the most changes. Wins are cut first, and the worst open results never */
-    private List<Finding> leading(int limit) {
-        Stream<Finding> clear = findings.all().stream().filter(finding -> finding.counts() && standsOut(finding));
-        Comparator<Finding> lossesFirst = Comparator.comparing(finding -> !finding.leansToALoss());
-        Stream<Finding> changes = Stream.concat(clear, notable().stream())
-                .sorted(lossesFirst.thenComparing(Finding.FAILURES_FIRST)).limit(limit);
-        List<Finding> open = findings.counted(RatioVerdict.UNDECIDED);
-        Stream<Finding> openLosses = open.stream().filter(Finding::isClearLoss).limit(limit);
-        Stream<Finding> suspects = open.stream().filter(finding -> !finding.isClearLoss()).limit(SUSPECTS);
-        return Streams.concat(changes, openLosses, suspects).distinct().sorted(Finding.FAILURES_FIRST).toList();
-    }
-
-    /** Returns the table of the {@link #leading} findings for a terminal. A gate's is never cut off. */
-    List<Block> leadingTable() {
-        boolean isGate = findings.gate().hasThreshold();
-        List<Finding> rows = isGate ? leading() : leading(MAX_ROWS);
-        List<Finding> wanted = isGate ? findings.counted(RatioVerdict.UNDECIDED) : findings.all();
-        int hidden = Sets.difference(Set.copyOf(wanted), Set.copyOf(rows)).size();
-        List<Block> blocks = new ArrayList<>(table(rows));
-        if (hidden > 0) {
-            String leftOut = isGate ? "Can't tell for " + hidden + " more" : "Comparisons left out: " + hidden;
-            blocks.add(new Block.Paragraph(leftOut + "; --all lists them."));
-        }
-        return blocks;
-    }
-
     /** Names the figures that got worse but don't count, if the verdict would be different with them. */
     Optional<String> uncountedLosses() {
-        List<String> selectors = notable().stream().filter(finding -> finding.verdict().isLoss())
-                .filter(finding -> finding.pair().isOfVariants() && !Sentences.isStated(finding))
+        List<String> selectors = findings.largestFirst().stream()
+                .filter(finding -> !finding.counts() && !isAnswer(finding))
+                .filter(finding -> finding.verdict().isLoss() && finding.isLarge())
                 .map(finding -> finding.pair().selectors(finding.figure()).get(0)).distinct().toList();
         if (selectors.isEmpty() || findings.outcome() == OverallVerdict.SLOWER) {
             return Optional.empty();
@@ -128,7 +122,7 @@ public record FindingSummary(Findings findings) {
     }
 
     /** Returns a table with the range of each side's forks. If all rows have the same sides, the head names them. */
-    List<Block> table(List<Finding> shown) {
+    public static List<Block> table(List<Row> shown) {
         if (shown.isEmpty()) {
             return List.of();
         }
@@ -139,35 +133,17 @@ public record FindingSummary(Findings findings) {
                         "#" + first.variant().name(), "unit")
                 : List.of("benchmark", "variant", "against", "quantity", "ratio", "#reference", "#variant", "unit");
         List<List<?>> rows = new ArrayList<>();
-        for (Finding finding : shown) {
-            List<String> sides = haveTheSameSides ? List.of("", "") : sides(finding);
-            Comparison comparison = finding.comparison();
+        for (Row row : shown) {
+            List<String> sides = haveTheSameSides ? List.of("", "") : sides(row);
+            Comparison comparison = row.comparison();
             Samples samples = comparison.samples();
-            rows.add(List.of(findings.label(finding.pair()), sides.get(0), sides.get(1), comparison.noun(),
-                    new RatioLabel(comparison).cell(), samples.reference(), samples.variant(),
-                    Figure.unitText(finding.unit())));
+            rows.add(List.of(row.caseName(), sides.get(0), sides.get(1), comparison.noun(), row.ratio().cell(),
+                    samples.reference(), samples.variant(), Figure.unitText(comparison.unit())));
         }
         return ForkPlots.withFootnote(new DataTable(head, rows).withoutEmptyColumns());
     }
 
-    private static List<String> sides(Finding finding) {
-        return List.of(finding.pair().variant().name(), finding.pair().reference().name());
-    }
-
-    /** Returns a short table of the findings that count or are large. A slowdown is never cut off for anything else. */
-    public List<Block> shortTable() {
-        boolean countsNone = findings.all().stream().noneMatch(Finding::counts);
-        List<Finding> wanted = findings.only(one -> countsNone || one.counts() || one.isLarge()).failuresFirst();
-        List<Finding> shown = wanted.stream().limit(MAX_ROWS).toList();
-        List<Block> blocks = new ArrayList<>(table(shown));
-        if (wanted.size() > shown.size()) {
-            blocks.add(moreRows(wanted.size() - shown.size()));
-        }
-        uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
-        return blocks;
-    }
-
-    public static Block moreRows(int count) {
-        return new Block.Paragraph("Rows left out: " + count + ". The HTML page has all.");
+    private static List<String> sides(Row row) {
+        return List.of(row.comparison().variant().name(), row.comparison().reference().name());
     }
 }

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * GitHub finds mentions, issue numbers and addresses in escaped text too. Stateless.
  */
 public final class MarkdownRenderer {
-    private static final Pattern PLAIN_WORD = Pattern.compile("(?!.*www\\.)[\\p{L}\\p{N}.,;()%=×±/'\"+–†-]*:?");
+    private static final Pattern PLAIN_WORD =
+            Pattern.compile("(?!.*www\\.)[\\p{L}\\p{N}.,;()%=×±/'\"+–†-]*[:?]?");
     /** A dash, a plus or a number with a dot would start a list, and a row of dashes would be a line. */
     private static final Pattern BLOCK_MARK = Pattern.compile("^([-+=]|\\d+[.)](?= |$))");
     private static final Pattern BACKTICKS = Pattern.compile("`+");

@@ -1,5 +1,7 @@
 package gcounter.lab.report;
 
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Multiset;
 import com.google.common.collect.Range;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.DataTable;
@@ -10,14 +12,19 @@ import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.Samples;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The one form in which a comparison is written: {@code speed 0.83× (0.82 to 0.84), worse}. The number is always the
  * variant's figure divided by its reference's, whatever the verdict is. Immutable.
+ *
+ * @param isToABound whether the reference does less than the variant has to. The ratio is then a distance, and no loss
  */
-public record RatioLabel(Comparison comparison) {
+public record RatioLabel(Comparison comparison, boolean isToABound) {
     /** Explains a plot of ratios. */
     public static final String CAPTION = "A dot is a ratio, and its bar is the 95 % confidence interval."
             + " Dashes and arrows mark values outside the axis.";
@@ -26,6 +33,19 @@ public record RatioLabel(Comparison comparison) {
     private static final Range<Double> USUAL = Range.closedOpen(0.1, 9.995);
     private static final int DECIMALS = 2;
     private static final int MAX_DECIMALS = 9;
+
+    public RatioLabel(Comparison comparison) {
+        this(comparison, false);
+    }
+
+    /** Counts ratios by their verdicts, as in {@code 3 better, 1 worse}. */
+    public static String tally(Stream<RatioLabel> ratios) {
+        Comparator<RatioLabel> order =
+                Comparator.comparing(RatioLabel::isToABound).thenComparing(ratio -> ratio.comparison.shownVerdict());
+        Multiset<String> words = ImmutableMultiset.copyOf(ratios.sorted(order).map(RatioLabel::word).toList());
+        return words.elementSet().stream().map(word -> words.count(word) + " " + word)
+                .collect(Collectors.joining(", "));
+    }
 
     /** Writes a bare ratio, such as {@code 0.83×}. */
     public static String times(double ratio) {
@@ -122,6 +142,9 @@ public record RatioLabel(Comparison comparison) {
     }
 
     private String word() {
+        if (isToABound) {
+            return "against a bound";
+        }
         return switch (comparison.shownVerdict()) {
             case BETTER, FASTER -> "better";
             case WORSE, SLOWER -> "worse";
@@ -132,6 +155,9 @@ public record RatioLabel(Comparison comparison) {
     }
 
     private String color() {
+        if (isToABound) {
+            return "slate";
+        }
         return switch (comparison.shownVerdict()) {
             case BETTER, FASTER -> "green";
             case WORSE, SLOWER -> "red";

@@ -3,7 +3,7 @@ package gcounter.lab.report;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Renders a report for a terminal or a text file. It leaves the plots out. Stateless. */
+/** Renders a report for a terminal or a text file. Stateless. */
 public final class TextRenderer {
     private TextRenderer() {}
 
@@ -30,6 +30,8 @@ public final class TextRenderer {
             lines.add(link.file());
         } else if (block instanceof Block.Table table) {
             lines.add("\n" + table.data().text());
+        } else if (block instanceof Block.Plot plot) {
+            plot.asText().forEach(each -> add(each, lines));
         } else if (block instanceof Block.Reason reason) {
             lines.add("\n" + reason.explanation().text());
         } else if (block instanceof Block.Folded folded) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.measurement.Quantity;
+import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.RatioLabel;
-import gcounter.lab.report.Sentences;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -19,9 +19,13 @@ class QualityGateTest {
         return TwoSides.judge(QualityGate.USUAL, quantity, Phase.WARM, ratios);
     }
 
+    private static List<String> sentences(Findings findings) {
+        return new FindingSummary(findings).sentences(FindingSummary::isAnswer);
+    }
+
     @Test
     void answersForColdAndWarmNodes() {
-        assertThat(Sentences.of(judge(TwoSides.CPU, 2.15, 2.15))).containsExactly(
+        assertThat(sentences(judge(TwoSides.CPU, 2.15, 2.15))).containsExactly(
                 "<b> against a: CPU time while cold 0.77× (0.77 to 0.77), better",
                 "<b> against a: CPU time once warm 2.15× (2.15 to 2.15), worse");
     }
@@ -48,7 +52,7 @@ class QualityGateTest {
         QualityGate gate = new QualityGate(OptionalDouble.of(threshold), List.of(), Map.of());
         Findings findings = TwoSides.judge(gate, isRate ? Quantity.SPEED : TwoSides.CPU, Phase.UNNAMED, ratio, ratio);
 
-        assertThat(Sentences.of(findings)).last().asString().contains(words);
+        assertThat(sentences(findings)).last().asString().contains(words);
         assertThat(findings.outcome()).isEqualTo(outcome);
     }
 

@@ -8,6 +8,10 @@ import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.comparison.TwoSides;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.report.ComparisonReport;
+import gcounter.lab.report.FindingSummary;
+import gcounter.lab.report.SummaryRows;
+import gcounter.lab.report.TextRenderer;
 import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,6 +55,17 @@ class ExplanationTest {
         assertThat(why.text().replaceAll(" {2,}", " | ")).containsSubsequence("µs per operation once warm | a | <b>",
                 "Scanner.scan | 0.100 | 0.200 | +0.100", "In.read | 0.400 | 0.400").doesNotContain("compiling");
         assertThat(why.graph()).content().contains("&lt;b&gt; against a").doesNotContain("<b> against");
+    }
+
+    @Test
+    void warnsOfNoiseBetweenAnOpenVerdictAndItsTable() throws IOException {
+        Findings open = TwoSides.judge(QualityGate.USUAL, TwoSides.CPU, Phase.WARM, 0.8, 1.3);
+        SummaryRows rows = new SummaryRows(new FindingSummary(open).parts(), SummaryRows.ROOM);
+        ComparisonReport report = ComparisonReport.of(open, rows, List.of(explain(Phase.WARM)));
+        String page = TextRenderer.render(report.opening(List.of(), List.of(), List.of()));
+
+        assertThat(List.of(report.terminal(List.of()), report.answer(), page))
+                .allSatisfy(text -> assertThat(text).containsSubsequence("can't tell", "may be noise", "Scanner.scan"));
     }
 
     @Test

@@ -93,7 +93,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             Block table = new Block.Table(report.ratioTable());
             blocks.add(new Block.Folded("All ratios", List.of(table, new Block.Paragraph(RATIOS))));
         }
-        HtmlRenderer.append(page, report.answers().opening(blocks, series));
+        HtmlRenderer.append(page, report.answers().opening(blocks, series, List.of()));
     }
 
     private void latencyOverMessages(Page page) {

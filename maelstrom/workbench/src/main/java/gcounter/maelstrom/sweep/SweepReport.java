@@ -13,8 +13,9 @@ import gcounter.lab.measurement.Phase;
 import gcounter.lab.program.CpuClock;
 import gcounter.lab.report.Block;
 import gcounter.lab.report.ComparisonReport;
+import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.RatioLabel;
-import gcounter.lab.report.Sentences;
+import gcounter.lab.report.SummaryRows;
 import gcounter.lab.report.TextRenderer;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
@@ -191,13 +192,19 @@ public final class SweepReport {
         Set<Pair> lackRounds = comparisons.stream().filter(comparison -> comparison.rounds() == 1)
                 .map(SeriesComparison::pair).collect(Collectors.toSet());
         Findings withIntervals = findings.only(one -> !lackRounds.contains(one.pair()));
-        List<String> sentences = new ArrayList<>(Sentences.withAllDifferences(withIntervals));
+        List<String> sentences = new ArrayList<>(new FindingSummary(withIntervals).sentences(SweepReport::hasSentence));
+        SummaryRows all = new SummaryRows(new FindingSummary(findings).parts(), SummaryRows.UNLIMITED);
         if (lackRounds.isEmpty()) {
-            return new ComparisonReport(findings, sentences, explanations);
+            return new ComparisonReport(findings, all, sentences, explanations);
         }
         sentences.add("Can't tell from one round whether the variants differ: add --repeat "
                 + StoppingRule.RELIABLE_ROUNDS + ", or --budget 5m.");
-        return new ComparisonReport(findings.withoutAdvice(), sentences, explanations);
+        return new ComparisonReport(findings.withoutAdvice(), all, sentences, explanations);
+    }
+
+    /** The table has all ratios. The sentences repeat these, and are the {@code answers} of {@code sweep.json}. */
+    private static boolean hasSentence(Finding finding) {
+        return FindingSummary.isAnswer(finding) || finding.differs() || finding.comparison().isClearLoss();
     }
 
     /** Returns a warning if the tests were too short to show the cost of warm nodes. */

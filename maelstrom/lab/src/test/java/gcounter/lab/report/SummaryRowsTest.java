@@ -1,0 +1,182 @@
+package gcounter.lab.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Multimaps;
+import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Comparison.Side;
+import gcounter.lab.comparison.TwoSides;
+import gcounter.lab.measurement.Phase;
+import gcounter.lab.report.SummaryRows.Row;
+import gcounter.lab.stats.ForkValues;
+import gcounter.lab.stats.RatioVerdict;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Checks the rule on random results of many sizes and mixtures. A failure names its seed. */
+class SummaryRowsTest {
+    private static final int SEEDS = 200;
+    private static final int[] SIZES = {0, 1, 5, 20, 21, 40, 150};
+    /** The largest p that is significant. It is as strict as Holm's correction, so some clear losses stay open. */
+    private static final double LEVEL = 0.001;
+
+    private static final Predicate<Row> LOSS = row -> row.comparison().verdict().isLoss();
+    private static final Predicate<Row> WIN = row -> row.comparison().verdict().isWin();
+    private static final Predicate<Row> OPEN = row -> row.comparison().verdict() == RatioVerdict.UNDECIDED;
+    private static final Comparator<Row> BY_SIZE = Comparator.comparingDouble(row -> row.comparison().size());
+
+    private static void forEachSeed(Consumer<SplittableRandom> property) {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            try {
+                property.accept(new SplittableRandom(seed));
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed, e);
+            }
+        }
+    }
+
+    private static List<Row> variants(SplittableRandom random) {
+        return rows(random, List.of(""));
+    }
+
+    private static List<Row> baselines(SplittableRandom random) {
+        return rows(random, IntStream.rangeClosed(0, random.nextInt(15)).mapToObj(i -> "baseline " + i).toList());
+    }
+
+    private static List<Row> rows(SplittableRandom random, List<String> baselines) {
+        int size = SIZES[random.nextInt(SIZES.length)];
+        double bias = random.nextDouble(-1, 1);
+        double changedShare = random.nextDouble(1.2);
+        double noisyShare = random.nextDouble(-0.2, 1);
+        List<Row> rows = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            double ratio = random.nextDouble() < changedShare ? Math.exp(bias + random.nextDouble(-1, 1)) : 1;
+            double noise = random.nextDouble() < noisyShare ? random.nextDouble(0.03, 0.3) : 0.001;
+            Side variant = new Side("new", new ForkValues(ratio / (1 + noise), ratio, ratio * (1 + noise)), false);
+            Side reference = new Side("old", new ForkValues(1, 1, 1), false);
+            Comparison comparison = new Comparison(TwoSides.CPU, "us", Phase.UNNAMED, variant, reference);
+            String baseline = baselines.get(random.nextInt(baselines.size()));
+            rows.add(new Row("case " + i, new RatioLabel(comparison.atLevel(LEVEL)), baseline, false));
+        }
+        return rows;
+    }
+
+    private static List<Row> shown(List<Row> rows) {
+        return new SummaryRows(List.of(rows), SummaryRows.ROOM).shownOf(rows);
+    }
+
+    private static List<Row> only(List<Row> rows, Predicate<Row> isWanted) {
+        return rows.stream().filter(isWanted).toList();
+    }
+
+    @Test
+    void aResultThatFitsIsShownWhole() {
+        forEachSeed(random -> {
+            List<List<Row>> parts = List.of(variants(random), baselines(random));
+            int size = parts.stream().mapToInt(List::size).sum();
+            SummaryRows chosen = new SummaryRows(parts, random.nextBoolean() ? size : SummaryRows.UNLIMITED);
+
+            parts.forEach(part -> assertThat(chosen.shownOf(part)).isEqualTo(part));
+            assertThat(chosen.leftOut()).isEmpty();
+        });
+    }
+
+    @Test
+    void aLaterPartTakesNoRowFromAnEarlierOne() {
+        forEachSeed(random -> {
+            List<Row> first = variants(random);
+            SummaryRows chosen = new SummaryRows(List.of(first, baselines(random)), SummaryRows.ROOM);
+
+            assertThat(chosen.shownOf(first)).isEqualTo(shown(first));
+        });
+    }
+
+    @Test
+    void failuresComeFirstAndThenOpenResults() {
+        forEachSeed(random -> {
+            List<Row> rows = variants(random).stream()
+                    .map(row -> new Row(row.caseName(), row.ratio(), "", LOSS.test(row))).toList();
+            List<Row> failures = rows.stream().filter(LOSS).sorted(BY_SIZE.reversed())
+                    .limit(SummaryRows.MAX_FAILURES).toList();
+
+            List<Row> table = shown(rows).stream().sorted(SummaryRows.WORST_FIRST).toList();
+
+            assertThat(table.subList(0, failures.size())).isEqualTo(failures);
+            assertThat(table.subList(failures.size(), table.size())).noneMatch(LOSS)
+                    .isSortedAccordingTo(Comparator.comparing(OPEN.negate()::test));
+        });
+    }
+
+    @Test
+    void lossesWinsAndOpenResultsShareTheRoomEvenly() {
+        forEachSeed(random -> {
+            List<Row> rows = variants(random);
+            List<Row> shown = shown(rows);
+            int changes = only(rows, LOSS.or(WIN).or(OPEN)).size();
+
+            assertThat(shown).hasSizeBetween(Math.min(changes, SummaryRows.ROOM), SummaryRows.ROOM);
+            for (Predicate<Row> kind : List.of(LOSS, WIN, OPEN)) {
+                int share = Math.min(only(rows, kind).size(), SummaryRows.ROOM / 3);
+                assertThat(only(shown, kind)).hasSizeGreaterThanOrEqualTo(share);
+            }
+        });
+    }
+
+    @Test
+    void theLargestWinAndLossAgainstEachBaselineAreShownEvenWithoutRoom() {
+        forEachSeed(random -> {
+            List<Row> rows = baselines(random);
+            List<Row> shown = new SummaryRows(List.of(rows), 0).shownOf(rows);
+
+            for (Collection<Row> ofBaseline : Multimaps.index(rows, Row::baseline).asMap().values()) {
+                assertThat(shown).containsAnyElementsOf(ofBaseline);
+                ofBaseline.stream().filter(WIN).max(BY_SIZE).ifPresent(row -> assertThat(shown).contains(row));
+                ofBaseline.stream().filter(LOSS).max(BY_SIZE).ifPresent(row -> assertThat(shown).contains(row));
+            }
+        });
+    }
+
+    @Test
+    void onlyTheLargestOpenResultDisplacesAClearLoss() {
+        Predicate<Row> isClearLoss = row -> row.comparison().isClearLoss();
+        forEachSeed(random -> {
+            List<Row> rows = variants(random);
+            List<Row> open = only(rows, OPEN);
+            List<Row> shown = shown(rows).stream().filter(OPEN).sorted(SummaryRows.WORST_FIRST).toList();
+            double largest = open.stream().mapToDouble(row -> row.comparison().size()).max().orElse(0);
+            Predicate<Row> isLargest = row -> row.comparison().size() == largest;
+
+            assertThat(shown).isSortedAccordingTo(Comparator.comparing(isClearLoss.negate()::test));
+            assertThat(only(shown, isLargest).isEmpty()).isEqualTo(open.isEmpty());
+            if (!shown.containsAll(only(open, isClearLoss))) {
+                assertThat(shown).allMatch(isClearLoss.or(isLargest));
+            }
+        });
+    }
+
+    @Test
+    void oneLineCountsTheOtherRowsByVerdict() {
+        Map<String, Predicate<Row>> verdicts =
+                Map.of("worse", LOSS, "better", WIN, "can't tell", OPEN, "equal", LOSS.or(WIN).or(OPEN).negate());
+        forEachSeed(random -> {
+            List<Row> rows = baselines(random);
+            SummaryRows chosen = new SummaryRows(List.of(rows), SummaryRows.ROOM);
+            List<Row> others = only(rows, Predicate.not(chosen.shownOf(rows)::contains));
+            String line = TextRenderer.render(chosen.leftOut().stream().toList());
+
+            assertThat(line.contains("--all")).isEqualTo(!others.isEmpty());
+            verdicts.forEach((word, kind) -> {
+                int count = only(others, kind).size();
+                assertThat(line.contains(" " + count + " " + word)).as("%s in %s", word, line).isEqualTo(count > 0);
+            });
+        });
+    }
+}
