@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 @Command(name = "readme", mixinStandardHelpOptions = true, sortOptions = false,
         description = {"Measures the figures that the manual quotes, and rewrites each table between its lines"
             + " <!-- figures: NAME --> and <!-- end -->.",
-            "NAME: speed and ideas (the pictures), mutex, contention, add-path, sinks, questions (all benchmarks),"
-            + " options, workbench, daemon. A table that no page has is printed."
+            "NAME: speed and ideas (the pictures), mutex, handlers, contention, add-path, sinks,"
+            + " questions (all benchmarks), options, workbench, daemon. A table that no page has is printed."
             + " 'bench full' does all that the manual has.",
             "Benchmarks get seven rounds, and the workbench and the daemon six, however long that takes.", ""})
 final class ReadmeCommand implements Callable<Integer> {

@@ -24,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +121,16 @@ class RecalculationTest {
 
         assertThat(table(FIGURES, "contention")).hasSize(4).allSatisfy(row ->
                 assertColumns(row, row.get(0).replaceFirst("(.*), (.*)", ours), baselines));
+    }
+
+    @Test
+    void theReadmeHasTheContentionOfTheRawData() throws IOException {
+        List<List<String>> cells = Stream.of("lock", "disruptor", "striped", "disruptor-rings")
+                .flatMap(rival -> Stream.of(1, 2, 4)
+                        .map(count -> List.of("ContentionBenchmark.handlers" + count + " mean node burst=1", rival)))
+                .toList();
+
+        assertLabels(between("README.md", "handlers"), cells);
     }
 
     private void assertColumns(List<String> row, String ours, List<String> baselines) {

@@ -89,10 +89,11 @@ public final class Readmes {
     public void draw(List<FigureTable> tables, List<Results> results, PrintStream out) throws IOException {
         Map<Path, String> texts = new TreeMap<>();
         for (Path file : quoted.keySet()) {
+            Path plotsFromPage = file.toAbsolutePath().getParent().relativize(plots);
             String text = Files.readString(file);
             for (FigureTable table : tables) {
                 String drawn = "<!-- figures: " + table + " -->\n"
-                        + table.markdown(results, file.toAbsolutePath().getParent().relativize(plots)) + "<!-- end -->";
+                        + new TableMarkdown(table, results).render(plotsFromPage) + "<!-- end -->";
                 text = FIGURES.matcher(text).replaceAll(marker ->
                         marker.group(1).equals(table.toString()) ? Matcher.quoteReplacement(drawn) : "$0");
             }
@@ -100,7 +101,7 @@ public final class Readmes {
         }
         for (FigureTable table : tables) {
             if (!quotedTables().contains(table)) {
-                out.print(table.markdown(results, Path.of(RESULTS, "plots")));
+                out.print(new TableMarkdown(table, results).render(Path.of(RESULTS, "plots")));
             }
         }
         for (SpeedPicture picture : List.of(SpeedPicture.LARGE, SpeedPicture.SMALL)) {

@@ -48,14 +48,14 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
     }
 
     List<PictureRow> missingRows(List<Score> scores) {
-        return rows.stream().filter(row -> FigureTable.ratio(row, scores).isEmpty()).toList();
+        return rows.stream().filter(row -> Cells.ratio(row, scores).isEmpty()).toList();
     }
 
     /** @throws IOException if no row was measured */
     private List<Measured> measured(List<Score> scores) throws IOException {
         List<Measured> measured = new ArrayList<>();
         for (PictureRow row : rows) {
-            FigureTable.ratio(row, scores).ifPresent(ratio -> measured.add(new Measured(row, ratio)));
+            Cells.ratio(row, scores).ifPresent(ratio -> measured.add(new Measured(row, ratio)));
         }
         if (measured.isEmpty()) {
             throw table.missing(rows.get(0).describe());
