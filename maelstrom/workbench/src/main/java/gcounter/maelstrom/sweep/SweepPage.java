@@ -62,8 +62,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                     .chart(throughput(), "The achieved rate against the requested one. On the dashed line they are "
                             + "equal.");
         }
-        int repetitions = report.repetitions();
-        List<String> head = new ArrayList<>(report.head());
+        int repetitions = report.table().repetitions();
+        List<String> head = new ArrayList<>(report.table().head());
         head.add(1, "tests");
         page.section("Figures")
                 .paragraph(grid.isSearch() ? "One test for each line, and medians of " + repetitions
@@ -128,10 +128,10 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         List<List<Object>> rows = new ArrayList<>();
         for (Curve curve : curves) {
             for (RateStep step : curve.steps()) {
-                List<Object> row = new ArrayList<>(report.rows().get(rows.size()));
+                List<Object> row = new ArrayList<>(report.table().rows().get(rows.size()));
                 row.add(1, links.of(curve.label(), step.rate()));
                 if (step.valid() != Verdict.VALID) {
-                    row.set(report.head().indexOf("verdict") + 1,
+                    row.set(report.table().head().indexOf("verdict") + 1,
                             Html.of("<strong class=\"mark invalid\">%s</strong>", step.verdict()));
                 }
                 rows.add(row);
@@ -148,7 +148,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             double[] achieved = column(curve, RateStep::achieved);
             chart.dottedLine(curve.label() + ", p99", color, achieved, column(curve, RateStep::p99))
                     .dashes(curve.label() + ", p50", color, achieved, column(curve, RateStep::p50));
-            if (report.repetitions() > 1) {
+            if (report.table().repetitions() > 1) {
                 chart.ranges(curve.label() + ", p99 range", color, achieved, column(curve, RateStep::p99Least),
                         column(curve, RateStep::p99Most));
             }

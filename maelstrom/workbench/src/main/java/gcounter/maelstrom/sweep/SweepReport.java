@@ -1,11 +1,7 @@
 package gcounter.maelstrom.sweep;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Finding;
-import gcounter.lab.comparison.Findings;
-import gcounter.lab.comparison.Pair;
-import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.experiment.Explanation;
@@ -13,27 +9,20 @@ import gcounter.lab.measurement.Phase;
 import gcounter.lab.program.CpuClock;
 import gcounter.lab.report.Block;
 import gcounter.lab.report.ComparisonReport;
-import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.RatioLabel;
-import gcounter.lab.report.SummaryRows;
 import gcounter.lab.report.TextRenderer;
-import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the results of a sweep as text, CSV, JSON and a page. Main thread. */
+/** Puts the tables and answers of a sweep together, for the terminal and for its files. Main thread. */
 public final class SweepReport {
     /** Flags with which a node gets warm within a test. */
     public static final String WARM_FLAGS = "--node-count 1 --rate 400000 --concurrency 2000";
@@ -45,7 +34,7 @@ public final class SweepReport {
     private final ComparisonReport answers;
     /** The figures that some test measured. */
     private final List<SweepFigure> columns;
-    private final int repetitions;
+    private final StepTable table;
     private final List<String> ignoredOptions;
 
     /** @param ignoredOptions the warnings of baselines that have ignored options */
@@ -55,12 +44,11 @@ public final class SweepReport {
         this.tests = tests;
         this.curves = Curve.of(grid, tests);
         this.comparisons = SeriesComparison.all(grid, tests);
-        List<Pair> pairs = comparisons.stream().map(SeriesComparison::pair).toList();
-        Findings findings = QualityGate.USUAL.judge(pairs, SeriesComparison::label);
-        this.answers = answers(findings, comparisons, explanations);
+        this.answers = SweepAnswers.of(comparisons, explanations);
         this.columns = Stream.of(SweepFigure.values())
                 .filter(figure -> tests.values().stream().anyMatch(test -> !Double.isNaN(test.get(figure)))).toList();
-        this.repetitions = tests.keySet().stream().mapToInt(Point::repetition).max().orElse(1);
+        int repetitions = tests.keySet().stream().mapToInt(Point::repetition).max().orElse(1);
+        this.table = new StepTable(grid, curves, columns, repetitions);
     }
 
     /** The worst verdict of a test. */
@@ -90,53 +78,8 @@ public final class SweepReport {
         new SweepPage(this, grid, curves, new TestLinks(directory, tests.keySet())).write(command);
     }
 
-    /** Returns the largest number of tests of one series at one rate. */
-    int repetitions() {
-        return repetitions;
-    }
-
-    /** Returns the figures behind the latencies, which are costs per operation. */
-    private Stream<SweepFigure> costs() {
-        return columns.stream().filter(figure -> figure.compareTo(SweepFigure.P99) > 0);
-    }
-
-    List<String> head() {
-        List<String> head =
-                new ArrayList<>(List.of("variant", "#asked/s", "#achieved/s", "#p50 ms", "#p99 ms", "#p99 range"));
-        costs().map(SweepFigure::figure).map(figure -> "#" + figure.withUnit(figure.heading()))
-                .forEach(heading -> head.add(heading.replace("/op µs", " µs/op")));
-        head.addAll(List.of("limit", "verdict", "remark"));
-        return head;
-    }
-
-    /** Returns a row for each step, curve by curve. */
-    List<List<String>> rows() {
-        List<List<String>> rows = new ArrayList<>();
-        for (Curve curve : curves) {
-            for (int i = 0; i < curve.steps().size(); i++) {
-                RateStep step = curve.steps().get(i);
-                List<String> row = new ArrayList<>(List.of(curve.label(), Numbers.format(step.rate()),
-                        Numbers.format(step.achieved()), Numbers.format(step.p50()), Numbers.format(step.p99()),
-                        range(step)));
-                costs().forEach(figure -> row.add(Numbers.format(step.median(figure))));
-                String knee = curve.isLowerBound() ? "knee or more" : "knee";
-                row.addAll(List.of(step.limit(), step.verdict(), i == curve.knee() && !grid.hasOneRate() ? knee : ""));
-                rows.add(row);
-            }
-        }
-        return rows;
-    }
-
-    private String range(RateStep step) {
-        return repetitions == 1 || !step.hasLatencies() ? ""
-                : Numbers.format(step.p99Least()) + " – " + Numbers.format(step.p99Most());
-    }
-
-    /** Returns the table of figures, followed by the knees that a search found. */
-    public String table() {
-        String knees = curves.stream().filter(curve -> curve.says() != null)
-                .map(curve -> "\n" + curve.label() + " " + curve.says() + ".").collect(Collectors.joining());
-        return new DataTable(head(), rows()).withoutEmptyColumns().text() + knees;
+    StepTable table() {
+        return table;
     }
 
     /** Returns a row for each quantity of each comparison. */
@@ -157,7 +100,7 @@ public final class SweepReport {
 
     /** Returns both tables, and the notes on them. */
     public String figures(Path directory) {
-        return table() + ratios() + "\n" + TextRenderer.render(notes(directory)) + "\n";
+        return table.text() + ratios() + "\n" + TextRenderer.render(notes(directory)) + "\n";
     }
 
     /** Returns what the figures rest on: the seconds that the latencies cover, missing CPU times, a busy machine. */
@@ -186,27 +129,6 @@ public final class SweepReport {
         return ignoredOptions;
     }
 
-    /** One round gives no interval, so the comparisons that have only one share a sentence. */
-    private static ComparisonReport answers(Findings findings, List<SeriesComparison> comparisons,
-            List<Explanation> explanations) {
-        Set<Pair> lackRounds = comparisons.stream().filter(comparison -> comparison.rounds() == 1)
-                .map(SeriesComparison::pair).collect(Collectors.toSet());
-        Findings withIntervals = findings.only(one -> !lackRounds.contains(one.pair()));
-        List<String> sentences = new ArrayList<>(new FindingSummary(withIntervals).sentences(SweepReport::hasSentence));
-        SummaryRows all = new SummaryRows(new FindingSummary(findings).parts(), SummaryRows.UNLIMITED);
-        if (lackRounds.isEmpty()) {
-            return new ComparisonReport(findings, all, sentences, explanations);
-        }
-        sentences.add("Can't tell from one round whether the variants differ: add --repeat "
-                + StoppingRule.RELIABLE_ROUNDS + ", or --budget 5m.");
-        return new ComparisonReport(findings.withoutAdvice(), all, sentences, explanations);
-    }
-
-    /** The table has all ratios. The sentences repeat these, and are the {@code answers} of {@code sweep.json}. */
-    private static boolean hasSentence(Finding finding) {
-        return FindingSummary.isAnswer(finding) || finding.differs() || finding.comparison().isClearLoss();
-    }
-
     /** Returns a warning if the tests were too short to show the cost of warm nodes. */
     Optional<String> coldWarning() {
         return !columns.contains(SweepFigure.COLD_CPU) || columns.contains(SweepFigure.WARM_CPU) ? Optional.empty()
@@ -222,37 +144,7 @@ public final class SweepReport {
         return comparisons;
     }
 
-    /** Returns a line for each test, in the order in which they ran. */
     String csv() {
-        List<Map<String, Object>> rows = new ArrayList<>();
-        tests.forEach((point, figures) -> {
-            Map<String, Object> row = new LinkedHashMap<>();
-            row.put("series", point.label());
-            row.putAll(columns(point.series()));
-            row.put("repetition", point.repetition());
-            row.put("asked", Point.figure(point.rate()));
-            row.putAll(columns(figures.fixedColumns()));
-            rows.add(row);
-        });
-        // Only some series have the columns of a variant.
-        Set<String> head = new LinkedHashSet<>();
-        rows.forEach(row -> head.addAll(row.keySet()));
-        for (SweepFigure figure : columns) {
-            head.add(figure.key());
-            Iterator<Map<String, Object>> row = rows.iterator();
-            tests.values().forEach(test -> row.next().putAll(columns(Map.of(figure.key(), test.get(figure)))));
-        }
-        return String.join(",", head) + "\n" + rows.stream().map(row -> head.stream().map(row::get)
-                .map(SweepReport::quoted).collect(Collectors.joining(",")) + "\n").collect(Collectors.joining());
-    }
-
-    private static Map<String, Object> columns(Object value) {
-        return SweepJson.MAPPER.convertValue(value, new TypeReference<Map<String, Object>>() { });
-    }
-
-    private static String quoted(Object value) {
-        String text = value == null ? "" : value instanceof List<?> words ? words.stream().map(String::valueOf)
-                .collect(Collectors.joining(" ")) : value.toString();
-        return text.matches("[^\",\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
+        return new SweepCsv(tests, columns).text();
     }
 }

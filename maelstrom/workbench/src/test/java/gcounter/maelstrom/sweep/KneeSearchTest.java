@@ -108,7 +108,7 @@ class KneeSearchTest {
     }
 
     @Test
-    void whatCarriesAllOrNothingIsSaidSo() {
+    void reportsABoundIfEveryRatePassesOrNone() {
         assertThat(search(rate -> true)).isEqualTo("carries at least 1,000,000 operations/s at p99 ≤ 10 ms");
         tried.clear();
         assertThat(search(rate -> false)).isEqualTo("carries less than 1 operations/s at p99 ≤ 10 ms");

@@ -102,7 +102,7 @@ class SweepDirectoryTest {
     }
 
     @Test
-    void whatHasEndedIsRememberedAndWhatWasBegunIsNot() throws Exception {
+    void remembersOnlyFinishedTests() throws Exception {
         Grid grid = grid(1000, 2000);
         store.open(grid);
         TestFigures figures = finish(grid.points().get(0), "true", 1000, 4);
@@ -116,7 +116,7 @@ class SweepDirectoryTest {
     }
 
     @Test
-    void whatIsDamagedIsNamed() throws Exception {
+    void namesADamagedResultsFile() throws Exception {
         Grid grid = grid(1000);
         store.open(grid);
         finish(grid.points().get(0), "true", 1000, 4);
@@ -137,7 +137,7 @@ class SweepDirectoryTest {
         }
         SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
         assertThat(report.valid()).isEqualTo(Verdict.VALID);
-        assertThat(report.table().replaceAll(" {2,}", " | ")).isEqualTo("""
+        assertThat(report.table().text().replaceAll(" {2,}", " | ")).isEqualTo("""
             variant | asked/s | achieved/s | p50 ms | p99 ms | p99 range | node CPU µs/op | messages/op \
             | limit | verdict | remark
             one, 1 node, 0 ms latency | 1,000 | 1,000 | 1.5 | 3 | 2 – 4 | 150 | 0.5 | valid
@@ -160,7 +160,7 @@ class SweepDirectoryTest {
         finish(grid.points().get(0), "true", 1000, 4);
         finish(grid.points().get(1), "\"unknown\"", 2000, 0, 0);
         SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
-        assertThat(report.table().lines().toList().get(2)).startsWith("one ").contains("–")
+        assertThat(report.table().text().lines().toList().get(2)).startsWith("one ").contains("–")
                 .endsWith("no verdict, no latencies");
         assertThat(report.csv().lines().toList().get(0)).endsWith(",valid,remark");
         assertThat(report.csv().lines().toList().get(2)).contains(",,,,,").endsWith(",0.5,,unknown,no latencies");
@@ -187,6 +187,6 @@ class SweepDirectoryTest {
         finish(grid.points().get(2), "false", 1000, 1);
         report = new SweepReport(grid, finished(grid), List.of(), List.of());
         assertThat(report.valid()).isEqualTo(Verdict.INVALID);
-        assertThat(report.table()).contains("not valid");
+        assertThat(report.table().text()).contains("not valid");
     }
 }
