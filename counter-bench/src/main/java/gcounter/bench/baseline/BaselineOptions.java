@@ -10,6 +10,9 @@ import picocli.CommandLine.Option;
  * The command line of a baseline that lacks the node's flusher. It accepts any option, so that a sweep can pass the
  * same ones to all its nodes.
  *
+ * <p>It has two parsers, as the node has, so that both start equally fast. {@link #read} knows {@code --rehearsal 0}
+ * and {@code --rehearsal=0}. It leaves mistakes, repetitions, {@code @files} and {@code --} to picocli.
+ *
  * @param ignored the arguments besides {@code --rehearsal}
  */
 record BaselineOptions(int rehearsalMillis, List<String> ignored) {

@@ -18,7 +18,7 @@ import java.util.List;
  * A minimal node that stores each add in seq-kv before it acknowledges the add. The node commits in groups, on one
  * thread. It has no peers, retries no call and does not survive a restart, so it is only for measurements.
  */
-public final class CommitNode implements RequestLines.Sink {
+public final class CommitNode implements RequestLines.Receiver {
     private static final byte[] TO = ByteBuilder.utf8(",\"to\":");
     private static final byte[] CREATE = ByteBuilder.utf8(",\"create_if_not_exists\":true");
 

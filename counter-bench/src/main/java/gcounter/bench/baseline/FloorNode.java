@@ -13,7 +13,7 @@ import java.util.List;
  * The floor: the cost of reading requests and writing replies, which every node has. It answers from memory on one
  * thread, uses no store, sends no gossip, and loses everything when it ends.
  */
-public final class FloorNode implements RequestLines.Sink {
+public final class FloorNode implements RequestLines.Receiver {
     private final Outbox outbox;
     private long value;
 

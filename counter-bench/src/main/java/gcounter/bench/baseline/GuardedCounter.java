@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Random;
 
 /** The part of a {@link MutexNode} that its lock guards. The caller holds the lock. All times are nanoseconds. */
-abstract class GuardedCounter implements RequestLines.Sink {
+abstract class GuardedCounter implements RequestLines.Receiver {
     final TurnClock clock = new TurnClock();
     final Outbox outbox;
     final Replies replies;

@@ -18,12 +18,15 @@ import java.util.function.LongSupplier;
 import org.jctools.queues.MessagePassingQueue;
 
 /**
- * Reads the input as the node does, and passes each request to a {@link Sink} at once. Lines that the scanner does not
- * know go through the node's own {@link RequestHandler}, and their events are drained at once. Used by one handler.
+ * Reads the input as the node does, and passes each message to a baseline at once. Used by one handler.
+ *
+ * <p>Lines that the scanner does not know go through the node's own {@link RequestHandler}, so that a baseline accepts
+ * the same input. That handler can only write to an {@link Intake}. So this class has a private one, and drains it
+ * after each line: reads come out in {@link #onRequest}, and all other messages in {@link #accept}.
  */
 final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Sink {
-    /** Takes the messages. */
-    interface Sink extends RequestSink {
+    /** The baseline that takes the messages. */
+    interface Receiver extends RequestSink {
         /** Any other message. */
         void event(Event event);
     }
@@ -31,19 +34,19 @@ final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Si
     private static final LongSupplier CLOCK = new SystemClock();
 
     private final LineFramer framer;
-    private final Sink sink;
+    private final Receiver receiver;
     private final ClientTable clients = new ClientTable(null);
     private final RequestScanner scanner = new RequestScanner(clients);
     private final Intake parsed = new Intake(1, 2);
     private final Warnings warnings = new Warnings(System.err, CLOCK);
-    // Nobody lowers the gate's flag, so adds arrive as events and are in no local delta.
+    // An intake defers every add until a flusher opens its gate. This one has no flusher, so adds become events.
     private final RequestHandler handler =
             new RequestHandler(new Submitter(parsed, parsed.lane(0), CLOCK, Integer.MAX_VALUE), warnings);
     private boolean initialised;
 
-    RequestLines(InputStream in, Sink sink) {
+    RequestLines(InputStream in, Receiver receiver) {
         this.framer = new LineFramer(in);
-        this.sink = sink;
+        this.receiver = receiver;
     }
 
     /** Waits for a line; false at the end of the stream. */
@@ -60,7 +63,7 @@ final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Si
         do {
             line(framer.buffer(), framer.offset(), framer.length());
             if (initialised) {
-                framer.passKnownShapes(clients, sink);
+                framer.passKnownShapes(clients, receiver);
             }
         } while (framer.hasBufferedLine() && framer.next());
     }
@@ -75,25 +78,25 @@ final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Si
             return;
         }
         switch (scanner.type()) {
-            case ADD -> sink.add(scanner.source(), scanner.messageId(), scanner.delta());
-            case READ -> sink.read(scanner.source(), scanner.messageId());
-            case CAS_OK -> sink.event(Event.Answer.done(scanner.source().name(), scanner.inReplyTo()));
+            case ADD -> receiver.add(scanner.source(), scanner.messageId(), scanner.delta());
+            case READ -> receiver.read(scanner.source(), scanner.messageId());
+            case CAS_OK -> receiver.event(Event.Answer.done(scanner.source().name(), scanner.inReplyTo()));
         }
     }
 
     @Override
     public void onRequest(Client client, long messageId, long readAt, long delta) {
-        sink.read(client, messageId); // adds arrive as events
+        receiver.read(client, messageId); // adds arrive as events
     }
 
     @Override
     public void accept(Event event) {
         if (event instanceof Event.DeferredAdd add) {
             parsed.gate().onDecided();
-            sink.add(add.client(), add.messageId(), add.delta());
+            receiver.add(add.client(), add.messageId(), add.delta());
             return;
         }
         initialised |= event instanceof Event.Init;
-        sink.event(event);
+        receiver.event(event);
     }
 }

@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Reads slots in the store now and then, so that the cluster converges during a partition too. After a read with news,
- * the next one follows at the shortest interval; after any other, the interval doubles. A stale answer does no harm,
- * because merging keeps the larger total. Times are nanoseconds.
+ * the next one keeps its time, and the one after it follows at the shortest interval. Otherwise the interval doubles.
+ * A stale answer does no harm, because merging keeps the larger total. Times are nanoseconds.
  */
 public final class Lookups implements Timer, Consumer<Boolean> {
     /** The longest interval, as a multiple of the shortest. */

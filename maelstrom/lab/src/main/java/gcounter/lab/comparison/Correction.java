@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Holm's correction for a family of findings: the largest p that is significant. That level rises with each clear
- * difference. So losses and wins each have their own, or a win could make a loss fail. Immutable.
+ * Holm's correction for a family of findings: the largest p that is significant. Immutable.
+ *
+ * <p>That level rises with each significant difference, so losses and wins each have their own. For example, among two
+ * figures, a loss with p = 0.04 misses the level of 0.025. If the level were shared, speeding up the other figure would
+ * raise it to 0.05, and the unchanged loss would fail the gate.
  */
 record Correction(double forLosses, double forWins) {
     static Correction among(List<Finding> family) {

@@ -5,8 +5,14 @@ import gcounter.maelstrom.workload.StallMeter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Cuts the measurement of CPU time into windows, and weighs each by the conductor's waits for a processor in it. That
- * shows who had the processors when it mattered. Times are nanoseconds. Conductor's thread only.
+ * Cuts the measurement of CPU time into windows, to find out who had the processors while the conductor waited for
+ * one: the workbench, the nodes or other programs. Times are nanoseconds. Conductor's thread only.
+ *
+ * <p>The cores that each party used in a window are multiplied by the window's <em>weight</em>, and the party with the
+ * largest sum is blamed. Each stall adds its length times its wait for a processor to the weight, in ns².
+ *
+ * <p>For example, the nodes use one core throughout a test. A backup takes three cores in one window, and the conductor
+ * stalls only there. All other windows then weigh 0, so the backup is blamed, although the nodes used more in all.
  */
 final class CpuWindows {
     /** Windows are long enough that reading each node's CPU time costs little. */
@@ -28,7 +34,7 @@ final class CpuWindows {
     }
 
     void start(long now) {
-        stalls.takeWeight(); // that of the nodes' start
+        stalls.takeWeight(); // discards the stalls during the nodes' start
         cluster.startCpuMeter();
         end = now + length;
     }

@@ -22,6 +22,7 @@ import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.results.NetResult;
 import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.run.RateReport.Pace;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.node.ProgramVersion;
@@ -98,9 +99,10 @@ final class Evaluation {
     private RateReport rateReport() {
         TestRecord.Timing timing = recorded.timing();
         TestRecord.Resources resources = recorded.resources();
-        long began = recorded.nodes().crash() == null ? asked() : -1;
+        boolean hasCrashed = recorded.nodes().crash() != null;
+        Pace pace = hasCrashed ? Pace.UNKNOWN : new Pace(asked(), timing.asked(), timing.behind());
         Waits waits = Waits.of(recorded.history(), options.nodes().names().size());
-        return new RateReport(options, began, timing.asked(), timing.behind(), resources.saturation(), resources.cpu(),
+        return new RateReport(options, pace, resources.saturation(), resources.cpu(),
                 Runtime.getRuntime().availableProcessors(), waits);
     }
 

@@ -26,40 +26,49 @@ final class RateReport {
     private final CpuQuota quota;
     private final Waits waits;
     private final RateResult results;
-    private String remark = "";
+    private final String remark;
 
     /**
-     * @param began   the number of operations without the final reads, or -1 if a node crashed
+     * How far the clients got with their schedule.
+     *
+     * @param began   the number of operations without the final reads
      * @param seconds how long clients sent operations
      * @param behind  how many seconds the operations were behind their schedule in the end
      */
-    RateReport(TestOptions options, long began, double seconds, double behind, Saturation saturation, CpuUse cpu,
-               int processors, Waits waits) {
+    record Pace(long began, double seconds, double behind) {
+        /** That of a test in which a node crashed. */
+        static final Pace UNKNOWN = new Pace(0, 0, 0);
+    }
+
+    RateReport(TestOptions options, Pace pace, Saturation saturation, CpuUse cpu, int processors, Waits waits) {
         this.waits = waits;
         this.options = options;
         this.nodes = options.nodes().names().size();
         this.saturation = saturation;
         this.cores = RateResult.Cores.of(cpu, processors);
         this.quota = cpu.quota();
-        boolean isMeasured = began >= 0 && seconds > 0;
-        results = isMeasured ? compare(began / seconds, behind / seconds) : RateResult.of(options.load().rate(), null);
+        if (pace.seconds <= 0) {
+            results = RateResult.of(options.load().rate(), null);
+            remark = "";
+            return;
+        }
+        double achieved = pace.began / pace.seconds;
+        double missing = pace.behind / pace.seconds;
+        Bottleneck found = missing > TOLERATED ? Bottleneck.of(options, missing, saturation, cores, waits) : null;
+        Limit limit = found == null ? Limit.NONE : found.limit();
+        List<Double> unread = IntStream.range(0, nodes).mapToObj(saturation::backlogged).toList();
+        results = new RateResult(options.load().rate(), achieved, missing, limit, saturation.starved(), unread, cores);
+        remark = found == null ? "" : describeShortfall(achieved, found);
     }
 
-    /**
-     * @param achieved operations a second
-     * @param missing  the final backlog, as a fraction of the test's duration
-     */
-    private RateResult compare(double achieved, double missing) {
-        Bottleneck found = missing > TOLERATED ? Bottleneck.of(options, missing, saturation, cores, waits) : null;
-        // The intervals are random, so a test that ends behind its schedule may still have reached its rate.
+    /** The intervals are random, so a test that ends behind its schedule may still have reached its rate. */
+    private String describeShortfall(double achieved, Bottleneck found) {
         double shortfall = 1 - achieved / options.load().rate();
-        if (found != null && shortfall > TOLERATED) {
-            remark = text("The rate fell short by %.1f %%: %s operations a second of %s. ", shortfall * 100,
+        if (shortfall > TOLERATED) {
+            return text("The rate fell short by %.1f %%: %s operations a second of %s. ", shortfall * 100,
                     Numbers.format(achieved), Numbers.format(options.load().rate())) + explanation(found);
         }
-        List<Double> unread = IntStream.range(0, nodes).mapToObj(saturation::backlogged).toList();
-        return new RateResult(options.load().rate(), achieved, missing, found == null ? Limit.NONE : found.limit(),
-                saturation.starved(), unread, cores);
+        return "";
     }
 
     private String explanation(Bottleneck found) {

@@ -7,6 +7,7 @@ import gcounter.maelstrom.cli.ParsedOptions;
 import gcounter.maelstrom.cluster.process.CpuUse;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.results.RateResult.Limit;
+import gcounter.maelstrom.run.RateReport.Pace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ class RateReportTest {
     }
 
     private static RateReport report(double behind, Saturation saturation, CpuUse cpu) {
-        return new RateReport(options(), 5000, 10, behind, saturation, cpu, CORES, QUICK);
+        return new RateReport(options(), new Pace(5000, 10, behind), saturation, cpu, CORES, QUICK);
     }
 
     @Test
@@ -62,9 +63,10 @@ class RateReportTest {
 
     @Test
     void aRateThatWasReachedDidNotFallShortThoughTheTestEndedBehind() {
-        assertThat(new RateReport(options(), 10_000, 10, 0.11, saturation(1, 0), RESTING, CORES, QUICK).remark())
-                .isEmpty();
-        assertThat(new RateReport(options(), 9_870, 10, 0.11, saturation(1, 0), RESTING, CORES, QUICK).remark())
+        assertThat(new RateReport(options(), new Pace(10_000, 10, 0.11),
+                saturation(1, 0), RESTING, CORES, QUICK).remark()).isEmpty();
+        assertThat(new RateReport(options(), new Pace(9_870, 10, 0.11),
+                saturation(1, 0), RESTING, CORES, QUICK).remark())
                 .startsWith("The rate fell short by 1.3 %: 987 operations a second of 1,000.");
     }
 
@@ -72,14 +74,14 @@ class RateReportTest {
     void requestsWithoutAnAnswerAreNotBlamedOnABusyMachine() {
         CpuUse busy = cpu(1.5, 0.98, List.of(0.3, 0.3), 1.9);
         Waits lost = new Waits(List.of(3.0, 5001.0), 40, 0.99, 1);
-        RateReport report = new RateReport(options(), 500, 10, 9, saturation(1, 0), busy, CORES, lost);
+        RateReport report = new RateReport(options(), new Pace(500, 10, 9), saturation(1, 0), busy, CORES, lost);
         assertThat(report.remark()).isEqualTo("The rate fell short by 95.0 %: 50 operations a second of 1,000. "
                 + "The limit was the wait for 40 requests that got no answer within 5 s.");
     }
 
     @Test
     void aTestThatWasCutShortSaysNothing() {
-        RateReport report = new RateReport(options(), -1, 10, 5, saturation(1, 1), RESTING, CORES, QUICK);
+        RateReport report = new RateReport(options(), Pace.UNKNOWN, saturation(1, 1), RESTING, CORES, QUICK);
         assertThat(report.remark()).isEmpty();
         assertThat(report.results()).isEqualTo(RateResult.of(1000, null));
     }
@@ -102,8 +104,8 @@ class RateReportTest {
 
     @Test
     void aLongWaitIsAPlainNumber() {
-        RateReport report = new RateReport(options("--latency", "500"), 200, 10, 9.8, saturation(1, 0), RESTING, CORES,
-                answered(900.0, 1000.0));
+        RateReport report = new RateReport(options("--latency", "500"), new Pace(200, 10, 9.8),
+                saturation(1, 0), RESTING, CORES, answered(900.0, 1000.0));
 
         assertThat(report.remark()).contains("took 1,000 ms on average");
     }
@@ -140,7 +142,7 @@ class RateReportTest {
     void namesNobodyIfAnIdleMachineMightNotHelp() {
         Waits waits = new Waits(List.of(3.0, 30.0), 0, 0, 25);
 
-        RateReport report = new RateReport(options(), 5000, 10, 5, saturation(1, 0), CROWDED, CORES, waits);
+        RateReport report = new RateReport(options(), new Pace(5000, 10, 5), saturation(1, 0), CROWDED, CORES, waits);
 
         assertThat(report.remark()).contains("The limit was the wait for answers", "other programs 2.9");
     }
@@ -152,7 +154,7 @@ class RateReportTest {
         assertThat(report(5, saturation, CROWDED).remark())
                 .contains("The limit was the 40 % of the time in which the clients' nodes were down.");
         Waits slow = new Waits(List.of(3.0, 100.0), 0, 0, 50);
-        assertThat(new RateReport(options(), 5000, 10, 5, saturation, RESTING, CORES, slow).remark())
+        assertThat(new RateReport(options(), new Pace(5000, 10, 5), saturation, RESTING, CORES, slow).remark())
                 .contains("The limit was node n1");
     }
 
@@ -167,15 +169,15 @@ class RateReportTest {
 
     @Test
     void faultsAreMentioned() {
-        RateReport report = new RateReport(options("--nemesis", "pause"), 5000, 10, 5, saturation(1, 0), RESTING, CORES,
-                QUICK);
+        RateReport report = new RateReport(options("--nemesis", "pause"), new Pace(5000, 10, 5),
+                saturation(1, 0), RESTING, CORES, QUICK);
         assertThat(report.remark()).endsWith(". Faults may have lowered the rate too.");
     }
 
     @Test
     void aNodeThatSleepsIsTheLimitOnABusyMachineToo() {
-        RateReport report = new RateReport(options(), 500, 10, 9, saturation(0.99, 0), CROWDED, CORES,
-                answered(3.0, 250.0));
+        RateReport report = new RateReport(options(), new Pace(500, 10, 9),
+                saturation(0.99, 0), CROWDED, CORES, answered(3.0, 250.0));
 
         assertThat(report.results().limit()).isEqualTo(Limit.NODE);
         assertThat(report.remark()).contains("node n1, which took 250 ms for an answer on average and kept 0.3 cores");
@@ -183,15 +185,15 @@ class RateReportTest {
 
     @Test
     void theNetworksLatencyIsNoFaultOfTheNodes() {
-        RateReport report = new RateReport(options("--latency", "50"), 500, 10, 9, saturation(0.99, 0), RESTING, CORES,
-                answered(200.0, 250.0));
+        RateReport report = new RateReport(options("--latency", "50"), new Pace(500, 10, 9),
+                saturation(0.99, 0), RESTING, CORES, answered(200.0, 250.0));
         assertThat(report.results().limit()).isEqualTo(Limit.CONCURRENCY);
     }
 
     @Test
     void moreClientsAreSuggestedIfAFewKeepTheMachineBusy() {
-        RateReport report = new RateReport(options("--concurrency", "1n"), 5000, 10, 5, saturation(1, 0),
-                cpu(2.4, 0.5, List.of(0.8, 0.8), 0), CORES, QUICK);
+        RateReport report = new RateReport(options("--concurrency", "1n"), new Pace(5000, 10, 5),
+                saturation(1, 0), cpu(2.4, 0.5, List.of(0.8, 0.8), 0), CORES, QUICK);
         assertThat(report.remark()).contains("The limit was the machine.", "a higher --concurrency");
     }
 
