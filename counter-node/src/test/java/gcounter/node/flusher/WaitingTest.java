@@ -133,7 +133,10 @@ class WaitingTest extends ProtocolTest {
         claim();
         reply(call(add(1, 5)), ok());
         sleepFor(60_000);
-        assertThat(said).filteredOn(message -> isTo("n1", message)).hasSizeBetween(13, 23);
+        int atTheSlowestPace = 60_000 / (15 * FlusherSettings.GOSSIP_MILLIS); // a repetition every 15 intervals
+        int roomForQuickerRounds = 10; // the news, the first repetitions and the random starts
+        assertThat(said).filteredOn(message -> isTo("n1", message))
+                .hasSizeBetween(atTheSlowestPace, atTheSlowestPace + roomForQuickerRounds);
         assertThat(idleTurns).isZero();
     }
 
@@ -200,7 +203,9 @@ class WaitingTest extends ProtocolTest {
             }
             reply(commit, ok());
         }
-        assertThat(wakeUps).as("for each coarse tick, and for each round of gossip").isLessThanOrEqualTo(8);
+        int coarseTicks = 1 + 900 / 250;
+        int gossipRounds = 1 + 900 / FlusherSettings.GOSSIP_MILLIS;
+        assertThat(wakeUps).isLessThanOrEqualTo(coarseTicks + gossipRounds);
     }
 
     @Test

@@ -156,7 +156,7 @@ class DaemonIT {
 
     @Test
     @Thorough
-    void whoNeverReadsIsNotListenedTo() throws Exception {
+    void stopsReadingFromAClientThatNeverReads() throws Exception {
         daemons.start("n0");
         Talker notReading = talker();
         try (Talker good = talker()) {

@@ -79,7 +79,7 @@ class TwoRunsTest {
     }
 
     @Test
-    void whatCountsOfABenchmarkOfCostsIsTheCpuTime() throws Exception {
+    void theCpuTimeDecidesABenchmarkOfCosts() throws Exception {
         ComparedResults compared = compare(
                 new Sample(1, 0.01).cold("counter", 50), new Sample(2, 0.01).cold("counter", 100));
         assertThat(compared.findings().all()).hasSize(1);

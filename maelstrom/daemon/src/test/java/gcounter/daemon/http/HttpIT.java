@@ -167,7 +167,7 @@ class HttpIT {
     }
 
     @Test
-    void whoHasNoCertificateOfTheAuthoritysGetsNothing(@TempDir Path other) throws Exception {
+    void refusesACertificateOfAnotherAuthority(@TempDir Path other) throws Exception {
         Credentials stranger = new TestAuthority(other).issue("me");
         SSLContext tls = context(new Credentials(withTls().authority(), stranger.certificate(), stranger.key()));
         try (Socket socket = tls.getSocketFactory().createSocket(address().getHost(), address().getPort())) {
@@ -197,7 +197,7 @@ class HttpIT {
     }
 
     @Test
-    void whoSendsTooMuchGetsToKnowIt() throws Exception {
+    void answersAnOversizedBodyWith413() throws Exception {
         String answer = talk("POST /v1/counter/add HTTP/1.1\r\nHost: here\r\nContent-Length: 1000000\r\n\r\n"
                 + "x".repeat(1_000_000), false);
         assertThat(answer).startsWith("HTTP/1.1 413").contains("a body may have 4096 bytes");

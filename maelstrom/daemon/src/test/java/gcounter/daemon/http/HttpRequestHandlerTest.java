@@ -50,7 +50,7 @@ class HttpRequestHandlerTest {
     }
 
     @Test
-    void whoAsksForTooMuchAtOnceIsNotListenedToForAWhile() throws IOException {
+    void pausesReadingUntilPipelinedRequestsAreAnswered() throws IOException {
         server.send(get("/v1/counter").repeat(500));
         assertThat(server.channel.config().isAutoRead()).isFalse();
         assertThat(server.turn().answers()).hasSize(500);
@@ -303,7 +303,7 @@ class HttpRequestHandlerTest {
     }
 
     @Test
-    void whatIsTooLongIsNotTakenIn() {
+    void rejectsAnOversizedPathHeaderOrBody() {
         assertThat(server.send("GET /" + "x".repeat(5000)).answer().status()).isEqualTo(414);
         try (StillServer other = new StillServer(1)) {
             assertThat(other.send(get("/", "X: " + "x".repeat(9000) + "\r\n")).answer().status()).isEqualTo(431);

@@ -94,7 +94,7 @@ class EtcdIT {
     }
 
     @Test
-    void whatIsToBeErasedIsErasedAndNothingElse() throws Exception {
+    void erasesOnlyItsOwnPrefixOnClose() throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory); EtcdStore kept = store(members, "b/", false)) {
             asker.ask(kept, "n0", "lin-kv", "{\"type\":\"write\",\"key\":1,\"value\":1");
             EtcdStore erased = store(members, "a/", true);

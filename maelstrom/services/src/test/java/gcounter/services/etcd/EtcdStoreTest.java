@@ -105,7 +105,7 @@ class EtcdStoreTest {
     }
 
     @Test
-    void whatMakesNoSenseIsSilence() throws Exception {
+    void logsAMalformedResponseAndDoesNotAnswer() throws Exception {
         member(TxnResponse.getDefaultInstance(), DONE);
         assertThat(askInVain(CAS)).isNull();
         assertThat(asked).hasSize(1);
@@ -160,7 +160,7 @@ class EtcdStoreTest {
     }
 
     @Test
-    void whatNeverGotThereGoesToTheNextMember() throws Exception {
+    void sendsAnUndeliveredCallToTheNextMember() throws Exception {
         member();
         member(DONE);
         servers.get(0).close();
@@ -227,7 +227,7 @@ class EtcdStoreTest {
     }
 
     @Test
-    void whatIsGivenForEtcdHasToGoTogether() {
+    void rejectsInconsistentOptions() {
         members.add(URI.create("http://a:1/"));
         Path file = Path.of("none.pem");
         assertThatThrownBy(() -> new Credentials(null, file, null)).hasMessageContaining("together");

@@ -22,6 +22,11 @@ class KeyLeasesTest {
     private static final Duration RETENTION = Duration.ofMinutes(10);
     /** For how long a lease takes keys: that minute, less 5 s for the last transaction. */
     private static final Duration WINDOW = Duration.ofSeconds(55);
+    private static final int ONE_KEY = 1;
+    /** The fake member numbers its leases from 1. */
+    private static final long FIRST_LEASE = 1;
+    private static final long SECOND_LEASE = 2;
+    private static final long UNKNOWN_LEASE = 7;
 
     private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
     private final List<Long> taken = new ArrayList<>();
@@ -64,47 +69,47 @@ class KeyLeasesTest {
     @Test
     void theNextLeaseIsGrantedBeforeTheTimeIsUp() throws Exception {
         KeyLeases leases = leases(RETENTION);
-        leases.take(1, taken::add);
-        leases.take(1, taken::add);
+        leases.take(ONE_KEY, taken::add);
+        leases.take(ONE_KEY, taken::add);
         assertThat(taken).as("nothing is granted yet").isEmpty();
         arrive();
         now = WINDOW.toNanos() - 1;
-        leases.take(1, taken::add);
-        assertThat(taken).containsExactly(1L, 1L, 1L);
+        leases.take(ONE_KEY, taken::add);
+        assertThat(taken).containsExactly(FIRST_LEASE, FIRST_LEASE, FIRST_LEASE);
         arrive();
         now++;
-        leases.take(1, taken::add);
-        assertThat(taken).containsExactly(1L, 1L, 1L, 2L);
+        leases.take(ONE_KEY, taken::add);
+        assertThat(taken).containsExactly(FIRST_LEASE, FIRST_LEASE, FIRST_LEASE, SECOND_LEASE);
         assertThat(asked).containsExactly("m0 lease of 660 s", "m0 lease of 660 s");
     }
 
     @Test
     void aResendDuringAGrantWaitsForTheNewLease() throws Exception {
         KeyLeases leases = leases(RETENTION);
-        leases.take(1, taken::add);
+        leases.take(ONE_KEY, taken::add);
         arrive();
         now = Duration.ofSeconds(656).toNanos(); // the first lease still lives, but would keep a key for only 4 s
-        leases.take(1, taken::add);
-        leases.take(1, taken::add);
+        leases.take(ONE_KEY, taken::add);
+        leases.take(ONE_KEY, taken::add);
         arrive();
-        assertThat(taken).containsExactly(1L, 2L, 2L);
+        assertThat(taken).containsExactly(FIRST_LEASE, SECOND_LEASE, SECOND_LEASE);
     }
 
     @Test
     void theNextLeaseIsGrantedBeforeThisOneIsFull() throws Exception {
         KeyLeases leases = leases(Duration.ofSeconds(2)); // a lease outlives the retention by at least 10 s
-        leases.take(100, taken::add);
+        leases.take(KeyLeases.MAX_KEYS / 2, taken::add);
         arrive();
         arrive();
-        leases.take(100, taken::add);
-        leases.take(1, taken::add);
-        assertThat(taken).containsExactly(1L, 1L, 2L);
+        leases.take(KeyLeases.MAX_KEYS / 2, taken::add);
+        leases.take(ONE_KEY, taken::add);
+        assertThat(taken).containsExactly(FIRST_LEASE, FIRST_LEASE, SECOND_LEASE);
         assertThat(asked).containsExactly("m0 lease of 12 s", "m0 lease of 12 s");
     }
 
     @Test
     void aLeaseThatWasGrantedTooSlowlyIsNotUsed() throws Exception {
-        leases(RETENTION).take(1, taken::add);
+        leases(RETENTION).take(ONE_KEY, taken::add);
         now = WINDOW.toNanos();
         arrive();
         assertThat(taken).containsExactly(KeyLeases.NONE);
@@ -113,22 +118,22 @@ class KeyLeasesTest {
     @Test
     void aLeaseThatIsGoneIsNotGivenAgain() throws Exception {
         KeyLeases leases = leases(RETENTION);
-        leases.take(1, taken::add);
+        leases.take(ONE_KEY, taken::add);
         arrive();
-        leases.forget(7);
-        leases.take(1, taken::add);
-        leases.forget(1);
-        leases.take(1, taken::add);
+        leases.forget(UNKNOWN_LEASE);
+        leases.take(ONE_KEY, taken::add);
+        leases.forget(FIRST_LEASE);
+        leases.take(ONE_KEY, taken::add);
         arrive();
-        assertThat(taken).containsExactly(1L, 1L, 2L);
+        assertThat(taken).containsExactly(FIRST_LEASE, FIRST_LEASE, SECOND_LEASE);
     }
 
     @Test
-    void whoWaitsHearsThatNoneIsGranted() throws Exception {
+    void allWaitersGetNoLeaseIfTheGrantFails() throws Exception {
         member.close();
         KeyLeases leases = leases(RETENTION);
-        leases.take(1, taken::add);
-        leases.take(1, taken::add);
+        leases.take(ONE_KEY, taken::add);
+        leases.take(ONE_KEY, taken::add);
         arrive();
         assertThat(taken).containsExactly(KeyLeases.NONE, KeyLeases.NONE);
     }

@@ -72,14 +72,14 @@ class LinearizableTest {
     }
 
     @Test
-    void whatIsNoRequestIsRefused() {
+    void rejectsAnUnknownOrMissingType() {
         assertThatThrownBy(() -> ask(body("{'type':'delete','key':1}"))).isInstanceOf(ServiceException.class)
                 .hasMessageContaining("delete");
         assertThatThrownBy(() -> ask(body("{'key':1}"))).isInstanceOf(ServiceException.class);
     }
 
     @Test
-    void whatOneClientWasToldHoldsForAllFromThenOn() throws ServiceException {
+    void everyClientReadsTheLatestWrite() throws ServiceException {
         for (int i = 0; i < 100; i++) {
             store.handle("n" + i % 3, write(1, i));
             assertThat(store.handle("n" + (i + 1) % 3, read(1)).path("value").intValue()).isEqualTo(i);

@@ -45,7 +45,7 @@ class SequentialTest {
     }
 
     @Test
-    void whoWritesReadsTheWriteOrLater() throws ServiceException {
+    void aClientReadsNoStateOlderThanItsOwnWrite() throws ServiceException {
         for (int i = 1; i <= 200; i++) {
             store.handle("other", write(1, i));
             store.handle("me", write(2, i));

@@ -43,7 +43,7 @@ class CredentialsTest {
     }
 
     @Test
-    void whatIsNoCertificateIsNamed() throws Exception {
+    void namesAFileThatHoldsNoCertificate() throws Exception {
         Path garbage = Files.writeString(directory.resolve("garbage"), "garbage");
         assertUnusable(new Credentials(good.authority(), garbage, good.key()),
                 "'" + garbage + "' holds no certificate");

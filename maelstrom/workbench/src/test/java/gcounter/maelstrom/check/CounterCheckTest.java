@@ -124,7 +124,7 @@ class CounterCheckTest {
 
     @Test
     @Thorough
-    void whatCannotBeDecidedIsUnknownAndWhatIsImpossibleIsInvalid() {
+    void anUndecidableSumIsUnknownAndAnImpossibleOneIsInvalid() {
         Timeline timeline = new Timeline().add(1, Outcome.OK);
         for (int i = 0; i < 60; i++) {
             timeline.add((1L << 50) / (i + 3) / 2 * 2, Outcome.INFO);

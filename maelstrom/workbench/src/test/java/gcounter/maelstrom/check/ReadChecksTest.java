@@ -97,7 +97,7 @@ class ReadChecksTest {
     }
 
     @Test
-    void whatBeginsBeforeAReadEndsMayCount() {
+    void aReadMayIncludeAnAddThatBeganBeforeItEnded() {
         int read = timeline.read(1, 0);
         timeline.add(2, 1, 5);
         timeline.ok(read, 5);

@@ -84,7 +84,7 @@ class SubsetSumsTest {
     /** Such a sum can only come from counting one amount twice. */
     @Test
     @Thorough
-    void whereChanceFindsNothingNothingIsKnown() {
+    void answersUnknownIfTheRandomSearchFails() {
         long[] amounts = Arrays.stream(amounts(60, 20)).map(amount -> 1000 * amount).toArray();
         amounts[59] = 1;
         long sum = some(amounts) / 1000 * 1000 + 2;

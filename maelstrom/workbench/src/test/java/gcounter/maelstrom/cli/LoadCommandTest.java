@@ -50,7 +50,7 @@ class LoadCommandTest {
         "--connect n2=::1:7000 | --connect: '::1:7000' is not HOST:PORT",
         "--connections 0 | --connections is 0, but has to be from 1 to 1000.",
         "--tls-ca a | --tls-ca, --tls-cert and --tls-key go together: one without the others can't do anything."})
-    void whatMakesNoSenseIsRefused(String flags, String sentence) {
+    void rejectsInvalidFlagsWithStatus254(String flags, String sentence) {
         StringWriter err = new StringWriter();
         CommandLine commandLine = Main.commandLine(Path.of("")).setErr(new PrintWriter(err));
         assertThat(commandLine.execute(arguments(flags.split(" ")))).isEqualTo(254);

@@ -76,11 +76,12 @@ class SweepCommandTest {
 
     @ParameterizedTest
     @CsvSource({"--name=old, true", "--name=old --again, false", "--name=new, false"})
-    void aStoredSweepKeepsItsWarmUp(String flags, boolean keeps, @TempDir Path directory) throws IOException {
+    void continuesWithoutLatenciesOnlyIfTheStoredSweepWasAllWarmUp(String flags, boolean continues,
+            @TempDir Path directory) throws IOException {
         new SweepDirectory(directory.resolve("store/sweep/old"))
                 .open(command(directory, "--time-limit=4", "--warm-up=4").grid(true));
         SweepCommand sweep = command(directory, ("--time-limit=4 " + flags).split(" "));
 
-        assertThat(sweep.continuesWithoutLatencies()).isEqualTo(keeps);
+        assertThat(sweep.continuesWithoutLatencies()).isEqualTo(continues);
     }
 }

@@ -63,7 +63,7 @@ class ProgressTest {
     }
 
     @Test
-    void whatThereIsNoneOfIsLeftOut() {
+    void theSummaryOmitsAbsentFigures() {
         ProgressSnapshot snapshot = new ProgressSnapshot("recovering", 11, 12, 5, 0, 0, ProgressSnapshot.Pace.NONE, "");
         assertThat(snapshot.summary()).isEqualTo("recovering  0 op/s  ok 5");
     }
@@ -84,7 +84,7 @@ class ProgressTest {
     }
 
     @Test
-    void whoWatchesFromElsewhereFindsItInAFile() throws Exception {
+    void writesTheProgressToTheLiveFile() throws Exception {
         progress(0, 2);
         assertThat(directory.resolve(LiveFile.NAME)).content().startsWith("""
                 {"command":"x","test":{}}

@@ -25,34 +25,34 @@ class BadNodeIT extends WorkbenchTest {
     }
 
     @Test
-    void itDiesAtStart() {
+    void reportsANodeThatDiesAtItsStart() {
         assertThat(workbench.runOnce("dies-at-start")).isEqualTo(255);
         assertThat(lastLine()).matches("Node n\\d ended with exit status 3 before it answered init\\.");
         assertThat(workbench.err.toString()).contains("no such luck today");
     }
 
     @Test
-    void itPrintsSomethingThatIsNoMessage() {
+    void reportsOutputThatIsNoMessage() {
         assertThat(workbench.runOnce("talks-at-start")).isEqualTo(255);
         assertThat(lastLine()).contains("not a message", "Hello, I am a node.");
     }
 
     @Test
     @Thorough
-    void itNeverAnswersInit() {
+    void reportsANodeThatNeverAnswersInit() {
         assertThat(workbench.runOnce("silent")).isEqualTo(255);
         assertThat(lastLine()).matches("Node n\\d did not answer init within 10 s\\. It has printed nothing.*");
         assertThat(workbench.err.toString()).contains("I know better");
     }
 
     @Test
-    void itRefusesInit() {
+    void reportsANodeThatRefusesInit() {
         assertThat(workbench.runOnce("refuses")).isEqualTo(255);
         assertThat(lastLine()).contains("answered init with", "not today", "instead of {\"type\":\"init_ok\"");
     }
 
     @Test
-    void itCannotBeStarted() throws Exception {
+    void reportsANodeThatCannotBeStarted() throws Exception {
         Files.writeString(workbench.bin, "#!/\n");
         assertThat(workbench.runOnce("correct")).isEqualTo(255);
         assertThat(lastLine()).startsWith("Node n0 could not be started: ");

@@ -112,7 +112,7 @@ class BrowserIT extends WorkbenchTest {
 
     /** An element keeps its identity while other rows are added, removed and moved. */
     @Test
-    void whatIsTickedAndFocusedStaysWhileTheListChanges() throws Exception {
+    void keepsSelectionAndFocusWhileTheListChanges() throws Exception {
         Path first = stored("20260101T000000.000Z", "true", 300, 7);
         stored("20260102T000000.000Z", "true", 100, 9);
         browser.open(url + "?sort=asked");

@@ -55,7 +55,7 @@ class InterruptIT extends WorkbenchTest {
     }
 
     @Test
-    void whatWasMeasuredIsReportedAsPartial() throws Exception {
+    void anInterruptedTestWritesAPartialReport() throws Exception {
         Process process = start("--profile", "cpu", "--", "correct");
         awaitAnswers(process);
         process.destroy();

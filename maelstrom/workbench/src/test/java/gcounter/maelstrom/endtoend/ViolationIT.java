@@ -23,7 +23,7 @@ class ViolationIT extends WorkbenchTest {
         "answers-twice, second-replies, once more",
         "answers-strangers, unknown-replies, had sent no such request",
     })
-    void itIsFound(String mode, String check, String words) throws Exception {
+    void findsEachViolation(String mode, String check, String words) throws Exception {
         assertThat(workbench.run(mode)).as(workbench.out::toString).isEqualTo(1);
         assertThat(workbench.verdict()).startsWith("Not valid:");
         JsonNode workload = workbench.results().path("workload");

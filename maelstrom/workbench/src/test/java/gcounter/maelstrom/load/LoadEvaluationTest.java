@@ -29,21 +29,22 @@ class LoadEvaluationTest {
         }
         history.complete(begin(Operation.READ, 0), history.size(), 1);
         history.complete(begin(Operation.FINAL_READ, 0), history.size(), 1);
-        LoadOptions options = new LoadOptions(Map.of("n0", HostAndPort.fromParts("127.0.0.1", 1)), null, 1, 1, 1, 1, 0,
-                false, 1);
+        Map<String, HostAndPort> nodes = Map.of("n0", HostAndPort.fromParts("127.0.0.1", 1));
+        LoadOptions options = new LoadOptions(nodes, /* tls= */ null, /* connections= */ 1, /* rate= */ 1,
+                /* clients= */ 1, /* timeLimit= */ 1, /* recoveryTime= */ 0, /* retry= */ false, /* seed= */ 1);
         UnsolicitedReplies unsolicited = new UnsolicitedReplies(history, (node, time) -> false);
         return LoadEvaluation.judge(options, 0, history, unsolicited, new OwnDelays(), 1, null);
     }
 
     @Test
-    void whereManyAddsAreInDoubtItIsSaidHowLittleThatTells() {
+    void warnsIfManyAddsAreInDoubt() {
         LoadResults finding = judge(50);
         assertThat(finding.valid()).isEqualTo(Verdict.VALID);
         assertThat(finding.warning()).startsWith("With 50 adds in doubt");
     }
 
     @Test
-    void whereNoneIsThereIsNothingToSay() {
+    void doesNotWarnIfNoAddIsInDoubt() {
         assertThat(judge(0).warning()).isNull();
     }
 }

@@ -219,7 +219,7 @@ class LoadIT {
 
     @Test
     @Thorough
-    void whatNobodyAskedForIsFound() throws Exception {
+    void anAddOfAnotherClientMakesTheLoadInvalid() throws Exception {
         try (Daemons daemons = new Daemons(1)) {
             daemons.start("n0");
             Future<?> adding = other.submit(() -> {

@@ -81,7 +81,7 @@ class DamagedResultsTest {
     }
 
     @Test
-    void soMayTheWholeFile() throws IOException {
+    void rejectsADeeplyNestedFile() throws IOException {
         assertThat(open("{\"test\":" + "[".repeat(2000), "deep nesting")).isEqualTo(BAD_ARGUMENTS);
     }
 

@@ -32,7 +32,7 @@ class ExitStatusTest {
     }
 
     @Test
-    void whatCannotRunEndsWith255() throws IOException {
+    void aTakenPortEndsWith255() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             assertThat(run("serve", "--host", "127.0.0.1", "--port", Integer.toString(taken.getLocalPort())))
                     .isEqualTo(255);

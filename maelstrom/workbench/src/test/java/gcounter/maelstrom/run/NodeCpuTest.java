@@ -36,7 +36,7 @@ class NodeCpuTest {
     }
 
     @Test
-    void whereOneIsNotKnownNothingIsSaid() {
+    void hasNoResultIfTheCpuTimeOfANodeIsUnknown() {
         assertThat(results(100, 300, 0.01, Double.NaN)).isNull();
     }
 }

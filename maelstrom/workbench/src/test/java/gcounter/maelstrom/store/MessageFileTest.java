@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MessageFileTest {
     @Test
-    void whatIsWrittenIsRead(@TempDir Path directory) throws IOException {
+    void readsTheMessagesThatItWrote(@TempDir Path directory) throws IOException {
         List<TimedMessage> messages = List.of(
                 new TimedMessage(0, "c0", "n0", "{\"type\":\"add\",\"delta\":3}", 17, List.of(17L), List.of()),
                 new TimedMessage(1, "n0", "n1", "{\"type\":\"é \\\"x\\\"\"}", 18, List.of(19L, 25L), List.of(30L)),

@@ -60,7 +60,7 @@ class TestIndexTest {
     }
 
     @Test
-    void whatIsDamagedOrUnfinishedIsShownAsSuch() throws Exception {
+    void marksDamagedAndUnfinishedTests() throws Exception {
         test("a", RESULTS.formatted("true").substring(0, 100));
         assertThat(only()).extracting(Entry::state, Entry::remark).containsExactly(State.DAMAGED,
                 "results.json ends early or is not JSON, as its line 2 shows");
@@ -81,7 +81,7 @@ class TestIndexTest {
     }
 
     @Test
-    void whatChangesIsReadAgainAndWhatGoesIsGone() throws Exception {
+    void rereadsAChangedTestAndDropsADeletedOne() throws Exception {
         Path test = test("a", RESULTS.formatted("true"));
         TestIndex store = new TestIndex(root);
         assertThat(store.entries().get(0).state()).isEqualTo(State.VALID);

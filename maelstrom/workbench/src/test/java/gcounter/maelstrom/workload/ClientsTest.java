@@ -213,7 +213,7 @@ class ClientsTest {
     }
 
     @Test
-    void whatAKilledNodeWasAskedIsGivenUpAtOnce() {
+    void givesUpTheRequestsToAKilledNodeAtOnce() {
         clients = clients(4);
         clients.finalReads(START);
         List<JsonNode> asked = nodes.take(1);
@@ -291,7 +291,7 @@ class ClientsTest {
     }
 
     @Test
-    void whatIsAskedDoesNotDependOnTiming() {
+    void theDeltasDoNotDependOnTiming() {
         List<Long> eager = deltas(1);
         List<Long> slow = deltas(400);
         assertThat(slow).isEqualTo(eager);

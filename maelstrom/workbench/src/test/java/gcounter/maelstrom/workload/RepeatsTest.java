@@ -48,10 +48,11 @@ class RepeatsTest {
     }
 
     private void answer(int from, JsonNode request, String type, long code) {
-        boolean read = type.equals("read_ok");
-        clients.receive(from, new Reply(Integer.parseInt(request.path("src").asText().substring(1)),
-                request.path("body").path("msg_id").longValue(), type, code, read, 0, read || code != Reply.NONE
-                ? 1 : 0), now);
+        int client = Integer.parseInt(request.path("src").asText().substring(1));
+        long inReplyTo = request.path("body").path("msg_id").longValue();
+        boolean hasValue = type.equals("read_ok");
+        int extraFields = hasValue || code != Reply.NONE ? 1 : 0;
+        clients.receive(from, new Reply(client, inReplyTo, type, code, hasValue, /* value= */ 0, extraFields), now);
     }
 
     /** The requests that are sent after the pause between two attempts. */

@@ -81,7 +81,7 @@ class NetworkFaultsTest {
     }
 
     @Test
-    void whatArrivesForOneWhoIsAwayIsDropped() {
+    void dropsMessagesThatArriveAtADisconnectedNode() {
         send("n1", "n2", 1);
         networkFaults.disconnect("n2");
         send("n2", "n1", 1);

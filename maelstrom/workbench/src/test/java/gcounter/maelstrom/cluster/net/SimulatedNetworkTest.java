@@ -134,7 +134,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void whatIsSentWhileDeliveringArrivesTooWhenItIsDue() {
+    void deliversADueMessageThatWasSentDuringADelivery() {
         SimulatedNetwork network = network(Latency.Shape.constant, 0);
         network.send(message("n1", "seq-kv", 1), 0);
         network.deliver(0, (id, message) -> {

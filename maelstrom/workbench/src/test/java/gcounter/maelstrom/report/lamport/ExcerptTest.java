@@ -57,7 +57,7 @@ class ExcerptTest {
     }
 
     @Test
-    void whatIsTooMuchIsCounted() {
+    void countsTheMessagesBeyondItsLimit() {
         Excerpt excerpt = Excerpt.between(MESSAGES, 0, 1000, 3);
         assertThat(ids(excerpt)).containsExactly(0L, 1L, 2L);
         assertThat(excerpt.left()).isEqualTo(5);

@@ -39,7 +39,7 @@ class SpaceTimeDiagramTest {
     }
 
     @Test
-    void whatHappensAtOneMomentTakesOneRow() {
+    void simultaneousEventsShareARow() {
         assertThat(height(draw(new TimedMessage(0, "c0", "n0", ADD, 5, List.of(6L), List.of()))))
                 .isGreaterThan(height(draw(new TimedMessage(0, "c0", "n0", ADD, 5, List.of(5L), List.of()))));
     }
