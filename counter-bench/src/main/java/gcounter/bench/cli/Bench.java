@@ -122,7 +122,7 @@ public final class Bench {
             description = "Every question, with few combinations and three forks: fifteen minutes on two cores.")
     int quick(@Option(names = "--out", paramLabel = "DIR", description = OUT_HELP) Path directory) throws Exception {
         Experiment experiment = new Experiment(List.of("quick"), Experiment.parse(QUICK), null);
-        context.answer(context.directory(directory), experiment);
+        context.measure(context.directory(directory), experiment);
         return 0;
     }
 

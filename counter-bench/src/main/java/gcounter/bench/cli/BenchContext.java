@@ -54,9 +54,11 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
         return path;
     }
 
-    /** Runs an experiment, prints its answer, and returns its results. */
+    /** Runs an experiment for a command without {@code --all}, prints its answer, and returns its results. */
     Results measure(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
         answer(directory, experiment);
+        String listAll = Launcher.BENCH.command("report", directory.path().toString(), "--all");
+        err.println("To list every comparison: " + listAll);
         return Results.read(directory.results());
     }
 

@@ -185,6 +185,32 @@ class TerminalAnswerTest {
     }
 
     @Test
+    void unchangedTimesDisplaceNoLossInAllocation() throws IOException {
+        List<JmhJson> old = new ArrayList<>();
+        List<JmhJson> now = new ArrayList<>();
+        for (int i = 0; i < SummaryRows.ROOM; i++) {
+            double bytes = i < 6 ? 240 : 24;
+            old.add(time("a.Map.m" + i, 99, 100, 101).secondary(ALLOC, "B/op", eachFork(24, 24, 24)));
+            now.add(time("a.Map.m" + i, 99, 100, 101).secondary(ALLOC, "B/op", eachFork(bytes, bytes, bytes)));
+        }
+
+        assertThat(compare(old, now).lines()).filteredOn(line -> line.matches("Map.m. allocation 10×.*")).hasSize(6);
+    }
+
+    @Test
+    void aGateShowsTheLargestChangeThatPasses() throws IOException {
+        List<JmhJson> old = new ArrayList<>(List.of(time("a.Map.win", 99, 100, 101)));
+        List<JmhJson> now = new ArrayList<>(List.of(time("a.Map.win", 6, 11, 20)));
+        for (int i = 0; i < SummaryRows.ROOM; i++) {
+            old.add(time("a.Map.m" + i, 99, 100, 101));
+            now.add(time("a.Map.m" + i, 99, 100, 101));
+        }
+
+        assertThat(compare(old, now).lines()).anyMatch(line -> line.matches("Map.win .* passes .*"))
+                .contains("Left out: 20 passes; --all lists them.");
+    }
+
+    @Test
     void withOneForkALossLeadsTheLargerWins() throws IOException {
         List<JmhJson> old = new ArrayList<>(List.of(time("a.Suite.loss", 100)));
         List<JmhJson> now = new ArrayList<>(List.of(time("a.Suite.loss", 170)));

@@ -63,9 +63,18 @@ public final class Overview {
         return List.copyOf(topics.values());
     }
 
+    private List<Row> rows() {
+        return topics.values().stream().flatMap(List::stream).toList();
+    }
+
     /** Returns the overview for a terminal. A single topic needs no heading there. */
     List<Block> lines(SummaryRows chosen) {
-        return topics.size() == 1 ? lines(chosen.shownOf(parts().get(0))) : byTopic(chosen, Overview::lines);
+        if (topics.size() <= 1) {
+            return lines(chosen.shownOf(rows()));
+        }
+        List<Block> blocks = byTopic(chosen, Overview::lines);
+        blocks.add(new Block.Paragraph("")); // ends the last topic
+        return blocks;
     }
 
     private static List<Block> lines(List<Row> rows) {
@@ -103,7 +112,7 @@ public final class Overview {
 
     /** Returns one plot of all topics. */
     Drawing plot(SummaryRows chosen) {
-        return plot(chosen.shownOf(parts().stream().flatMap(List::stream).toList()));
+        return plot(chosen.shownOf(rows()));
     }
 
     private static Drawing plot(List<Row> rows) {

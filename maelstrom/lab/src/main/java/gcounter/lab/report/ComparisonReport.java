@@ -52,6 +52,11 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
         return findings.gate().hasThreshold();
     }
 
+    /** Returns whether the count of the verdicts is the answer. */
+    private boolean isTallied() {
+        return hasThreshold() || (sentences.isEmpty() && !findings.all().isEmpty());
+    }
+
     /** Returns whether a few sentences can lead. If a gate does not pass, only the finding that decided it leads. */
     private boolean areSentencesEnough(int most) {
         return sentences.size() <= most && (!hasThreshold() || findings.outcome() == OverallVerdict.NOT_SLOWER);
@@ -64,19 +69,18 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
      */
     public String terminal(List<Block> baselines) {
         FindingSummary summary = summary();
-        boolean isTallied = hasThreshold() || (sentences.isEmpty() && !findings.all().isEmpty());
         List<Block> blocks = new ArrayList<>(tableBesideSentences());
         blocks.addAll(baselines);
         rows.leftOut().ifPresent(blocks::add);
         blocks.addAll(paragraphs(findings.remarks()));
         summary.uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
-        if (!isTallied || areSentencesEnough(MAX_LEADS)) {
+        if (!isTallied() || areSentencesEnough(MAX_LEADS)) {
             blocks.addAll(paragraphs(sentences));
         } else if (findings.outcome() != OverallVerdict.NOT_SLOWER) {
             summary.headline().map(Block.Lead::new).ifPresent(blocks::add);
         }
         blocks.addAll(reasons());
-        if (isTallied) {
+        if (isTallied()) {
             blocks.add(new Block.Lead(summary.tally()));
         }
         return TextRenderer.render(blocks);
@@ -84,7 +88,7 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
 
     /** A figure with a sentence needs no row, except in a gate's table, and with {@code --all}. */
     private List<Block> tableBesideSentences() {
-        boolean hasEachRow = hasThreshold() || sentences.isEmpty() || rows.isUnlimited();
+        boolean hasEachRow = isTallied() || rows.isUnlimited();
         return table(findings.only(finding -> hasEachRow || !FindingSummary.isAnswer(finding)));
     }
 
@@ -116,7 +120,7 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
     public List<Block> opening(List<Block> pictures, List<String> variants, List<Block> baselines) {
         List<Block> blocks = new ArrayList<>();
         boolean isBrief = areSentencesEnough(MAX_LEADS);
-        if (hasThreshold()) {
+        if (isTallied()) {
             summary().headline().map(Block.Lead::new).ifPresent(blocks::add);
             blocks.add(new Block.Lead(summary().tally()));
             summary().uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
@@ -202,7 +206,7 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
         List<Block> blocks = new ArrayList<>();
         String verdict = findings.outcome().words() + ": ";
         blocks.add(new Block.Heading(hasThreshold() ? verdict + Ascii.toLowerCase(title) : title));
-        if (hasThreshold()) {
+        if (isTallied()) {
             blocks.add(new Block.Paragraph(summary().tally()));
         }
         summary().headline().map(Block.Lead::new).ifPresent(blocks::add);

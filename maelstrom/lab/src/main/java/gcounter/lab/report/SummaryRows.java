@@ -15,9 +15,9 @@ import java.util.Set;
 /**
  * Chooses the rows of a summary, for the terminal, the text, the Markdown and the page. Immutable.
  *
- * <p>The rows come in parts, the most important first. Each part has the room that the earlier ones have left, and is
- * shown whole if it fits. Otherwise its losses, open results and wins take turns, the largest first. Some rows are
- * {@linkplain #guaranteed guaranteed}, even without room.
+ * <p>The rows come in parts, the most important first. A part is shown whole if it fits behind the earlier ones.
+ * Otherwise its losses, open results and wins take turns, the largest first, until such rows fill the room. Some rows
+ * are {@linkplain #guaranteed guaranteed}, even without room.
  */
 public final class SummaryRows {
     /** More rows would bury the rest of a pull request. */
@@ -37,6 +37,8 @@ public final class SummaryRows {
     private final Set<Comparison> shown = new HashSet<>();
     private final List<Row> leftOut;
     private final int room;
+    /** The losses, open results and wins among the shown rows. Only the constructor counts them. */
+    private int changes;
 
     private enum Kind { LOSS, OPEN, WIN, SAME }
 
@@ -46,7 +48,7 @@ public final class SummaryRows {
     /**
      * A comparison that a summary may show.
      *
-     * @param baseline empty for a variant and its reference
+     * @param baseline describes the baseline; empty for a variant and its reference
      * @param fails    whether it fails a gate
      */
     public record Row(String caseName, RatioLabel ratio, String baseline, boolean fails) {
@@ -64,7 +66,7 @@ public final class SummaryRows {
         }
 
         private Group group() {
-            return new Group(kind(), kind() == Kind.OPEN ? "" : baseline);
+            return new Group(kind(), kind() == Kind.LOSS || kind() == Kind.WIN ? baseline : "");
         }
 
         private boolean isOpenClearLoss() {
@@ -76,7 +78,7 @@ public final class SummaryRows {
         }
 
         /** An unclear result weighs as much as the worse end of its interval, because its ratio may hide a collapse. */
-        private double weight() {
+        double weight() {
             Ratio gain = comparison().gain();
             double worstGain = gain.hasInterval() ? gain.low() : gain.value();
             boolean isUnclear = kind() == Kind.OPEN && !isOpenClearLoss();
@@ -98,28 +100,29 @@ public final class SummaryRows {
     }
 
     private void share(List<Row> part) {
-        List<Row> changes = part.stream().filter(row -> row.kind() != Kind.SAME).sorted(ORDER_OF_TURNS).toList();
-        Collection<List<Row>> groups = Multimaps.asMap(Multimaps.index(changes, Row::group)).values();
+        List<Row> sorted = part.stream().sorted(ORDER_OF_TURNS).toList();
+        Collection<List<Row>> groups = Multimaps.asMap(Multimaps.index(sorted, Row::group)).values();
         guaranteed(part, groups).forEach(this::show);
         for (int turn = 0; turn < room; turn++) {
             for (List<Row> group : groups) {
-                if (turn < group.size() && shown.size() < room) {
+                if (changes < room && turn < group.size() && group.get(turn).kind() != Kind.SAME) {
                     show(group.get(turn));
                 }
             }
         }
     }
 
-    /** Returns a gate's failures, the worst and the largest row of each group, and a row for each other baseline. */
+    /** Returns a gate's failures, the extremes of each group, and a row for each other baseline. */
     private static List<Row> guaranteed(List<Row> part, Collection<List<Row>> groups) {
         List<Row> worstFirst = part.stream().sorted(WORST_FIRST).toList();
         List<Row> rows = new ArrayList<>(worstFirst.stream().filter(Row::fails).limit(MAX_FAILURES).toList());
         for (List<Row> group : groups) {
             rows.add(Collections.min(group, WORST_FIRST));
             rows.add(Collections.max(group, Comparator.comparingDouble(Row::size)));
+            rows.add(Collections.max(group, Comparator.comparingDouble(Row::weight)));
         }
         for (Row row : worstFirst) {
-            if (!row.baseline.isEmpty() && rows.stream().map(Row::baseline).noneMatch(row.baseline::equals)) {
+            if (rows.stream().map(Row::baseline).noneMatch(row.baseline::equals)) {
                 rows.add(row);
             }
         }
@@ -127,7 +130,9 @@ public final class SummaryRows {
     }
 
     private void show(Row row) {
-        shown.add(row.comparison());
+        if (shown.add(row.comparison()) && row.kind() != Kind.SAME) {
+            changes++;
+        }
     }
 
     boolean isUnlimited() {

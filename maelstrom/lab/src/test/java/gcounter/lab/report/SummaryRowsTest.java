@@ -12,6 +12,7 @@ import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.RatioVerdict;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +123,7 @@ class SummaryRowsTest {
             List<Row> shown = shown(rows);
             int changes = only(rows, LOSS.or(WIN).or(OPEN)).size();
 
-            assertThat(shown).hasSizeBetween(Math.min(changes, SummaryRows.ROOM), SummaryRows.ROOM);
+            assertThat(only(shown, LOSS.or(WIN).or(OPEN))).hasSize(Math.min(changes, SummaryRows.ROOM));
             for (Predicate<Row> kind : List.of(LOSS, WIN, OPEN)) {
                 int share = Math.min(only(rows, kind).size(), SummaryRows.ROOM / 3);
                 assertThat(only(shown, kind)).hasSizeGreaterThanOrEqualTo(share);
@@ -145,7 +146,7 @@ class SummaryRowsTest {
     }
 
     @Test
-    void onlyTheLargestOpenResultDisplacesAClearLoss() {
+    void onlyTheLargestAndTheRiskiestOpenResultDisplaceAClearLoss() {
         Predicate<Row> isClearLoss = row -> row.comparison().isClearLoss();
         forEachSeed(random -> {
             List<Row> rows = variants(random);
@@ -157,7 +158,8 @@ class SummaryRowsTest {
             assertThat(shown).isSortedAccordingTo(Comparator.comparing(isClearLoss.negate()::test));
             assertThat(only(shown, isLargest).isEmpty()).isEqualTo(open.isEmpty());
             if (!shown.containsAll(only(open, isClearLoss))) {
-                assertThat(shown).allMatch(isClearLoss.or(isLargest));
+                Row riskiest = Collections.max(open, Comparator.comparingDouble(Row::weight));
+                assertThat(shown).contains(riskiest).allMatch(isClearLoss.or(isLargest).or(riskiest::equals));
             }
         });
     }
