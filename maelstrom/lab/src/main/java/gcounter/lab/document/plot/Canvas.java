@@ -14,7 +14,7 @@ final class Canvas {
     static final int LINE = 15;
     static final int MARGIN = 4;
 
-    private static final double BOLD_LETTER = 7.6;
+    private static final double BOLD_LETTER = 8.2;
     /** A line ends at a space, or after a dot in a name. A number stays whole, and beside its unit of time. */
     private static final String LINE_END = "(?: (?![µm]s\\b)|$|(?<=\\.)(?!\\d))";
 

@@ -129,7 +129,14 @@ public final class DotPlot implements Drawing {
             left = Math.min(screen.width * 0.35, widthOf(Row::label)) + COLUMN_GAP;
             right = Math.max(left + TICK_WIDTH, screen.width - widthOf(row -> row.text(screen)) - COLUMN_GAP);
             double gap = TICK_WIDTH / (right - left);
-            ticks = hasRatios() ? ruler.factors(gap) : ruler.ticks(gap);
+            ticks = hasRatios() ? ruler.factors(gap) : valueTicks(gap);
+        }
+
+        /** Widens the gap for long labels, such as 0.00012. */
+        private double[] valueTicks(double gap) {
+            int letters = DoubleStream.of(ruler.ticks(gap)).mapToInt(tick -> Ruler.label(tick).length())
+                    .max().orElse(0);
+            return ruler.ticks(Math.max(gap, Canvas.LETTER * (letters + 1) / (right - left)));
         }
 
         Html draw() {
