@@ -115,7 +115,7 @@ class KneeSearchTest {
     }
 
     @Test
-    void itEndsHoweverTestsComeOut() {
+    void theSearchEndsForAnyResultsOfItsTests() {
         long seed = Long.getLong("seed", System.nanoTime());
         Random random = new Random(seed);
         mostTests = 1000; // tosses of a coin now and then take more than a hundred tests
