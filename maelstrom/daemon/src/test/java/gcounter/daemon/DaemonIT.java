@@ -156,7 +156,7 @@ class DaemonIT {
 
     @Test
     @Thorough
-    void stopsReadingFromAClientThatNeverReads() throws Exception {
+    void aClientThatNeverReadsDoesNotBlockOthers() throws Exception {
         daemons.start("n0");
         Talker notReading = talker();
         try (Talker good = talker()) {

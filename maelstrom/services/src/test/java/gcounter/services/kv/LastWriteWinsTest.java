@@ -49,14 +49,14 @@ class LastWriteWinsTest {
     }
 
     @Test
-    void itCreatesNothingByCas() throws ServiceException {
+    void aCasNeverCreatesAKey() throws ServiceException {
         Service store = new LastWriteWins(new Random(1));
         assertThat(store.handle("a", Bodies.create(1, 0, 1)).path("code").intValue()).isEqualTo(20);
         assertThat(store.handle("a", cas(1, 0, 1)).path("code").intValue()).isEqualTo(20);
     }
 
     @Test
-    void itAnswersInTheWordsOfTheOthers() throws ServiceException {
+    void repliesHaveTheTypesAndCodesOfTheOtherStores() throws ServiceException {
         Service store = new LastWriteWins(new Random(1));
         assertThat(store.handle("a", read("'k'")).path("code").intValue()).isEqualTo(20);
         assertThat(store.handle("a", write("'k'", 1))).isEqualTo(body("{'type':'write_ok'}"));

@@ -152,7 +152,7 @@ class SequentialTest {
 
     /** With the same random choices, the store and the model give the same replies. */
     @Test
-    void itAnswersWhatMaelstromsRingOfStatesAnswers() throws ServiceException {
+    void repliesEqualThoseOfMaelstromsRingOfStates() throws ServiceException {
         for (int seed = 0; seed < 20; seed++) {
             Service model = new RingOfStates(new Random(seed));
             store = sequential(new Random(seed));

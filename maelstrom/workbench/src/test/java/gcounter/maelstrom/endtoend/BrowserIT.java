@@ -232,7 +232,7 @@ class BrowserIT extends WorkbenchTest {
     }
 
     @Test
-    void itIsLightOrDarkAndFitsAPhone() throws Exception {
+    void pagesKeepTheChosenThemeAndFitAPhone() throws Exception {
         stored("20260101T000000.000Z", "true", 300, 7);
         browser.prefer("dark");
         browser.open(url);

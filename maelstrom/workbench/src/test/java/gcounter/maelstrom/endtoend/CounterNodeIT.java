@@ -50,7 +50,7 @@ class CounterNodeIT {
 
     @Test
     @Thorough
-    void itCountsThroughPartitionsAndLatency() throws Exception {
+    void theNodeCountsThroughPartitionsAndLatency() throws Exception {
         counts("--node-count", "5", "--rate", "200", "--concurrency", "2n", "--time-limit", "5", "--latency", "10",
                 "--latency-dist", "exponential", "--nemesis", "partition", "--nemesis-interval", "0.5",
                 "--availability", "total");
@@ -60,7 +60,7 @@ class CounterNodeIT {
     @ParameterizedTest
     @ValueSource(strings = {"partition,kill,pause,loss,duplicate,kv-outage", "kill"})
     @Thorough
-    void itCountsThroughFaults(String nemesis) throws Exception {
+    void theNodeCountsThroughFaults(String nemesis) throws Exception {
         counts("--node-count", "3", "--rate", "100", "--concurrency", "2n", "--time-limit", "4", "--latency", "2",
                 "--latency-dist", "exponential", "--nemesis", nemesis, "--nemesis-interval", "0.8", "--deltas",
                 "large");
@@ -69,7 +69,7 @@ class CounterNodeIT {
 
     /** Fresh reads need no time for gossip, so the verdict does not depend on the machine. */
     @Test
-    void itReadsFresh() {
+    void freshReadsIncludeAllAcknowledgedAdds() {
         counts("--node-count", "3", "--rate", "100", "--time-limit", "3", "--latency", "2", "--nemesis",
                 "partition,loss", "--nemesis-interval", "0.5", "--recovery-time", "0", "--check-fresh",
                 "--", "--read", "fresh");
@@ -77,7 +77,7 @@ class CounterNodeIT {
 
     @Test
     @Thorough
-    void itCountsFast() {
+    void theNodeCountsAtAHighRate() {
         counts("--node-count", "2", "--rate", "20000", "--concurrency", "50n", "--time-limit", "2");
     }
 }

@@ -66,7 +66,7 @@ class LanguagesIT {
     }
 
     @Test
-    void theyGetTheSameVerdictByMaelstromsRules() throws Exception {
+    void thePythonNodeIsValidByMaelstromsRules() throws Exception {
         Needs.program("python3");
         counts(NODES.resolve("counter.py"), "--checks", "maelstrom");
     }

@@ -90,7 +90,7 @@ class LoadIT {
 
     /** The cut wire holds the load, because that repeats its first add for up to a minute. */
     @Test
-    void itIsSeenWhileItRunsAndWhenItIsOver(@TempDir Path directory) throws Exception {
+    void theWebPageShowsALoadWhileItRunsAndAfterwards(@TempDir Path directory) throws Exception {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (Daemons daemons = new Daemons(1);
                 Wire wire = new Wire(daemons.address("n0"));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class DeltasTest {
     @Test
-    void theyHaveAsManyBitsAsThereIsRoomFor() {
+    void deltasHaveAsManyBitsAsThereIsRoomFor() {
         for (long adds : new long[] {1, 1L << 25, 1L << 40}) {
             Deltas deltas = new Deltas(adds, new Random(adds));
             for (int i = 0; i < 100_000; i++) {
@@ -18,7 +18,7 @@ class DeltasTest {
     }
 
     @Test
-    void theyAreSpreadEvenly() {
+    void deltasAreSpreadEvenly() {
         Deltas deltas = new Deltas(1000, new Random(1));
         assertThat(deltas.bits()).isEqualTo(40);
         int count = 100_000;
