@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
  * Cuts the measurement of CPU time into windows, to find out who had the processors while the conductor waited for
  * one: the workbench, the nodes or other programs. Times are nanoseconds. Conductor's thread only.
  *
- * <p>The cores that each party used in a window are multiplied by the window's <em>weight</em>, and the party with the
- * largest sum is blamed. Each stall adds its length times its wait for a processor to the weight, in ns².
+ * <p>{@code CpuMeter} multiplies the cores that each party used in a window by the window's <em>weight</em>, and blames
+ * the party with the largest sum. Each stall adds its length times its wait for a processor to the weight, in ns².
  *
  * <p>For example, the nodes use one core throughout a test. A backup takes three cores in one window, and the conductor
  * stalls only there. All other windows then weigh 0, so the backup is blamed, although the nodes used more in all.
