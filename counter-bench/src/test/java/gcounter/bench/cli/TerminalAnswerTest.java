@@ -184,30 +184,49 @@ class TerminalAnswerTest {
                 .endsWith("25 worse, 0 better, 35 equal, 1 can't tell.");
     }
 
-    @Test
-    void unchangedTimesDisplaceNoLossInAllocation() throws IOException {
+    /** A spread of 1 leaves the times equal, and one of 10 leaves them open. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10})
+    void noTimeDisplacesALossInAllocation(int spread) throws IOException {
+        double[] nanos = {100 - spread, 100, 100 + spread};
         List<JmhJson> old = new ArrayList<>();
         List<JmhJson> now = new ArrayList<>();
         for (int i = 0; i < SummaryRows.ROOM; i++) {
             double bytes = i < 6 ? 240 : 24;
-            old.add(time("a.Map.m" + i, 99, 100, 101).secondary(ALLOC, "B/op", eachFork(24, 24, 24)));
-            now.add(time("a.Map.m" + i, 99, 100, 101).secondary(ALLOC, "B/op", eachFork(bytes, bytes, bytes)));
+            old.add(time("a.Map.m" + i, nanos).secondary(ALLOC, "B/op", eachFork(24, 24, 24)));
+            now.add(time("a.Map.m" + i, nanos).secondary(ALLOC, "B/op", eachFork(bytes, bytes, bytes)));
         }
 
         assertThat(compare(old, now).lines()).filteredOn(line -> line.matches("Map.m. allocation 10×.*")).hasSize(6);
     }
 
     @Test
-    void aGateShowsTheLargestChangeThatPasses() throws IOException {
-        List<JmhJson> old = new ArrayList<>(List.of(time("a.Map.win", 99, 100, 101)));
-        List<JmhJson> now = new ArrayList<>(List.of(time("a.Map.win", 6, 11, 20)));
-        for (int i = 0; i < SummaryRows.ROOM; i++) {
+    void fewAnswersKeepTheirSentencesAmongManyUnchangedFigures() throws IOException {
+        List<JmhJson> entries = new ArrayList<>();
+        for (int i = 0; i < 11; i++) {
+            for (String side : List.of("old", "new")) {
+                entries.add(time("a.Map.m" + i, 99, 100, 101).param("impl", side)
+                        .secondary(ALLOC, "B/op", eachFork(24, 24, 24)));
+            }
+        }
+        List<String> lines = report(entries, "--by", "impl").lines();
+
+        assertThat(lines).contains("Left out: 11 equal; --all lists them.").filteredOn(line -> line.contains("×"))
+                .hasSize(11).allMatch(line -> line.contains("new against old: time per operation"));
+    }
+
+    @Test
+    void aGateShowsTheLargeGainsThatOnlyPass() throws IOException {
+        List<JmhJson> old = new ArrayList<>();
+        List<JmhJson> now = new ArrayList<>();
+        for (int i = 0; i < 28; i++) {
             old.add(time("a.Map.m" + i, 99, 100, 101));
-            now.add(time("a.Map.m" + i, 99, 100, 101));
+            now.add(i < 8 ? time("a.Map.m" + i, 6, 11, 20) : time("a.Map.m" + i, 99, 100, 101));
         }
 
-        assertThat(compare(old, now).lines()).anyMatch(line -> line.matches("Map.win .* passes .*"))
-                .contains("Left out: 20 passes; --all lists them.");
+        assertThat(compare(old, now).lines()).contains("Left out: 20 passes; --all lists them.")
+                .filteredOn(line -> line.matches("Map.m[0-7] .* passes .*")).hasSize(8);
+        assertThat(directory.resolve("comparison.md")).content().contains("The largest change is in Map.m0,");
     }
 
     @Test

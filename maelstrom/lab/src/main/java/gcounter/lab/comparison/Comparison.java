@@ -140,6 +140,11 @@ public final class Comparison {
         return Double.isNaN(factor) ? 0 : factor;
     }
 
+    /** Returns whether the sides differ by more than the threshold, be it by chance or not. */
+    public boolean isLarge() {
+        return size() > standard.limit();
+    }
+
     /** Returns whether the whole interval is a loss beyond the threshold. Holm's correction may still leave it open. */
     public boolean isClearLoss() {
         Ratio gain = gain();

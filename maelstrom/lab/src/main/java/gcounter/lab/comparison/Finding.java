@@ -94,9 +94,4 @@ public final class Finding {
         return comparison.shownVerdict() == RatioVerdict.UNDECIDED
                 && comparison.atLevel(Holm.SIGNIFICANCE).shownVerdict() != RatioVerdict.UNDECIDED;
     }
-
-    /** Returns whether the sides differ by more than the threshold, be it by chance or not. */
-    public boolean isLarge() {
-        return comparison.size() > comparison.standard().limit();
-    }
 }

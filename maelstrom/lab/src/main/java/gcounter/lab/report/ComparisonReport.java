@@ -35,11 +35,9 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
 
     private static final String NOISE = "Unless the verdict is better or worse, the differences below may be noise.";
 
-    /** Returns the report on the chosen rows. If the answers are few, and all are chosen, each gets a sentence. */
+    /** Returns the report on the chosen rows. If the answers are few, each gets a sentence. */
     public static ComparisonReport of(Findings findings, SummaryRows rows, List<Explanation> explanations) {
-        List<Finding> answers = findings.only(FindingSummary::isAnswer).all();
-        boolean fit = answers.size() <= SummaryRows.ROOM
-                && answers.stream().map(Finding::comparison).allMatch(rows::shows);
+        boolean fit = findings.only(FindingSummary::isAnswer).all().size() <= SummaryRows.ROOM;
         List<String> sentences = fit ? new FindingSummary(findings).sentences(FindingSummary::isAnswer) : List.of();
         return new ComparisonReport(findings, rows, sentences, explanations);
     }
@@ -93,7 +91,7 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
     }
 
     private List<Block> table(Findings some) {
-        return FindingSummary.table(rows.shownOf(new FindingSummary(some).worstFirst()));
+        return FindingSummary.table(rows.shownOf(summary().worstFirst(some)));
     }
 
     /** Returns the remarks, the sentences and the explanations, for a terminal that has its own table. */
@@ -152,7 +150,8 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
 
     /** Returns the plot of the chosen rows. A gate's has the worst first. */
     public Optional<Block.Plot> ratios() {
-        List<Row> all = hasThreshold() ? summary().worstFirst() : findings.all().stream().map(summary()::row).toList();
+        List<Row> all =
+                hasThreshold() ? summary().worstFirst(findings) : findings.all().stream().map(summary()::row).toList();
         List<Row> shown = rows.shownOf(all);
         if (shown.isEmpty()) {
             return Optional.empty();
@@ -177,7 +176,7 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
     public List<Block> details() {
         List<Section> sections = Section.of(findings.all());
         if (sections.size() > MAX_SECTIONS || findings.all().size() > MAX_DETAILED) {
-            List<Row> all = summary().worstFirst();
+            List<Row> all = summary().worstFirst(findings);
             return List.of(new Block.Folded("All " + all.size() + " comparisons", FindingSummary.table(all)));
         }
         List<Block> open = new ArrayList<>();

@@ -20,22 +20,19 @@ import java.util.stream.Stream;
 
 /** Puts findings into words: as sentences, as the rows of a table, and as a count of verdicts. Immutable. */
 public record FindingSummary(Findings findings) {
-    /** Returns the rows of the figures that count, and then those of the others. Each part has its worst row first. */
+    /** Returns all rows, and then those of the answers, so that few answers are shown whole among many figures. */
     public List<List<Row>> parts() {
-        return List.of(worstFirst(Finding::counts), worstFirst(finding -> !finding.counts()));
+        return List.of(worstFirst(findings), worstFirst(findings.only(FindingSummary::isAnswer)));
     }
 
-    List<Row> worstFirst() {
-        return parts().stream().flatMap(List::stream).toList();
-    }
-
-    private List<Row> worstFirst(Predicate<Finding> isWanted) {
-        return findings.all().stream().filter(isWanted).map(this::row).sorted(SummaryRows.WORST_FIRST).toList();
+    List<Row> worstFirst(Findings some) {
+        return some.all().stream().map(this::row).sorted(SummaryRows.WORST_FIRST).toList();
     }
 
     Row row(Finding finding) {
-        boolean fails = findings.gate().hasThreshold() && finding.counts() && finding.verdict().isLoss();
-        return new Row(findings.label(finding.pair()), new RatioLabel(finding.comparison()), "", fails);
+        boolean passes = !finding.verdict().isLoss() && finding.verdict() != RatioVerdict.UNDECIDED;
+        boolean decides = findings.gate().hasThreshold() && finding.counts() && !passes;
+        return new Row(findings.label(finding.pair()), new RatioLabel(finding.comparison()), "", decides);
     }
 
     /** Returns whether a finding answers its experiment: the decisive figure, or the cost of cold or warm nodes. */
@@ -86,9 +83,13 @@ public record FindingSummary(Findings findings) {
             case SLOWER -> first(findings.counted(RatioVerdict.SLOWER), worstFirst,
                     "The largest confirmed loss is in ");
             case UNDECIDED -> first(findings.counted(RatioVerdict.UNDECIDED), worstFirst, "There is no verdict on ");
-            case NOT_SLOWER -> first(findings.only(Finding::differs).all(), Finding.LARGEST_FIRST,
+            case NOT_SLOWER -> first(findings.only(FindingSummary::isChange).all(), Finding.LARGEST_FIRST,
                     "Nothing fails the gate. The largest change is in ");
         };
+    }
+
+    private static boolean isChange(Finding finding) {
+        return finding.differs() || (finding.counts() && finding.comparison().isLarge());
     }
 
     private Optional<String> first(List<Finding> some, Comparator<Finding> order, String start) {
@@ -113,7 +114,7 @@ public record FindingSummary(Findings findings) {
     Optional<String> uncountedLosses() {
         List<String> selectors = findings.largestFirst().stream()
                 .filter(finding -> !finding.counts() && !isAnswer(finding))
-                .filter(finding -> finding.verdict().isLoss() && finding.isLarge())
+                .filter(finding -> finding.verdict().isLoss() && finding.comparison().isLarge())
                 .map(finding -> finding.pair().selectors(finding.figure()).get(0)).distinct().toList();
         if (selectors.isEmpty() || findings.outcome() == OverallVerdict.SLOWER) {
             return Optional.empty();

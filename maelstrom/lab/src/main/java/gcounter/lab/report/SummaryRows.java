@@ -3,7 +3,6 @@ package gcounter.lab.report;
 import com.google.common.collect.Multimaps;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.stats.Ratio;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,9 +14,9 @@ import java.util.Set;
 /**
  * Chooses the rows of a summary, for the terminal, the text, the Markdown and the page. Immutable.
  *
- * <p>The rows come in parts, the most important first. A part is shown whole if it fits behind the earlier ones.
- * Otherwise its losses, open results and wins take turns, the largest first, until such rows fill the room. Some rows
- * are {@linkplain #guaranteed guaranteed}, even without room.
+ * <p>The rows come in parts, which may overlap. A short part is shown whole. In a longer one, losses, open results and
+ * wins take turns, until they fill the room that the earlier parts have left. Even without room, the extremes of each
+ * kind have a row, and so has each failure of a gate and each baseline.
  */
 public final class SummaryRows {
     /** More rows would bury the rest of a pull request. */
@@ -27,18 +26,18 @@ public final class SummaryRows {
     /** With more rows, the Markdown might not fit into a comment on a pull request. */
     static final int MAX_FAILURES = 100;
 
+    private static final Comparator<Row> BY_PRIORITY = Comparator.comparing((Row row) -> !row.decides)
+            .thenComparing(Row::kind)
+            .thenComparing(row -> !row.isOpenClearLoss());
     /** The order of a table. Its first row is thus the one that decides a gate's status. */
-    static final Comparator<Row> WORST_FIRST = Comparator.comparing(Row::kind)
-            .thenComparing(row -> !row.isOpenClearLoss())
-            .thenComparingDouble(row -> -row.weight());
-    private static final Comparator<Row> ORDER_OF_TURNS = Comparator.comparing((Row row) -> !row.isOpenClearLoss())
-            .thenComparingDouble(row -> -Math.max(row.size(), row.weight()));
+    static final Comparator<Row> WORST_FIRST = BY_PRIORITY.thenComparingDouble(row -> -row.weight());
+    /** Unlike in a table, an open gain is as important as an open loss of its size. */
+    private static final Comparator<Row> ORDER_OF_TURNS =
+            BY_PRIORITY.thenComparingDouble(row -> -Math.max(row.size(), row.weight()));
 
     private final Set<Comparison> shown = new HashSet<>();
-    private final List<Row> leftOut;
+    private final List<List<Row>> parts;
     private final int room;
-    /** The losses, open results and wins among the shown rows. Only the constructor counts them. */
-    private int changes;
 
     private enum Kind { LOSS, OPEN, WIN, SAME }
 
@@ -49,24 +48,29 @@ public final class SummaryRows {
      * A comparison that a summary may show.
      *
      * @param baseline describes the baseline; empty for a variant and its reference
-     * @param fails    whether it fails a gate
+     * @param decides  whether it keeps a gate from passing, as a loss or as an open result
      */
-    public record Row(String caseName, RatioLabel ratio, String baseline, boolean fails) {
+    public record Row(String caseName, RatioLabel ratio, String baseline, boolean decides) {
         Comparison comparison() {
             return ratio.comparison();
         }
 
+        /** A large change that only passes a gate is open, because it may be a win. */
         private Kind kind() {
             return switch (comparison().shownVerdict()) {
                 case WORSE, SLOWER -> Kind.LOSS;
                 case UNDECIDED -> Kind.OPEN;
                 case BETTER, FASTER -> Kind.WIN;
-                case EQUAL, NOT_SLOWER -> Kind.SAME;
+                case EQUAL, NOT_SLOWER -> comparison().isLarge() ? Kind.OPEN : Kind.SAME;
             };
         }
 
         private Group group() {
-            return new Group(kind(), kind() == Kind.LOSS || kind() == Kind.WIN ? baseline : "");
+            return new Group(kind(), kind() == Kind.OPEN ? "" : baseline);
+        }
+
+        private boolean fails() {
+            return decides && kind() == Kind.LOSS;
         }
 
         private boolean isOpenClearLoss() {
@@ -86,53 +90,45 @@ public final class SummaryRows {
         }
     }
 
-    /** @param room the number of rows for all parts together */
+    /** @param room the most rows of a short part */
     public SummaryRows(List<List<Row>> parts, int room) {
+        this.parts = parts;
         this.room = room;
         for (List<Row> part : parts) {
-            if (part.size() <= room - shown.size()) {
-                part.forEach(this::show);
-            } else {
-                share(part);
-            }
-        }
-        leftOut = parts.stream().flatMap(List::stream).filter(row -> !shows(row.comparison())).toList();
-    }
-
-    private void share(List<Row> part) {
-        List<Row> sorted = part.stream().sorted(ORDER_OF_TURNS).toList();
-        Collection<List<Row>> groups = Multimaps.asMap(Multimaps.index(sorted, Row::group)).values();
-        guaranteed(part, groups).forEach(this::show);
-        for (int turn = 0; turn < room; turn++) {
-            for (List<Row> group : groups) {
-                if (changes < room && turn < group.size() && group.get(turn).kind() != Kind.SAME) {
-                    show(group.get(turn));
-                }
-            }
+            Collection<Row> rows = part.size() <= room ? part : select(part, room - shown.size());
+            rows.forEach(row -> shown.add(row.comparison()));
         }
     }
 
-    /** Returns a gate's failures, the extremes of each group, and a row for each other baseline. */
-    private static List<Row> guaranteed(List<Row> part, Collection<List<Row>> groups) {
+    private static Set<Row> select(List<Row> part, int room) {
+        Set<Row> rows = share(part, room);
         List<Row> worstFirst = part.stream().sorted(WORST_FIRST).toList();
-        List<Row> rows = new ArrayList<>(worstFirst.stream().filter(Row::fails).limit(MAX_FAILURES).toList());
-        for (List<Row> group : groups) {
-            rows.add(Collections.min(group, WORST_FIRST));
-            rows.add(Collections.max(group, Comparator.comparingDouble(Row::size)));
-            rows.add(Collections.max(group, Comparator.comparingDouble(Row::weight)));
-        }
+        worstFirst.stream().filter(Row::fails).limit(MAX_FAILURES).forEach(rows::add);
         for (Row row : worstFirst) {
-            if (rows.stream().map(Row::baseline).noneMatch(row.baseline::equals)) {
+            if (!row.baseline.isEmpty() && rows.stream().map(Row::baseline).noneMatch(row.baseline::equals)) {
                 rows.add(row);
             }
         }
         return rows;
     }
 
-    private void show(Row row) {
-        if (shown.add(row.comparison()) && row.kind() != Kind.SAME) {
-            changes++;
+    private static Set<Row> share(List<Row> part, int room) {
+        List<Row> changes = part.stream().filter(row -> row.kind() != Kind.SAME).sorted(ORDER_OF_TURNS).toList();
+        Collection<List<Row>> groups = Multimaps.asMap(Multimaps.index(changes, Row::group)).values();
+        Set<Row> rows = new HashSet<>();
+        for (List<Row> group : groups) {
+            rows.add(Collections.min(group, WORST_FIRST));
+            rows.add(Collections.max(group, Comparator.comparingDouble(Row::size)));
+            rows.add(Collections.max(group, Comparator.comparingDouble(Row::weight)));
         }
+        for (int turn = 0; turn < room; turn++) {
+            for (List<Row> group : groups) {
+                if (rows.size() < room && turn < group.size()) {
+                    rows.add(group.get(turn));
+                }
+            }
+        }
+        return rows;
     }
 
     boolean isUnlimited() {
@@ -150,6 +146,8 @@ public final class SummaryRows {
 
     /** Returns the line that counts the other rows, if there are any. */
     public Optional<Block> leftOut() {
+        List<Row> leftOut = parts.stream().flatMap(List::stream).distinct().filter(row -> !shows(row.comparison()))
+                .toList();
         String line = "Left out: " + RatioLabel.tally(leftOut.stream().map(Row::ratio)) + "; --all lists them.";
         return leftOut.isEmpty() ? Optional.empty() : Optional.of(new Block.Paragraph(line));
     }

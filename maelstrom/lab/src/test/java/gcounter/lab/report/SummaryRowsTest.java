@@ -70,6 +70,13 @@ class SummaryRowsTest {
         return rows;
     }
 
+    /** Lets a random share of the figures count for a gate. */
+    private static List<Row> underAGate(List<Row> rows, SplittableRandom random) {
+        double countedShare = random.nextDouble(1.5);
+        Predicate<Row> decides = LOSS.or(OPEN).and(row -> random.nextDouble() < countedShare);
+        return rows.stream().map(row -> new Row(row.caseName(), row.ratio(), "", decides.test(row))).toList();
+    }
+
     private static List<Row> shown(List<Row> rows) {
         return new SummaryRows(List.of(rows), SummaryRows.ROOM).shownOf(rows);
     }
@@ -79,10 +86,10 @@ class SummaryRowsTest {
     }
 
     @Test
-    void aResultThatFitsIsShownWhole() {
+    void eachPartThatFitsIsShownWhole() {
         forEachSeed(random -> {
             List<List<Row>> parts = List.of(variants(random), baselines(random));
-            int size = parts.stream().mapToInt(List::size).sum();
+            int size = parts.stream().mapToInt(List::size).max().orElseThrow();
             SummaryRows chosen = new SummaryRows(parts, random.nextBoolean() ? size : SummaryRows.UNLIMITED);
 
             parts.forEach(part -> assertThat(chosen.shownOf(part)).isEqualTo(part));
@@ -101,18 +108,27 @@ class SummaryRowsTest {
     }
 
     @Test
-    void failuresComeFirstAndThenOpenResults() {
+    void theRowsThatDecideAGateComeFirst() {
         forEachSeed(random -> {
-            List<Row> rows = variants(random).stream()
-                    .map(row -> new Row(row.caseName(), row.ratio(), "", LOSS.test(row))).toList();
-            List<Row> failures = rows.stream().filter(LOSS).sorted(BY_SIZE.reversed())
+            List<Row> rows = underAGate(variants(random), random);
+            List<Row> failures = only(rows, LOSS.and(Row::decides)).stream().sorted(BY_SIZE.reversed())
                     .limit(SummaryRows.MAX_FAILURES).toList();
+            List<Row> open = only(rows, OPEN.and(Row::decides));
 
             List<Row> table = shown(rows).stream().sorted(SummaryRows.WORST_FIRST).toList();
 
             assertThat(table.subList(0, failures.size())).isEqualTo(failures);
-            assertThat(table.subList(failures.size(), table.size())).noneMatch(LOSS)
-                    .isSortedAccordingTo(Comparator.comparing(OPEN.negate()::test));
+            assertThat(table).isSortedAccordingTo(Comparator.comparing(row -> !row.decides()));
+            open.stream().min(SummaryRows.WORST_FIRST).ifPresent(worst -> assertThat(table).contains(worst));
+        });
+    }
+
+    @Test
+    void theRowsThatDecideAGateLeaveEachKindItsShare() {
+        forEachSeed(random -> {
+            List<Row> rows = underAGate(variants(random), random);
+
+            assertEachKindHasItsShare(rows, shown(rows));
         });
     }
 
@@ -124,11 +140,15 @@ class SummaryRowsTest {
             int changes = only(rows, LOSS.or(WIN).or(OPEN)).size();
 
             assertThat(only(shown, LOSS.or(WIN).or(OPEN))).hasSize(Math.min(changes, SummaryRows.ROOM));
-            for (Predicate<Row> kind : List.of(LOSS, WIN, OPEN)) {
-                int share = Math.min(only(rows, kind).size(), SummaryRows.ROOM / 3);
-                assertThat(only(shown, kind)).hasSizeGreaterThanOrEqualTo(share);
-            }
+            assertEachKindHasItsShare(rows, shown);
         });
+    }
+
+    private static void assertEachKindHasItsShare(List<Row> rows, List<Row> shown) {
+        for (Predicate<Row> kind : List.of(LOSS, WIN, OPEN)) {
+            int share = Math.min(only(rows, kind).size(), SummaryRows.ROOM / 3);
+            assertThat(only(shown, kind)).hasSizeGreaterThanOrEqualTo(share);
+        }
     }
 
     @Test
