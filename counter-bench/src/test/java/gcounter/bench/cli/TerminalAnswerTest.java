@@ -201,6 +201,19 @@ class TerminalAnswerTest {
     }
 
     @Test
+    void noAllocationDisplacesAWinInTime() throws IOException {
+        List<JmhJson> old = new ArrayList<>();
+        List<JmhJson> now = new ArrayList<>();
+        for (int i = 0; i < 28; i++) {
+            double nanos = i < 6 ? 70 : 100;
+            old.add(time("a.Map.m" + i, 99, 100, 101).secondary(ALLOC, "B/op", eachFork(32, 32, 32)));
+            now.add(time("a.Map.m" + i, nanos - 1, nanos, nanos + 1).secondary(ALLOC, "B/op", eachFork(16, 16, 16)));
+        }
+
+        assertThat(compare(old, now).lines()).filteredOn(line -> line.matches("Map.m. time .* better .*")).hasSize(6);
+    }
+
+    @Test
     void fewAnswersKeepTheirSentencesAmongManyUnchangedFigures() throws IOException {
         List<JmhJson> entries = new ArrayList<>();
         for (int i = 0; i < 11; i++) {

@@ -10,6 +10,7 @@ import gcounter.lab.report.Block;
 import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.SummaryRows;
+import gcounter.lab.report.SummaryRows.Role;
 import gcounter.lab.report.SummaryRows.Row;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ public final class Overview {
         String baseline = comparison.reference().name();
         String subject = chart.subject().equals(baselines.ours()) ? baselines.subject() : chart.subject();
         String heading = Baselines.heading(subject, label(baselines, baseline));
-        Row row = new Row(question.label(caseName), chart.label(comparison), heading, false);
+        Row row = new Row(question.label(caseName), chart.label(comparison), heading, Role.INFORMS);
         topics.computeIfAbsent(Topic.of(question, baseline), unseen -> new ArrayList<>()).add(row);
     }
 

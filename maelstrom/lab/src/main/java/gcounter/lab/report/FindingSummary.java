@@ -8,6 +8,7 @@ import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.measurement.Figure;
+import gcounter.lab.report.SummaryRows.Role;
 import gcounter.lab.report.SummaryRows.Row;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.lab.stats.Samples;
@@ -30,9 +31,15 @@ public record FindingSummary(Findings findings) {
     }
 
     Row row(Finding finding) {
-        boolean passes = !finding.verdict().isLoss() && finding.verdict() != RatioVerdict.UNDECIDED;
-        boolean decides = findings.gate().hasThreshold() && finding.counts() && !passes;
-        return new Row(findings.label(finding.pair()), new RatioLabel(finding.comparison()), "", decides);
+        return new Row(findings.label(finding.pair()), new RatioLabel(finding.comparison()), "", role(finding));
+    }
+
+    private Role role(Finding finding) {
+        if (!finding.counts()) {
+            return Role.INFORMS;
+        }
+        boolean isLossOrOpen = finding.verdict().isLoss() || finding.verdict() == RatioVerdict.UNDECIDED;
+        return isLossOrOpen && findings.gate().hasThreshold() ? Role.DECIDES : Role.COUNTS;
     }
 
     /** Returns whether a finding answers its experiment: the decisive figure, or the cost of cold or warm nodes. */

@@ -26,7 +26,7 @@ public final class SummaryRows {
     /** With more rows, the Markdown might not fit into a comment on a pull request. */
     static final int MAX_FAILURES = 100;
 
-    private static final Comparator<Row> BY_PRIORITY = Comparator.comparing((Row row) -> !row.decides)
+    private static final Comparator<Row> BY_PRIORITY = Comparator.comparing((Row row) -> !row.decides())
             .thenComparing(Row::kind)
             .thenComparing(row -> !row.isOpenClearLoss());
     /** The order of a table. Its first row is thus the one that decides a gate's status. */
@@ -41,16 +41,18 @@ public final class SummaryRows {
 
     private enum Kind { LOSS, OPEN, WIN, SAME }
 
-    /** Identifies the rows that share a turn. */
-    private record Group(Kind kind, String baseline) {}
+    /** Whether a row keeps a gate from passing, counts for the overall verdict without doing so, or only informs. */
+    public enum Role { DECIDES, COUNTS, INFORMS }
+
+    /** Identifies the rows that share a turn. Roles have their own, so that no allocation pushes out a time. */
+    private record Group(Kind kind, Role role, String baseline) {}
 
     /**
      * A comparison that a summary may show.
      *
      * @param baseline describes the baseline; empty for a variant and its reference
-     * @param decides  whether it keeps a gate from passing, as a loss or as an open result
      */
-    public record Row(String caseName, RatioLabel ratio, String baseline, boolean decides) {
+    public record Row(String caseName, RatioLabel ratio, String baseline, Role role) {
         Comparison comparison() {
             return ratio.comparison();
         }
@@ -66,11 +68,15 @@ public final class SummaryRows {
         }
 
         private Group group() {
-            return new Group(kind(), kind() == Kind.OPEN ? "" : baseline);
+            return new Group(kind(), role, kind() == Kind.OPEN ? "" : baseline);
+        }
+
+        boolean decides() {
+            return role == Role.DECIDES;
         }
 
         private boolean fails() {
-            return decides && kind() == Kind.LOSS;
+            return decides() && kind() == Kind.LOSS;
         }
 
         private boolean isOpenClearLoss() {

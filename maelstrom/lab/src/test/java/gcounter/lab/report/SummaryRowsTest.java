@@ -7,6 +7,7 @@ import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Comparison.Side;
 import gcounter.lab.comparison.TwoSides;
 import gcounter.lab.measurement.Phase;
+import gcounter.lab.report.SummaryRows.Role;
 import gcounter.lab.report.SummaryRows.Row;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.RatioVerdict;
@@ -65,7 +66,7 @@ class SummaryRowsTest {
             Side reference = new Side("old", new ForkValues(1, 1, 1), false);
             Comparison comparison = new Comparison(TwoSides.CPU, "us", Phase.UNNAMED, variant, reference);
             String baseline = baselines.get(random.nextInt(baselines.size()));
-            rows.add(new Row("case " + i, new RatioLabel(comparison.atLevel(LEVEL)), baseline, false));
+            rows.add(new Row("case " + i, new RatioLabel(comparison.atLevel(LEVEL)), baseline, Role.COUNTS));
         }
         return rows;
     }
@@ -73,8 +74,13 @@ class SummaryRowsTest {
     /** Lets a random share of the figures count for a gate. */
     private static List<Row> underAGate(List<Row> rows, SplittableRandom random) {
         double countedShare = random.nextDouble(1.5);
-        Predicate<Row> decides = LOSS.or(OPEN).and(row -> random.nextDouble() < countedShare);
-        return rows.stream().map(row -> new Row(row.caseName(), row.ratio(), "", decides.test(row))).toList();
+        List<Row> gated = new ArrayList<>();
+        for (Row row : rows) {
+            Role ifCounted = LOSS.or(OPEN).test(row) ? Role.DECIDES : Role.COUNTS;
+            Role role = random.nextDouble() < countedShare ? ifCounted : Role.INFORMS;
+            gated.add(new Row(row.caseName(), row.ratio(), "", role));
+        }
+        return gated;
     }
 
     private static List<Row> shown(List<Row> rows) {
@@ -124,11 +130,15 @@ class SummaryRowsTest {
     }
 
     @Test
-    void theRowsThatDecideAGateLeaveEachKindItsShare() {
+    void figuresThatCountAndOthersLeaveEachOtherAShare() {
         forEachSeed(random -> {
             List<Row> rows = underAGate(variants(random), random);
+            List<Row> shown = shown(rows);
 
-            assertEachKindHasItsShare(rows, shown(rows));
+            for (Role role : Role.values()) {
+                Predicate<Row> hasRole = row -> row.role() == role;
+                assertEachKindHas(SummaryRows.ROOM / 6, only(rows, hasRole), only(shown, hasRole));
+            }
         });
     }
 
@@ -140,14 +150,13 @@ class SummaryRowsTest {
             int changes = only(rows, LOSS.or(WIN).or(OPEN)).size();
 
             assertThat(only(shown, LOSS.or(WIN).or(OPEN))).hasSize(Math.min(changes, SummaryRows.ROOM));
-            assertEachKindHasItsShare(rows, shown);
+            assertEachKindHas(SummaryRows.ROOM / 3, rows, shown);
         });
     }
 
-    private static void assertEachKindHasItsShare(List<Row> rows, List<Row> shown) {
+    private static void assertEachKindHas(int share, List<Row> rows, List<Row> shown) {
         for (Predicate<Row> kind : List.of(LOSS, WIN, OPEN)) {
-            int share = Math.min(only(rows, kind).size(), SummaryRows.ROOM / 3);
-            assertThat(only(shown, kind)).hasSizeGreaterThanOrEqualTo(share);
+            assertThat(only(shown, kind)).hasSizeGreaterThanOrEqualTo(Math.min(only(rows, kind).size(), share));
         }
     }
 
