@@ -242,6 +242,23 @@ class TerminalAnswerTest {
         assertThat(directory.resolve("comparison.md")).content().contains("The largest change is in Map.m0,");
     }
 
+    /** Holm's correction for the unchanged benchmarks leaves the noisy gains unconfirmed. */
+    @Test
+    void gainsThatOnlyPassFollowTheWinsWithTheLargestFirst() throws IOException {
+        double[] steady = {99, 100, 101};
+        List<JmhJson> old = new ArrayList<>(
+                List.of(time("a.Map.small", steady), time("a.Map.large", steady), time("a.Map.win", steady)));
+        List<JmhJson> now = new ArrayList<>(List.of(time("a.Map.small", 42, 50, 60), time("a.Map.large", 6, 11, 20),
+                time("a.Map.win", 69, 70, 71)));
+        for (int i = 0; i < SummaryRows.ROOM; i++) {
+            old.add(time("a.Map.m" + i, steady));
+            now.add(time("a.Map.m" + i, steady));
+        }
+
+        assertThat(compare(old, now).lines()).filteredOn(line -> line.matches("Map.\\w+ time .*"))
+                .map(line -> line.split(" ")[0]).containsExactly("Map.win", "Map.large", "Map.small");
+    }
+
     @Test
     void withOneForkALossLeadsTheLargerWins() throws IOException {
         List<JmhJson> old = new ArrayList<>(List.of(time("a.Suite.loss", 100)));

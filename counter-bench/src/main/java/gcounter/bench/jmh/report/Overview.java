@@ -10,7 +10,6 @@ import gcounter.lab.report.Block;
 import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.SummaryRows;
-import gcounter.lab.report.SummaryRows.Role;
 import gcounter.lab.report.SummaryRows.Row;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +45,7 @@ public final class Overview {
         String baseline = comparison.reference().name();
         String subject = chart.subject().equals(baselines.ours()) ? baselines.subject() : chart.subject();
         String heading = Baselines.heading(subject, label(baselines, baseline));
-        Row row = new Row(question.label(caseName), chart.label(comparison), heading, Role.INFORMS);
+        Row row = new Row(question.label(caseName), chart.label(comparison), heading, false);
         topics.computeIfAbsent(Topic.of(question, baseline), unseen -> new ArrayList<>()).add(row);
     }
 

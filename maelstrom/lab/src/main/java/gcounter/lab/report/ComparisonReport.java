@@ -1,7 +1,6 @@
 package gcounter.lab.report;
 
 import com.google.common.base.Ascii;
-import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.document.plot.DotPlot;
@@ -182,8 +181,8 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
         List<Block> open = new ArrayList<>();
         List<Block> folded = new ArrayList<>();
         for (Section section : sections) {
-            boolean hasARow = section.findings().stream().map(Finding::comparison).anyMatch(rows::shows);
-            List<Block> blocks = hasThreshold() && !hasARow ? folded : open;
+            List<Row> shown = rows.shownOf(section.findings().stream().map(summary()::row).toList());
+            List<Block> blocks = hasThreshold() && shown.isEmpty() ? folded : open;
             SectionDetails details = new SectionDetails(section);
             blocks.add(new Block.Heading(section.label(findings.labels())));
             blocks.add(details.plot());

@@ -8,7 +8,6 @@ import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.measurement.Figure;
-import gcounter.lab.report.SummaryRows.Role;
 import gcounter.lab.report.SummaryRows.Row;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.lab.stats.Samples;
@@ -31,15 +30,7 @@ public record FindingSummary(Findings findings) {
     }
 
     Row row(Finding finding) {
-        return new Row(findings.label(finding.pair()), new RatioLabel(finding.comparison()), "", role(finding));
-    }
-
-    private Role role(Finding finding) {
-        if (!finding.counts()) {
-            return Role.INFORMS;
-        }
-        boolean isLossOrOpen = finding.verdict().isLoss() || finding.verdict() == RatioVerdict.UNDECIDED;
-        return isLossOrOpen && findings.gate().hasThreshold() ? Role.DECIDES : Role.COUNTS;
+        return new Row(findings.label(finding.pair()), new RatioLabel(finding.comparison()), "", finding.counts());
     }
 
     /** Returns whether a finding answers its experiment: the decisive figure, or the cost of cold or warm nodes. */

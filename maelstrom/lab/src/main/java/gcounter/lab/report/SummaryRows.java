@@ -1,8 +1,19 @@
 package gcounter.lab.report;
 
+import static gcounter.lab.stats.RatioVerdict.BETTER;
+import static gcounter.lab.stats.RatioVerdict.EQUAL;
+import static gcounter.lab.stats.RatioVerdict.FASTER;
+import static gcounter.lab.stats.RatioVerdict.NOT_SLOWER;
+import static gcounter.lab.stats.RatioVerdict.SLOWER;
+import static gcounter.lab.stats.RatioVerdict.UNDECIDED;
+import static gcounter.lab.stats.RatioVerdict.WORSE;
+
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Ordering;
+import com.google.common.collect.Sets;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.stats.Ratio;
+import gcounter.lab.stats.RatioVerdict;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,9 +25,9 @@ import java.util.Set;
 /**
  * Chooses the rows of a summary, for the terminal, the text, the Markdown and the page. Immutable.
  *
- * <p>The rows come in parts, which may overlap. A short part is shown whole. In a longer one, losses, open results and
- * wins take turns, until they fill the room that the earlier parts have left. Even without room, the extremes of each
- * kind have a row, and so has each failure of a gate and each baseline.
+ * <p>The rows come in parts, which may overlap. A short part is shown whole. In a longer one, the verdicts take turns,
+ * until they fill the room that the earlier parts have left. Even without room, the extremes of each verdict have a
+ * row, and so has each failure of a gate and each baseline.
  */
 public final class SummaryRows {
     /** More rows would bury the rest of a pull request. */
@@ -27,60 +38,56 @@ public final class SummaryRows {
     static final int MAX_FAILURES = 100;
 
     private static final Comparator<Row> BY_PRIORITY = Comparator.comparing((Row row) -> !row.decides())
-            .thenComparing(Row::kind)
-            .thenComparing(row -> !row.isOpenClearLoss());
+            .thenComparing(Row::verdict, Ordering.explicit(SLOWER, WORSE, UNDECIDED, FASTER, BETTER, NOT_SLOWER, EQUAL))
+            .thenComparing(Row::isUnclear);
     /** The order of a table. Its first row is thus the one that decides a gate's status. */
     static final Comparator<Row> WORST_FIRST = BY_PRIORITY.thenComparingDouble(row -> -row.weight());
     /** Unlike in a table, an open gain is as important as an open loss of its size. */
     private static final Comparator<Row> ORDER_OF_TURNS =
             BY_PRIORITY.thenComparingDouble(row -> -Math.max(row.size(), row.weight()));
 
-    private final Set<Comparison> shown = new HashSet<>();
-    private final List<List<Row>> parts;
+    private final Set<Row> all = new HashSet<>();
+    private final Set<Row> shown = new HashSet<>();
     private final int room;
 
-    private enum Kind { LOSS, OPEN, WIN, SAME }
-
-    /** Whether a row keeps a gate from passing, counts for the overall verdict without doing so, or only informs. */
-    public enum Role { DECIDES, COUNTS, INFORMS }
-
-    /** Identifies the rows that share a turn. Roles have their own, so that no allocation pushes out a time. */
-    private record Group(Kind kind, Role role, String baseline) {}
+    /** Identifies the rows that share a turn. Figures that count have their own, so no allocation displaces a time. */
+    private record Group(RatioVerdict verdict, boolean counts, String baseline) {}
 
     /**
      * A comparison that a summary may show.
      *
      * @param baseline describes the baseline; empty for a variant and its reference
+     * @param counts   whether it enters the overall verdict
      */
-    public record Row(String caseName, RatioLabel ratio, String baseline, Role role) {
+    public record Row(String caseName, RatioLabel ratio, String baseline, boolean counts) {
         Comparison comparison() {
             return ratio.comparison();
         }
 
-        /** A large change that only passes a gate is open, because it may be a win. */
-        private Kind kind() {
-            return switch (comparison().shownVerdict()) {
-                case WORSE, SLOWER -> Kind.LOSS;
-                case UNDECIDED -> Kind.OPEN;
-                case BETTER, FASTER -> Kind.WIN;
-                case EQUAL, NOT_SLOWER -> comparison().isLarge() ? Kind.OPEN : Kind.SAME;
-            };
+        private RatioVerdict verdict() {
+            return comparison().shownVerdict();
         }
 
         private Group group() {
-            return new Group(kind(), role, kind() == Kind.OPEN ? "" : baseline);
-        }
-
-        boolean decides() {
-            return role == Role.DECIDES;
+            return new Group(verdict(), counts, verdict() == UNDECIDED ? "" : baseline);
         }
 
         private boolean fails() {
-            return decides() && kind() == Kind.LOSS;
+            return counts && verdict() == SLOWER;
         }
 
-        private boolean isOpenClearLoss() {
-            return kind() == Kind.OPEN && comparison().isClearLoss();
+        /** Returns whether it keeps a gate from passing. */
+        private boolean decides() {
+            return fails() || (counts && verdict() == UNDECIDED && comparison().standard().threshold().isPresent());
+        }
+
+        /** A large gain may only pass a gate, but it is still a change. */
+        private boolean isChange() {
+            return (verdict() != EQUAL && verdict() != NOT_SLOWER) || comparison().isLarge();
+        }
+
+        private boolean isUnclear() {
+            return verdict() == UNDECIDED && !comparison().isClearLoss();
         }
 
         private double size() {
@@ -91,18 +98,16 @@ public final class SummaryRows {
         double weight() {
             Ratio gain = comparison().gain();
             double worstGain = gain.hasInterval() ? gain.low() : gain.value();
-            boolean isUnclear = kind() == Kind.OPEN && !isOpenClearLoss();
-            return isUnclear && !Double.isNaN(worstGain) ? 1 / worstGain : size();
+            return isUnclear() && !Double.isNaN(worstGain) ? 1 / worstGain : size();
         }
     }
 
     /** @param room the most rows of a short part */
     public SummaryRows(List<List<Row>> parts, int room) {
-        this.parts = parts;
         this.room = room;
         for (List<Row> part : parts) {
-            Collection<Row> rows = part.size() <= room ? part : select(part, room - shown.size());
-            rows.forEach(row -> shown.add(row.comparison()));
+            all.addAll(part);
+            shown.addAll(part.size() <= room ? part : select(part, room - shown.size()));
         }
     }
 
@@ -119,7 +124,7 @@ public final class SummaryRows {
     }
 
     private static Set<Row> share(List<Row> part, int room) {
-        List<Row> changes = part.stream().filter(row -> row.kind() != Kind.SAME).sorted(ORDER_OF_TURNS).toList();
+        List<Row> changes = part.stream().filter(Row::isChange).sorted(ORDER_OF_TURNS).toList();
         Collection<List<Row>> groups = Multimaps.asMap(Multimaps.index(changes, Row::group)).values();
         Set<Row> rows = new HashSet<>();
         for (List<Row> group : groups) {
@@ -141,19 +146,14 @@ public final class SummaryRows {
         return room == UNLIMITED;
     }
 
-    boolean shows(Comparison comparison) {
-        return shown.contains(comparison);
-    }
-
     /** Returns those of the rows that are shown, in their order. */
     public List<Row> shownOf(List<Row> rows) {
-        return rows.stream().filter(row -> shows(row.comparison())).toList();
+        return rows.stream().filter(shown::contains).toList();
     }
 
     /** Returns the line that counts the other rows, if there are any. */
     public Optional<Block> leftOut() {
-        List<Row> leftOut = parts.stream().flatMap(List::stream).distinct().filter(row -> !shows(row.comparison()))
-                .toList();
+        Set<Row> leftOut = Sets.difference(all, shown);
         String line = "Left out: " + RatioLabel.tally(leftOut.stream().map(Row::ratio)) + "; --all lists them.";
         return leftOut.isEmpty() ? Optional.empty() : Optional.of(new Block.Paragraph(line));
     }

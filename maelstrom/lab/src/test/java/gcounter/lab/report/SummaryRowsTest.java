@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Multimaps;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Comparison.Side;
+import gcounter.lab.comparison.Standard;
 import gcounter.lab.comparison.TwoSides;
 import gcounter.lab.measurement.Phase;
-import gcounter.lab.report.SummaryRows.Role;
 import gcounter.lab.report.SummaryRows.Row;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.RatioVerdict;
@@ -17,10 +17,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the rule on random results of many sizes and mixtures. A failure names its seed. */
@@ -29,10 +31,13 @@ class SummaryRowsTest {
     private static final int[] SIZES = {0, 1, 5, 20, 21, 40, 150};
     /** The largest p that is significant. It is as strict as Holm's correction, so some clear losses stay open. */
     private static final double LEVEL = 0.001;
+    private static final Standard GATE = new Standard(OptionalDouble.of(5), LEVEL);
 
-    private static final Predicate<Row> LOSS = row -> row.comparison().verdict().isLoss();
-    private static final Predicate<Row> WIN = row -> row.comparison().verdict().isWin();
-    private static final Predicate<Row> OPEN = row -> row.comparison().verdict() == RatioVerdict.UNDECIDED;
+    private static final Predicate<Row> LOSS = row -> row.comparison().shownVerdict().isLoss();
+    private static final Predicate<Row> WIN = row -> row.comparison().shownVerdict().isWin();
+    private static final Predicate<Row> OPEN = row -> row.comparison().shownVerdict() == RatioVerdict.UNDECIDED;
+    private static final Predicate<Row> LARGE_PASS =
+            row -> row.comparison().shownVerdict() == RatioVerdict.NOT_SLOWER && row.comparison().isLarge();
     private static final Comparator<Row> BY_SIZE = Comparator.comparingDouble(row -> row.comparison().size());
 
     private static void forEachSeed(Consumer<SplittableRandom> property) {
@@ -66,7 +71,7 @@ class SummaryRowsTest {
             Side reference = new Side("old", new ForkValues(1, 1, 1), false);
             Comparison comparison = new Comparison(TwoSides.CPU, "us", Phase.UNNAMED, variant, reference);
             String baseline = baselines.get(random.nextInt(baselines.size()));
-            rows.add(new Row("case " + i, new RatioLabel(comparison.atLevel(LEVEL)), baseline, Role.COUNTS));
+            rows.add(new Row("case " + i, new RatioLabel(comparison.atLevel(LEVEL)), baseline, true));
         }
         return rows;
     }
@@ -76,9 +81,8 @@ class SummaryRowsTest {
         double countedShare = random.nextDouble(1.5);
         List<Row> gated = new ArrayList<>();
         for (Row row : rows) {
-            Role ifCounted = LOSS.or(OPEN).test(row) ? Role.DECIDES : Role.COUNTS;
-            Role role = random.nextDouble() < countedShare ? ifCounted : Role.INFORMS;
-            gated.add(new Row(row.caseName(), row.ratio(), "", role));
+            RatioLabel ratio = new RatioLabel(row.comparison().judgedBy(GATE));
+            gated.add(new Row(row.caseName(), ratio, "", random.nextDouble() < countedShare));
         }
         return gated;
     }
@@ -117,27 +121,34 @@ class SummaryRowsTest {
     void theRowsThatDecideAGateComeFirst() {
         forEachSeed(random -> {
             List<Row> rows = underAGate(variants(random), random);
-            List<Row> failures = only(rows, LOSS.and(Row::decides)).stream().sorted(BY_SIZE.reversed())
+            List<Row> failures = only(rows, LOSS.and(Row::counts)).stream().sorted(BY_SIZE.reversed())
                     .limit(SummaryRows.MAX_FAILURES).toList();
-            List<Row> open = only(rows, OPEN.and(Row::decides));
+            List<Row> open = only(rows, OPEN.and(Row::counts));
+            Predicate<Row> decides = LOSS.or(OPEN).and(Row::counts);
 
             List<Row> table = shown(rows).stream().sorted(SummaryRows.WORST_FIRST).toList();
 
             assertThat(table.subList(0, failures.size())).isEqualTo(failures);
-            assertThat(table).isSortedAccordingTo(Comparator.comparing(row -> !row.decides()));
+            assertThat(table).isSortedAccordingTo(Comparator.comparing(decides.negate()::test));
             open.stream().min(SummaryRows.WORST_FIRST).ifPresent(worst -> assertThat(table).contains(worst));
         });
     }
 
     @Test
-    void figuresThatCountAndOthersLeaveEachOtherAShare() {
+    void underAGateEachVerdictHasAShareAmongFiguresThatCountAndAmongOthers() {
         forEachSeed(random -> {
             List<Row> rows = underAGate(variants(random), random);
+            List<List<Row>> groups = Stream.of(LOSS, OPEN, WIN, LARGE_PASS)
+                    .flatMap(kind -> Stream.of(kind.and(Row::counts), kind.and(Predicate.not(Row::counts))))
+                    .map(isInGroup -> only(rows, isInGroup)).filter(group -> !group.isEmpty()).toList();
+            int extremesOutOfTurn = 4; // the largest and the riskiest of both groups of open results
             List<Row> shown = shown(rows);
 
-            for (Role role : Role.values()) {
-                Predicate<Row> hasRole = row -> row.role() == role;
-                assertEachKindHas(SummaryRows.ROOM / 6, only(rows, hasRole), only(shown, hasRole));
+            for (List<Row> group : groups) {
+                int share = (SummaryRows.ROOM - extremesOutOfTurn) / groups.size();
+                Row largest = Collections.max(group, BY_SIZE);
+                assertThat(only(shown, group::contains)).hasSizeGreaterThanOrEqualTo(Math.min(group.size(), share))
+                        .anyMatch(row -> BY_SIZE.compare(row, largest) == 0);
             }
         });
     }
@@ -150,14 +161,11 @@ class SummaryRowsTest {
             int changes = only(rows, LOSS.or(WIN).or(OPEN)).size();
 
             assertThat(only(shown, LOSS.or(WIN).or(OPEN))).hasSize(Math.min(changes, SummaryRows.ROOM));
-            assertEachKindHas(SummaryRows.ROOM / 3, rows, shown);
+            for (Predicate<Row> kind : List.of(LOSS, WIN, OPEN)) {
+                int share = Math.min(only(rows, kind).size(), SummaryRows.ROOM / 3);
+                assertThat(only(shown, kind)).hasSizeGreaterThanOrEqualTo(share);
+            }
         });
-    }
-
-    private static void assertEachKindHas(int share, List<Row> rows, List<Row> shown) {
-        for (Predicate<Row> kind : List.of(LOSS, WIN, OPEN)) {
-            assertThat(only(shown, kind)).hasSizeGreaterThanOrEqualTo(Math.min(only(rows, kind).size(), share));
-        }
     }
 
     @Test
