@@ -76,7 +76,7 @@ public final class Finding {
     }
 
     /** Returns whether the variant came out worse, be it by chance or not. */
-    public boolean leansToALoss() {
+    boolean leansToALoss() {
         return gain.value() < 1;
     }
 

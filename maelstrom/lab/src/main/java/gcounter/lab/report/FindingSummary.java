@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 
 /** Puts findings into words: as sentences, as the rows of a table, and as a count of verdicts. Immutable. */
 public record FindingSummary(Findings findings) {
+    private static final Comparator<Finding> CONFIRMED_FIRST =
+            Comparator.comparing((Finding finding) -> !finding.differs()).thenComparing(Finding.LARGEST_FIRST);
+
     /** Returns all rows, and then those of the answers, so that few answers are shown whole among many figures. */
     public List<List<Row>> parts() {
         return List.of(worstFirst(findings), worstFirst(findings.only(FindingSummary::isAnswer)));
@@ -58,9 +61,8 @@ public record FindingSummary(Findings findings) {
     /** Counts the verdicts, against the threshold if there is one. */
     String tally() {
         if (!findings.gate().hasThreshold()) {
-            return countPlain(RatioVerdict.WORSE) + " worse, " + countPlain(RatioVerdict.BETTER) + " better, "
-                    + countPlain(RatioVerdict.EQUAL) + " equal, " + countPlain(RatioVerdict.UNDECIDED)
-                    + " can't tell.";
+            return count(RatioVerdict.WORSE) + " worse, " + count(RatioVerdict.BETTER) + " better, "
+                    + count(RatioVerdict.EQUAL) + " equal, " + count(RatioVerdict.UNDECIDED) + " can't tell.";
         }
         if (findings.all().stream().noneMatch(finding -> finding.pair().isComplete())) {
             return "The sides have no benchmark in common: can't tell.";
@@ -81,12 +83,12 @@ public record FindingSummary(Findings findings) {
             case SLOWER -> first(findings.counted(RatioVerdict.SLOWER), worstFirst,
                     "The largest confirmed loss is in ");
             case UNDECIDED -> first(findings.counted(RatioVerdict.UNDECIDED), worstFirst, "There is no verdict on ");
-            case NOT_SLOWER -> first(findings.only(FindingSummary::isChange).all(), Finding.LARGEST_FIRST,
+            case NOT_SLOWER -> first(findings.only(FindingSummary::mayLead).all(), CONFIRMED_FIRST,
                     "Nothing fails the gate. The largest change is in ");
         };
     }
 
-    private static boolean isChange(Finding finding) {
+    private static boolean mayLead(Finding finding) {
         return finding.differs() || (finding.counts() && finding.comparison().isLarge());
     }
 
@@ -100,12 +102,7 @@ public record FindingSummary(Findings findings) {
     }
 
     private int count(RatioVerdict verdict) {
-        return findings.counted(verdict).size();
-    }
-
-    /** Counts a verdict that ignores the threshold. */
-    private long countPlain(RatioVerdict verdict) {
-        return findings.all().stream().filter(one -> one.counts() && one.comparison().verdict() == verdict).count();
+        return findings.only(one -> one.counts() && one.comparison().shownVerdict() == verdict).all().size();
     }
 
     /** Names the figures that got worse but don't count, if the verdict would be different with them. */
