@@ -260,6 +260,47 @@ class TerminalAnswerTest {
     }
 
     @Test
+    void aPassingGateNamesAConfirmedLossBeforeALargerGainThatOnlyPasses() throws IOException {
+        double[] steady = {99, 100, 101};
+        List<JmhJson> old = new ArrayList<>(List.of(time("a.Map.maybe", steady),
+                time("a.Map.box", steady).secondary(ALLOC, "B/op", eachFork(16, 16, 16))));
+        List<JmhJson> now = new ArrayList<>(List.of(time("a.Map.maybe", 6, 11, 20),
+                time("a.Map.box", steady).secondary(ALLOC, "B/op", eachFork(48, 48, 48))));
+        for (int i = 0; i < SummaryRows.ROOM; i++) {
+            old.add(time("a.Map.m" + i, steady));
+            now.add(time("a.Map.m" + i, steady));
+        }
+
+        assertThat(compare(old, now).lines()).anyMatch(line -> line.matches("Map.maybe .* passes .*"));
+        assertThat(directory.resolve("comparison.md")).content().contains("The largest change is in Map.box,");
+    }
+
+    @Test
+    void noiseDisplacesNoLargeOpenGain() throws IOException {
+        List<JmhJson> entries = new ArrayList<>();
+        for (int i = 0; i < 38; i++) {
+            double[] nanos = i < 8 ? new double[] {6, 11, 20} : new double[] {90, 100, 110};
+            entries.add(time("a.Map.m" + i, 99, 100, 101).param("impl", "old"));
+            entries.add(time("a.Map.m" + i, nanos).param("impl", "new"));
+        }
+
+        assertThat(report(entries, "--by", "impl").lines())
+                .filteredOn(line -> line.matches("Map.m[0-7] .* can't tell .*")).hasSize(8);
+    }
+
+    @Test
+    void aGateListsAtMostAHundredFailures() throws IOException {
+        List<JmhJson> old = new ArrayList<>();
+        List<JmhJson> now = new ArrayList<>();
+        for (int i = 0; i < 130; i++) {
+            old.add(time("a.Map.m" + i, 99, 100, 101));
+            now.add(time("a.Map.m" + i, 199 + i, 200 + i, 201 + i));
+        }
+
+        assertThat(compare(old, now).lines()).contains("Left out: 30 worse; --all lists them.");
+    }
+
+    @Test
     void withOneForkALossLeadsTheLargerWins() throws IOException {
         List<JmhJson> old = new ArrayList<>(List.of(time("a.Suite.loss", 100)));
         List<JmhJson> now = new ArrayList<>(List.of(time("a.Suite.loss", 170)));

@@ -27,7 +27,7 @@ import java.util.Set;
  *
  * <p>The rows come in parts, which may overlap. A short part is shown whole. In a longer one, the verdicts take turns,
  * until they fill the room that the earlier parts have left. Even without room, the extremes of each verdict have a
- * row, and so has each failure of a gate and each baseline.
+ * row, and so has each baseline, and each loss that keeps a gate from passing.
  */
 public final class SummaryRows {
     /** More rows would bury the rest of a pull request. */
@@ -35,7 +35,7 @@ public final class SummaryRows {
     /** The room that {@code --all} gives. */
     public static final int UNLIMITED = Integer.MAX_VALUE;
     /** With more rows, the Markdown might not fit into a comment on a pull request. */
-    static final int MAX_FAILURES = 100;
+    static final int MAX_LOSSES = 100;
 
     private static final Comparator<Row> BY_PRIORITY = Comparator.comparing((Row row) -> !row.decides())
             .thenComparing(Row::verdict, Ordering.explicit(SLOWER, WORSE, UNDECIDED, FASTER, BETTER, NOT_SLOWER, EQUAL))
@@ -68,22 +68,20 @@ public final class SummaryRows {
             return comparison().shownVerdict();
         }
 
+        /** Open results share one turn among all baselines, because they are mostly noise. */
         private Group group() {
             return new Group(verdict(), counts, verdict() == UNDECIDED ? "" : baseline);
         }
 
-        private boolean fails() {
-            return counts && verdict() == SLOWER;
-        }
-
         /** Returns whether it keeps a gate from passing. */
         private boolean decides() {
-            return fails() || (counts && verdict() == UNDECIDED && comparison().standard().threshold().isPresent());
+            boolean isGated = counts && comparison().standard().threshold().isPresent();
+            return isGated && (verdict() == SLOWER || verdict() == UNDECIDED);
         }
 
         /** A large gain may only pass a gate, but it is still a change. */
         private boolean isChange() {
-            return (verdict() != EQUAL && verdict() != NOT_SLOWER) || comparison().isLarge();
+            return verdict() == NOT_SLOWER ? comparison().isLarge() : verdict() != EQUAL;
         }
 
         private boolean isUnclear() {
@@ -114,7 +112,7 @@ public final class SummaryRows {
     private static Set<Row> select(List<Row> part, int room) {
         Set<Row> rows = share(part, room);
         List<Row> worstFirst = part.stream().sorted(WORST_FIRST).toList();
-        worstFirst.stream().filter(Row::fails).limit(MAX_FAILURES).forEach(rows::add);
+        worstFirst.stream().filter(row -> row.decides() && !row.isUnclear()).limit(MAX_LOSSES).forEach(rows::add);
         for (Row row : worstFirst) {
             if (!row.baseline.isEmpty() && rows.stream().map(Row::baseline).noneMatch(row.baseline::equals)) {
                 rows.add(row);
@@ -128,7 +126,6 @@ public final class SummaryRows {
         Collection<List<Row>> groups = Multimaps.asMap(Multimaps.index(changes, Row::group)).values();
         Set<Row> rows = new HashSet<>();
         for (List<Row> group : groups) {
-            rows.add(Collections.min(group, WORST_FIRST));
             rows.add(Collections.max(group, Comparator.comparingDouble(Row::size)));
             rows.add(Collections.max(group, Comparator.comparingDouble(Row::weight)));
         }

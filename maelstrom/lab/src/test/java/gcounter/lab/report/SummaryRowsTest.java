@@ -36,6 +36,7 @@ class SummaryRowsTest {
     private static final Predicate<Row> LOSS = row -> row.comparison().shownVerdict().isLoss();
     private static final Predicate<Row> WIN = row -> row.comparison().shownVerdict().isWin();
     private static final Predicate<Row> OPEN = row -> row.comparison().shownVerdict() == RatioVerdict.UNDECIDED;
+    private static final Predicate<Row> CLEAR_LOSS = row -> row.comparison().isClearLoss();
     private static final Predicate<Row> LARGE_PASS =
             row -> row.comparison().shownVerdict() == RatioVerdict.NOT_SLOWER && row.comparison().isLarge();
     private static final Comparator<Row> BY_SIZE = Comparator.comparingDouble(row -> row.comparison().size());
@@ -118,17 +119,48 @@ class SummaryRowsTest {
     }
 
     @Test
+    void aLongPartAfterAFullOneShowsOnlyItsExtremesAndEachBaseline() {
+        forEachSeed(random -> {
+            List<Row> first = variants(random);
+            List<Row> later = baselines(random);
+            List<Row> shown = new SummaryRows(List.of(first, later), SummaryRows.ROOM).shownOf(later);
+
+            if (shown(first).size() >= SummaryRows.ROOM && later.size() > SummaryRows.ROOM) {
+                Collection<Collection<Row>> byBaseline = Multimaps.index(shown, Row::baseline).asMap().values();
+                List<Row> besideOthers =
+                        byBaseline.stream().filter(rows -> rows.size() > 1).flatMap(Collection::stream).toList();
+                assertThat(only(shown, LOSS)).map(Row::baseline).doesNotHaveDuplicates();
+                assertThat(only(shown, WIN)).map(Row::baseline).doesNotHaveDuplicates();
+                assertThat(only(besideOthers, OPEN)).hasSizeLessThanOrEqualTo(2);
+            }
+        });
+    }
+
+    @Test
+    void withoutAGateATableHasTheLossesThenTheOpenResultsThenTheWins() {
+        forEachSeed(random -> {
+            List<Row> table = variants(random).stream()
+                    .map(row -> new Row(row.caseName(), row.ratio(), "", random.nextBoolean()))
+                    .sorted(SummaryRows.WORST_FIRST).toList();
+
+            List<Row> changes = Stream.of(LOSS, OPEN, WIN).flatMap(kind -> table.stream().filter(kind)).toList();
+            assertThat(table.subList(0, changes.size())).isEqualTo(changes);
+        });
+    }
+
+    @Test
     void theRowsThatDecideAGateComeFirst() {
         forEachSeed(random -> {
             List<Row> rows = underAGate(variants(random), random);
-            List<Row> failures = only(rows, LOSS.and(Row::counts)).stream().sorted(BY_SIZE.reversed())
-                    .limit(SummaryRows.MAX_FAILURES).toList();
+            Stream<Row> failures = only(rows, LOSS.and(Row::counts)).stream().sorted(BY_SIZE.reversed());
+            Stream<Row> clear = only(rows, OPEN.and(CLEAR_LOSS).and(Row::counts)).stream().sorted(BY_SIZE.reversed());
+            List<Row> losses = Stream.concat(failures, clear).limit(SummaryRows.MAX_LOSSES).toList();
             List<Row> open = only(rows, OPEN.and(Row::counts));
             Predicate<Row> decides = LOSS.or(OPEN).and(Row::counts);
 
             List<Row> table = shown(rows).stream().sorted(SummaryRows.WORST_FIRST).toList();
 
-            assertThat(table.subList(0, failures.size())).isEqualTo(failures);
+            assertThat(table.subList(0, losses.size())).isEqualTo(losses);
             assertThat(table).isSortedAccordingTo(Comparator.comparing(decides.negate()::test));
             open.stream().min(SummaryRows.WORST_FIRST).ifPresent(worst -> assertThat(table).contains(worst));
         });
@@ -184,7 +216,6 @@ class SummaryRowsTest {
 
     @Test
     void onlyTheLargestAndTheRiskiestOpenResultDisplaceAClearLoss() {
-        Predicate<Row> isClearLoss = row -> row.comparison().isClearLoss();
         forEachSeed(random -> {
             List<Row> rows = variants(random);
             List<Row> open = only(rows, OPEN);
@@ -192,11 +223,11 @@ class SummaryRowsTest {
             double largest = open.stream().mapToDouble(row -> row.comparison().size()).max().orElse(0);
             Predicate<Row> isLargest = row -> row.comparison().size() == largest;
 
-            assertThat(shown).isSortedAccordingTo(Comparator.comparing(isClearLoss.negate()::test));
+            assertThat(shown).isSortedAccordingTo(Comparator.comparing(CLEAR_LOSS.negate()::test));
             assertThat(only(shown, isLargest).isEmpty()).isEqualTo(open.isEmpty());
-            if (!shown.containsAll(only(open, isClearLoss))) {
+            if (!shown.containsAll(only(open, CLEAR_LOSS))) {
                 Row riskiest = Collections.max(open, Comparator.comparingDouble(Row::weight));
-                assertThat(shown).contains(riskiest).allMatch(isClearLoss.or(isLargest).or(riskiest::equals));
+                assertThat(shown).contains(riskiest).allMatch(CLEAR_LOSS.or(isLargest).or(riskiest::equals));
             }
         });
     }
