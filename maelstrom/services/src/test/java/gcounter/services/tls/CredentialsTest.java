@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class CredentialsTest {
     @CsvSource({"EC, EC PRIVATE KEY", "RSA, RSA PRIVATE KEY", "Ed25519, PRIVATE KEY"})
     void acceptsEachKindOfKeyInEachForm(String algorithm, String oldestLabel) throws Exception {
         KeyPair keys = TestAuthority.newKeys(algorithm);
-        Credentials made = authority.issue("n1", "n1", 1, keys);
+        Credentials made = authority.issue("n1", "n1", Duration.ofDays(1), keys);
         assertThat(made.key()).content().contains("BEGIN PRIVATE KEY");
         assertUsable(made);
 

@@ -39,7 +39,7 @@ public final class TestAuthority {
     /** @param directory where all files go */
     public TestAuthority(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
-        X509v3CertificateBuilder own = draft(NAME, keys, AUTHORITY_DAYS)
+        X509v3CertificateBuilder own = draft(NAME, keys, Duration.ofDays(AUTHORITY_DAYS))
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
         write(certificate(), sign(own));
     }
@@ -59,16 +59,21 @@ public final class TestAuthority {
         return issue(name, name, days);
     }
 
+    /** @param life how long it is good for, from now on. Its end is rounded down to a second */
+    public Credentials issue(String name, Duration life) throws IOException {
+        return issue(name, name, life, newKeys("EC"));
+    }
+
     /** @param service another name under which its owner is asked */
     public Credentials issue(String name, String service, int days) throws IOException {
-        return issue(name, service, days, newKeys("EC"));
+        return issue(name, service, Duration.ofDays(days), newKeys("EC"));
     }
 
     /** Certifies the owner's public key, and writes the private key as PKCS#8. */
-    Credentials issue(String name, String service, int days, KeyPair owner) throws IOException {
+    Credentials issue(String name, String service, Duration life, KeyPair owner) throws IOException {
         GeneralName[] names = {new GeneralName(GeneralName.dNSName, name),
             new GeneralName(GeneralName.dNSName, service), new GeneralName(GeneralName.iPAddress, "127.0.0.1")};
-        X509v3CertificateBuilder draft = draft(new X500Name("CN=" + name), owner, days)
+        X509v3CertificateBuilder draft = draft(new X500Name("CN=" + name), owner, life)
                 .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names))
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
         String file = name + "-" + serialNumber;
@@ -105,10 +110,10 @@ public final class TestAuthority {
         return file;
     }
 
-    private X509v3CertificateBuilder draft(X500Name subject, KeyPair owner, int days) {
+    private X509v3CertificateBuilder draft(X500Name subject, KeyPair owner, Duration life) {
         serialNumber++;
         Date begin = Date.from(Instant.now().minus(AGE));
-        Date end = Date.from(Instant.now().plus(Duration.ofDays(days)));
+        Date end = Date.from(Instant.now().plus(life));
         return new JcaX509v3CertificateBuilder(NAME, BigInteger.valueOf(serialNumber), begin, end, subject,
                 owner.getPublic());
     }
