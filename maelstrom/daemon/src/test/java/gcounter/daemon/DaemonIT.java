@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Daemons on loopback with a store in memory, and clients on lines that behave well and badly. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -66,6 +68,16 @@ class DaemonIT {
             client.send("{\"src\":\"" + "x".repeat(129) + "\",\"body\":{\"type\":\"read\",\"msg_id\":1}}\n");
             assertThat(client.line()).contains("\"code\":12", "has 129 characters, but the limit is 128");
             assertThat(client.line()).isNull();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"msg_id\":1,\"delta\":1e9999999999", "\"msg_id\":1e-9999999999,\"delta\":1"})
+    void anExponentThatOverflowsGetsAnError(String fields) throws Exception {
+        daemons.start("n0");
+        try (Talker client = talker()) {
+            client.send("{\"src\":\"me\",\"body\":{\"type\":\"add\"," + fields + "}}\n");
+            assertThat(client.line()).contains("\"code\":12", "exponent");
         }
     }
 

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
  * @param delta   what to add, unchecked
  * @param key     of the add, unchecked; missing where there is none
  * @param alias   a second spelling of the key; null for none
- * @param ignored the names of its fields and parameters that mean nothing
+ * @param ignored the names of its fields and parameters that mean nothing, and of a header that looks like a key
  * @param problem the reason to refuse it; null if there is none so far
  */
 record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, JsonNode key, String alias,
@@ -49,6 +49,8 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
     private static final AsciiString IDEMPOTENCY_KEY = AsciiString.cached("idempotency-key");
+    /** Go's client repeats a POST that has this header. It is no key, because that would change which adds count. */
+    private static final String IGNORED_KEY_HEADER = "X-Idempotency-Key";
     private static final Set<String> ADD_FIELDS = Set.of("delta", "key");
     private static final String READ = "read";
 
@@ -189,8 +191,7 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
             return refused(message, Route.ADD, HttpResponseStatus.BAD_REQUEST,
                     "the body has to be a JSON object such as {\"delta\":3}; nothing was added");
         }
-        List<String> ignored = new ArrayList<>(parameters(uri));
-        ignored.addAll(ClientJson.otherFields(body, ADD_FIELDS));
+        List<String> ignored = ignoredInAdd(message, uri, body);
         if (keys.isEmpty()) {
             return new Request(message, Route.ADD, false, body.path("delta"), inBody, null, ignored, null);
         }
@@ -203,10 +204,20 @@ record Request(HttpRequest message, Route route, boolean fresh, JsonNode delta, 
                 inHeader.alias(), ignored, null);
     }
 
+    private static List<String> ignoredInAdd(HttpRequest message, String uri, JsonNode body) {
+        List<String> ignored = new ArrayList<>();
+        if (message.headers().contains(IGNORED_KEY_HEADER)) {
+            ignored.add(IGNORED_KEY_HEADER);
+        }
+        ignored.addAll(parameters(uri));
+        ignored.addAll(ClientJson.otherFields(body, ADD_FIELDS));
+        return ignored;
+    }
+
     /** The body; missing when it is not JSON. */
     private static JsonNode json(ByteBuf body) throws StreamConstraintsException {
         try {
-            return JSON.readTree(ByteBufUtil.getBytes(body));
+            return ClientJson.read(JSON, ByteBufUtil.getBytes(body), 0, body.readableBytes());
         } catch (StreamConstraintsException e) {
             throw e;
         } catch (IOException e) {

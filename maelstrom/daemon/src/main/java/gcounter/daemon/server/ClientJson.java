@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,19 @@ public final class ClientJson {
         return new ObjectMapper(JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                 .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build()).build())
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    }
+
+    /**
+     * Parses bytes with a {@link #mapper}.
+     *
+     * @throws StreamConstraintsException if they exceed a limit, as a number does whose exponent overflows an int
+     */
+    public static JsonNode read(ObjectMapper mapper, byte[] bytes, int offset, int length) throws IOException {
+        try {
+            return mapper.readTree(bytes, offset, length);
+        } catch (NumberFormatException e) {
+            throw new StreamConstraintsException("a number's exponent is beyond about 2 billion, up or down");
+        }
     }
 
     /** Whether a delta is a whole number from 0 to the largest long, such as 3 or 3.0. */

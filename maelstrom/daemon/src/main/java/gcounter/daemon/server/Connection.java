@@ -63,8 +63,9 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
     /** Logs the fields or parameters of a request that mean nothing to the daemon, if there are any. */
     public void logIgnored(List<String> names) {
         if (!names.isEmpty()) {
-            log.limited("ignored", "A request has fields or parameters that are ignored. An add has delta and key; a "
-                    + "fresh read is ?read=fresh, or fresh in a line. A cluster has one counter, without a name.",
+            log.limited("ignored", "A request has fields or parameters that are ignored. An add has delta and key; "
+                    + "the header for a key is Idempotency-Key; a fresh read is ?read=fresh, or fresh in a line. A "
+                    + "cluster has one counter, without a name.",
                     "remote", channel.remoteAddress(), "ignored", ClientJson.excerpt(String.join(",", names)));
         }
     }

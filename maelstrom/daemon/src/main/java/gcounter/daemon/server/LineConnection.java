@@ -93,7 +93,7 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     /** Logs the fields of a plain request that the scanner has skipped. */
     private void inspect(byte[] bytes, int offset, int length) {
         try {
-            logIgnoredFields(JSON.readTree(bytes, offset, length).path("body"));
+            logIgnoredFields(ClientJson.read(JSON, bytes, offset, length).path("body"));
         } catch (IOException e) {
             // The line exceeds a limit of Jackson's, which does not apply to plain requests.
         }
@@ -164,7 +164,7 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
         JsonNode message = JSON.missingNode();
         String problem = "this is not a message with \"src\" and a \"body\" that has a \"type\"";
         try {
-            message = JSON.readTree(bytes, offset, length);
+            message = ClientJson.read(JSON, bytes, offset, length);
         } catch (StreamConstraintsException e) {
             problem = ClientJson.exceeded(e);
         } catch (IOException e) {

@@ -122,7 +122,7 @@ public final class PeerLink extends NodeLink {
 
     private static JsonNode body(byte[] bytes, int offset, int length) {
         try {
-            return JSON.readTree(bytes, offset, length).path("body");
+            return ClientJson.read(JSON, bytes, offset, length).path("body");
         } catch (IOException e) {
             return JSON.createObjectNode().put("text", "the answer is not JSON");
         }

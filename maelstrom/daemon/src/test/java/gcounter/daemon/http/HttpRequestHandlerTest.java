@@ -78,6 +78,16 @@ class HttpRequestHandlerTest {
     }
 
     @Test
+    void logsTheKeyHeaderThatItIgnores() throws IOException {
+        String request = add("{\"delta\":3}", "x-idempotency-key: order-7\r\n");
+        server.send(request + request + get("/v1/counter"));
+
+        assertThat(server.turn().answers()).extracting(Answer::body).endsWith("{\"value\":6}");
+        assertThat(server.logged).singleElement().asString().contains("the header for a key is Idempotency-Key")
+                .endsWith("ignored=X-Idempotency-Key");
+    }
+
+    @Test
     void isNotReadyWhileMostAddsTimeOut() throws IOException {
         server.daemon.silence(true);
         for (int i = 0; i < 3; i++) {
@@ -162,6 +172,7 @@ class HttpRequestHandlerTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "3", "[{\"delta\":3}]", "{\"delta\":3", "{\"delta\":3}}", "{\"delta\":3.5}",
         "{\"delta\":1e99}", "{\"delta\":1e999999999}", "{\"delta\":1e-999999999}",
+        "{\"delta\":1e9999999999}", "{\"delta\":1e-9999999999}", "{\"delta\":1,\"key\":1e9999999999}",
         "{\"delta\":\"3\"}", "{\"delta\":9223372036854775808}", "{\"delta\":1,\"delta\":2}",
         "{\"delta\":1,\"key\":\"\"}", "{\"delta\":1,\"key\":7}", "{\"delta\":1,\"key\":\"a b\"}",
         "{\"delta\":1,\"key\":null}"})

@@ -22,6 +22,7 @@ final class StillServer implements AutoCloseable {
     static final String JSON = "Content-Type: application/json\r\n";
 
     final EmbeddedChannel channel;
+    final List<String> logged = new ArrayList<>();
     StillDaemon daemon;
 
     /** @param clients how many clients there may be */
@@ -30,7 +31,7 @@ final class StillServer implements AutoCloseable {
             @Override
             protected void initChannel(Channel fresh) {
                 daemon = new StillDaemon(fresh.eventLoop(), clients);
-                new Http(daemon::figures, daemon::isStalled, new Log(line -> { }, "n0"))
+                new Http(daemon::figures, daemon::isStalled, new Log(logged::add, "n0"))
                         .connection(fresh, daemon.handler());
             }
         });
