@@ -12,6 +12,7 @@ import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.workload.Outcome;
 import gcounter.services.message.Names;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,15 +24,20 @@ import java.util.Set;
  *
  * @param lastChange the last request that changed the key
  * @param failures   the CAS requests on the key after it, which all failed
+ * @param earlier    the CAS requests on the key that failed before it
  */
-record StuckKey(Packet lastChange, List<Packet> failures) {
+record StuckKey(Packet lastChange, List<Packet> failures, Set<Packet> earlier) {
     /** Fewer failures in a row may be contention. */
     private static final int MIN_FAILURES = 10;
     /** An operation that does not retry may not depend on its CAS. */
     private static final int MIN_ATTEMPTS = 3;
 
-    /** @param call an operation that did not succeed, and whose request is in the journal */
-    static Optional<Cause> find(Trace trace, ClientCall call) {
+    /** @param failed operations that did not succeed, and whose requests are in the journal */
+    static Optional<Cause> find(Trace trace, List<ClientCall> failed) {
+        return Cause.first(failed.stream().map(call -> examine(trace, call, failed)));
+    }
+
+    private static Optional<Cause> examine(Trace trace, ClientCall call, List<ClientCall> failed) {
         Set<Packet> attempts = trace.sentDuring(call).stream()
                 .filter(request -> request.type().equals("cas") && Names.isService(request.dest()))
                 .collect(ImmutableSet.toImmutableSet());
@@ -39,6 +45,7 @@ record StuckKey(Packet lastChange, List<Packet> failures) {
                 .flatMap(key -> of(trace, key).stream())
                 .filter(stuck -> stuck.failures.stream().filter(attempts::contains).count() >= MIN_ATTEMPTS)
                 .filter(stuck -> !stuck.isHarmless(trace, call))
+                .filter(stuck -> failed.stream().noneMatch(each -> stuck.changedWhileFailing(trace, each)))
                 .findFirst().map(stuck -> stuck.cause(trace, call));
     }
 
@@ -46,6 +53,7 @@ record StuckKey(Packet lastChange, List<Packet> failures) {
     private static Optional<StuckKey> of(Trace trace, StoreLog.Key key) {
         Packet lastChange = null;
         Set<Packet> failures = new LinkedHashSet<>();
+        Set<Packet> earlier = new HashSet<>();
         for (Packet answer : trace.sentBy(key.store())) {
             Packet request = answer.request();
             if (request == null || request.type().equals("read") || !StoreLog.Key.of(request).equals(key)) {
@@ -55,18 +63,28 @@ record StuckKey(Packet lastChange, List<Packet> failures) {
                 failures.add(request);
             } else if (!answer.isStale()) {
                 lastChange = request;
+                earlier.addAll(failures);
                 failures.clear();
             }
         }
         failures.remove(lastChange); // if the network duplicated it, the second copy failed
         boolean isStuck = lastChange != null && failures.size() >= MIN_FAILURES;
-        return isStuck ? Optional.of(new StuckKey(lastChange, List.copyOf(failures))) : Optional.empty();
+        return isStuck ? Optional.of(new StuckKey(lastChange, List.copyOf(failures), earlier)) : Optional.empty();
     }
 
     /** Whether the node has served a like operation all the same, as when the CAS only creates a missing key. */
     private boolean isHarmless(Trace trace, ClientCall failed) {
         return trace.allCalls().filter(call -> call.begin() > lastChange.sent() && call.outcome() == Outcome.OK)
                 .anyMatch(call -> call.node().equals(failed.node()) && call.operation() == failed.operation());
+    }
+
+    /**
+     * Whether an operation kept failing before the last change, so that this change is not to blame. A CAS from the
+     * value that the change replaced does not count, because it only waited for its turn, as at a busy lock.
+     */
+    private boolean changedWhileFailing(Trace trace, ClientCall call) {
+        return trace.sentDuring(call).stream().filter(earlier::contains)
+                .filter(cas -> !cas.field("from").equals(lastChange.field("from"))).count() >= MIN_ATTEMPTS;
     }
 
     /** Also shows what happened to the writer next: the replies, its first lost request, and its first kill. */

@@ -59,6 +59,13 @@ class DiagnosisTest {
         assertThat(own).as("%s", mistake).isGreaterThanOrEqualTo(mistake.isOftenHidden() ? 1 : FAILURES * 7 / 10);
     }
 
+    @Test
+    void aLeakedLockIsFoundThoughItWasBusyBefore() throws IOException {
+        List<CauseResult> causes = checkedCauses(Mistake.LOCK_WITHOUT_LEASE, 1, 2);
+
+        assertThat(causes).isNotEmpty().allMatch(cause -> is(cause, CauseKind.STUCK_KEY));
+    }
+
     /** Some mistakes show in only one test of ten. So it tries seeds until enough tests have failed. */
     private static List<CauseResult> checkedCauses(Mistake mistake, long firstSeed, long stride) throws IOException {
         List<CauseResult> causes = new ArrayList<>();

@@ -1,9 +1,11 @@
 package gcounter.maelstrom.cause;
 
+import static gcounter.maelstrom.cause.ModelNode.body;
 import static gcounter.maelstrom.cause.ModelNode.cas;
 import static gcounter.maelstrom.cause.ModelNode.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.CauseResult;
@@ -80,6 +82,57 @@ class LookalikeTest {
                         node.addInMemory(delta, done);
                     }
                 });
+    }
+
+    @Test
+    void aCasThatFailsWhileOthersChangeTheKeyIsNoStuckKey() throws IOException {
+        assertNeverBlamedFor(CauseKind.STUCK_KEY, 8,
+                seed -> new Setup(Design.SHARED_KEY, WITH_AVAILABILITY, Set.of(), seed),
+                (node, number, delta, done) -> {
+                    if (node.name().equals("n0") && number == 5) {
+                        repeatUntilOk(node, cas(ModelNode.KEY, -1, delta), done);
+                    } else {
+                        addByCas(node, delta, done);
+                    }
+                });
+    }
+
+    private static void repeatUntilOk(ModelNode node, ObjectNode cas, Runnable done) {
+        node.call(STORE, cas, answer -> {
+            if (ModelNode.isOk(answer)) {
+                done.run();
+            } else {
+                repeatUntilOk(node, cas, done);
+            }
+        });
+    }
+
+    private static void addByCas(ModelNode node, long delta, Runnable done) {
+        node.addInStore(ModelNode.KEY, delta, body("add_ok"), reply -> done.run());
+    }
+
+    /** Only n0 writes. The bug is that n1 passes each delta on to it, and also to n2, which passes it on again. */
+    @Test
+    void theWriteOfAPeersDeltaIsNoRetry() throws IOException {
+        for (int seed : new int[] {0, 4, 8, 12}) { // small deltas, and one client for each node
+            Simulation simulation = new Simulation(new Setup(Design.SHARED_KEY, Set.of(), Set.of(), seed),
+                    (node, number, delta, done) -> passOnToN0(node, delta, done));
+
+            assertThat(simulation.run().valid()).as("seed %d", seed).isEqualTo(Verdict.INVALID);
+            assertThat(simulation.diagnose().orElseThrow().finding()).as("seed %d", seed)
+                    .doesNotContain("wrote one delta");
+        }
+    }
+
+    private static void passOnToN0(ModelNode node, long delta, Runnable done) {
+        if (node.name().equals("n0")) {
+            addByCas(node, delta, done);
+            return;
+        }
+        node.call("n0", body("add").put("delta", delta), answer -> done.run());
+        if (node.name().equals("n1")) {
+            node.call("n2", body("add").put("delta", delta), answer -> { });
+        }
     }
 
     @Test

@@ -112,6 +112,10 @@ public final class ModelNode {
         }
     }
 
+    String name() {
+        return name;
+    }
+
     private boolean makes(Mistake mistake) {
         return setup.mistakes().contains(mistake);
     }
@@ -194,7 +198,7 @@ public final class ModelNode {
     }
 
     /** @param success the reply once the delta is stored */
-    private void addInStore(String key, long delta, ObjectNode success, Consumer<ObjectNode> reply) {
+    void addInStore(String key, long delta, ObjectNode success, Consumer<ObjectNode> reply) {
         load(key, value -> {
             boolean blind = makes(Mistake.WRITES_WITHOUT_CAS);
             call("seq-kv", blind ? write(key, value + delta) : cas(key, value, value + delta), answer -> {
@@ -456,7 +460,7 @@ public final class ModelNode {
         return body("error").put("code", code);
     }
 
-    private static ObjectNode body(String type) {
+    static ObjectNode body(String type) {
         return JSON.createObjectNode().put("type", type);
     }
 }

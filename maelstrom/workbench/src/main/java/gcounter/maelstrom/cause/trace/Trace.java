@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import gcounter.maelstrom.check.WorkloadResult;
@@ -11,6 +12,7 @@ import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.FaultResult;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.TimedMessage;
+import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
@@ -320,8 +322,20 @@ public final class Trace {
         return calls.stream().filter(other -> other.node().equals(call.node()) && other.overlaps(call)).toList();
     }
 
-    /** Whether another add with the same delta was open at the same node. Their messages look alike. */
+    /**
+     * Whether the same delta may have reached an add's node from another client or from a peer. The node's messages
+     * for both look alike.
+     */
     public boolean hasTwin(ClientCall add) {
-        return addsAt(add.node()).stream().anyMatch(other -> other.value() == add.value() && other.overlaps(add));
+        return addsAt(add.node()).stream().anyMatch(other -> other.value() == add.value() && other.overlaps(add))
+                || hasTwinFromPeer(add);
+    }
+
+    /** No reply shows when a node is done with a peer's message. So it counts for as long as a client would wait. */
+    private boolean hasTwinFromPeer(ClientCall add) {
+        long earliest = add.begin() - TimeUnit.NANOSECONDS.toMicros(Clients.TIMEOUT);
+        return Lists.reverse(receivedBy(add.node(), add.end())).stream()
+                .takeWhile(delivery -> delivery.time() >= earliest).map(Delivery::packet)
+                .anyMatch(packet -> packet.isBetweenNodes() && packet.numbers().containsValue(add.value()));
     }
 }
