@@ -148,7 +148,9 @@ if [ -r "$jdk/release" ]; then
     done <"$jdk/release"
 fi
 
-# Java decodes file names in the locale's encoding, and the C locale only has ASCII.
+# Java decodes file names in the locale's encoding, and the C locale only has ASCII. Java also falls back to that
+# locale if LANG or any LC_ variable names one that is not installed, and the program locale then prints a warning.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
     C | POSIX) export LC_ALL=C.UTF-8 ;;
+    *) [ -z "$(locale 2>&1 >/dev/null)" ] || export LC_ALL=C.UTF-8 ;;
 esac

@@ -121,6 +121,19 @@ class LauncherIT {
         assertThat(Await.exit(process)).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"LANG, C", "LANG, xx_XX.UTF-8", "LC_ALL, xx_XX.UTF-8", "LC_TIME, xx_XX.UTF-8", "LC_CTYPE, UTF-8"})
+    void readsFileNamesAsUtf8WhereJavaWouldFallBackToAscii(String variable, String locale) throws Exception {
+        Needs.linux();
+        ProcessBuilder builder = launch(directory, checkout().resolve("maelstrom/maelstrom"), "--version");
+        builder.environment().keySet().removeIf(name -> name.startsWith("LC_"));
+        builder.environment().put("LANG", "C.UTF-8");
+        builder.environment().put(variable, locale);
+        builder.environment().put("MAELSTROM_JAVA_OPTS", "-XshowSettings:properties");
+
+        assertThat(output(builder.start())).contains("sun.jnu.encoding = UTF-8");
+    }
+
     @Test
     void saysWhatIsMissing() throws Exception {
         Path root = checkout();
