@@ -120,6 +120,9 @@ public record TestReport(Page page, TestResults results, History history, OwnDel
             page.section("Errors that clients received").table(List.of("#count", "#code", "error", "text", "from"),
                     results.errors().stream().map(TestReport::row).toList());
         }
+        if (results.errors().size() == ErrorCount.MOST_STORED) {
+            page.paragraph("These are the " + ErrorCount.MOST_STORED + " most frequent kinds.");
+        }
     }
 
     private static List<String> row(ErrorCount error) {
@@ -159,7 +162,8 @@ public record TestReport(Page page, TestResults results, History history, OwnDel
     private List<String> row(FaultResult fault) {
         Fault.Target target = fault.target();
         String whom = target.nodes() == null ? Objects.toString(target.kind(), "") : String.join(" ", target.nodes());
-        return List.of(fault.fault().toString(), whom, Numbers.format(fault.begin()),
+        String note = fault.cutsNoLink() ? " (cut no link)" : "";
+        return List.of(fault.fault().toString(), whom + note, Numbers.format(fault.begin()),
                 Numbers.format(results.endOf(fault)));
     }
 

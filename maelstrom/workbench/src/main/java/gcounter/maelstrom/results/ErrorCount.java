@@ -14,4 +14,6 @@ import java.util.List;
 public record ErrorCount(String name, Long code, String text, long count, List<String> nodes) {
     public static final String MALFORMED_REPLY = "malformed-reply";
     public static final String NO_ANSWER = "no-answer";
+    /** The results keep so many kinds of error, the most frequent ones. */
+    public static final int MOST_STORED = 10;
 }

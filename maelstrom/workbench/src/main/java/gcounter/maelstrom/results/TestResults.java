@@ -7,10 +7,10 @@ import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.check.WorkloadResult;
 import gcounter.maelstrom.cluster.fault.FaultKind;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -86,11 +86,30 @@ public record TestResults(
         return nodes.crash() == null ? 0 : nodes.crash().seconds();
     }
 
-    /** The number of faults of each kind, such as "2 kill, 1 pause". Empty if there were none. */
+    /** The number of faults of each kind, such as "2 kill, 3 partition (1 cut no link)". Empty if there were none. */
     public String faultCounts() {
-        Map<FaultKind, Integer> counts = new LinkedHashMap<>();
-        faults.forEach(fault -> counts.merge(fault.fault(), 1, Integer::sum));
-        return counts.entrySet().stream().map(count -> count.getValue() + " " + count.getKey())
+        return faults.stream().map(FaultResult::fault).distinct().map(this::faultCount)
                 .collect(Collectors.joining(", "));
+    }
+
+    private String faultCount(FaultKind kind) {
+        List<FaultResult> ofKind = faultsOf(kind);
+        long withoutCut = ofKind.stream().filter(FaultResult::cutsNoLink).count();
+        return ofKind.size() + " " + kind + (withoutCut == 0 ? "" : " (" + withoutCut + " cut no link)");
+    }
+
+    private List<FaultResult> faultsOf(FaultKind kind) {
+        return faults.stream().filter(fault -> fault.fault() == kind).toList();
+    }
+
+    /** Says how to get a partition that cuts a link, if the test had partitions and none did. */
+    public Optional<String> partitionAdvice() {
+        List<FaultResult> partitions = faultsOf(FaultKind.PARTITION);
+        if (partitions.isEmpty() || !partitions.stream().allMatch(FaultResult::cutsNoLink)) {
+            return Optional.empty();
+        }
+        String anotherSeed = test.nodes().size() == 1 ? "" : "with another --seed, or ";
+        return Optional.of("No partition cut a link, so test again " + anotherSeed
+                + "with --node-count 4 or more, where each one does.");
     }
 }

@@ -17,6 +17,7 @@ import gcounter.maelstrom.cluster.process.ProcessorUser;
 import gcounter.maelstrom.results.CpuResult;
 import gcounter.maelstrom.results.DelayRemark;
 import gcounter.maelstrom.results.DelayResult;
+import gcounter.maelstrom.results.ErrorCount;
 import gcounter.maelstrom.results.FaultResult;
 import gcounter.maelstrom.results.LatencyResult;
 import gcounter.maelstrom.results.NetResult;
@@ -77,7 +78,8 @@ final class Evaluation {
 
         ProcessorUser takenBy = recorded.resources().cpu().takenBy();
         LatencyResult latency = LatencyResult.of(latencies, DelayResult.of(recorded.workload().ownDelays(), takenBy));
-        results = new TestResults(worst.valid(), interrupted, nodes, workload, stats, recorded.workload().errors(),
+        List<ErrorCount> storedErrors = errors().stream().limit(ErrorCount.MOST_STORED).toList();
+        results = new TestResults(worst.valid(), interrupted, nodes, workload, stats, storedErrors,
                 availability, net(), latency, rate.results(), nodeCpu(), faults(),
                 options.results(), ProgramVersion.number(), conditions.all(), null);
         beyondMaelstrom = MaelstromVerdict.remark(recorded, results)
@@ -156,6 +158,11 @@ final class Evaluation {
         return results;
     }
 
+    /** All kinds of error, the most frequent first. The results have only the first few. */
+    List<ErrorCount> errors() {
+        return recorded.workload().errors();
+    }
+
     LatencySummary latencies() {
         return latencies;
     }
@@ -180,6 +187,7 @@ final class Evaluation {
         String shortfall = Objects.requireNonNullElse(results.nodes().flood(), rate.remark());
         String doubt = WorkloadCheck.warning(results.workload(), options.load().largeDeltas());
         String ownDelay = DelayRemark.of(results.valid(), results.stats(), results.latency()).orElse("");
-        return Stream.of(partial, shortfall, ownDelay, doubt).filter(remark -> !remark.isEmpty()).toList();
+        String uncut = results.partitionAdvice().orElse("");
+        return Stream.of(partial, uncut, shortfall, ownDelay, doubt).filter(remark -> !remark.isEmpty()).toList();
     }
 }

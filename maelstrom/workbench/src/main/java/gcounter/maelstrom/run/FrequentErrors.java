@@ -1,6 +1,7 @@
 package gcounter.maelstrom.run;
 
 import gcounter.lab.document.text.Numbers;
+import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.results.ErrorCount;
 import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.ErrorCodes;
@@ -15,22 +16,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Finds the errors that clients received most often, and describes them. Stateless. */
+/** Ranks the errors that clients received, and describes them. Stateless. */
 final class FrequentErrors {
-    private static final int MOST = 10;
     private static final int MOST_NAMED = 3;
 
     private FrequentErrors() {
     }
 
     /**
-     * The most frequent errors of a test, the most frequent first.
+     * All errors of a test, the most frequent first.
      *
      * @param unfinished each node's output since its last line feed, or null if it has printed nothing
      */
     static List<ErrorCount> of(List<String> nodes, ErrorReplies replies, History history, List<String> unfinished) {
         List<ErrorCount> errors = new ArrayList<>();
-        for (ErrorReplies.Kind kind : replies.mostFrequent(MOST)) {
+        for (ErrorReplies.Kind kind : replies.kinds()) {
             boolean malformed = kind.code() == Reply.NONE;
             errors.add(new ErrorCount(malformed ? ErrorCount.MALFORMED_REPLY : ErrorCodes.name(kind.code()),
                     malformed ? null : kind.code(), kind.text(), kind.count(),
@@ -39,7 +39,7 @@ final class FrequentErrors {
         timeouts(history, unfinished).forEach((text, silent) -> errors.add(new ErrorCount(ErrorCount.NO_ANSWER, null,
                 text, silent.size(), silent.stream().distinct().sorted().map(nodes::get).toList())));
         errors.sort(Comparator.comparingLong(ErrorCount::count).reversed());
-        return errors.subList(0, Math.min(MOST, errors.size()));
+        return errors;
     }
 
     /** Groups the timeouts by their explanation. A list has one node index for each timeout. */
@@ -61,6 +61,12 @@ final class FrequentErrors {
         String who = error.nodes().size() <= MOST_NAMED ? " from " + String.join(", ", error.nodes()) : "";
         String text = error.text().isEmpty() ? "without a text" : error.text();
         return Numbers.format(error.count()) + " × " + kind(error) + who + ": " + text;
+    }
+
+    /** Counts errors that get no sentence. */
+    static String others(List<ErrorCount> errors) {
+        long count = errors.stream().mapToLong(ErrorCount::count).sum();
+        return "and " + Text.count(count, "more error") + " of " + Text.count(errors.size(), "other kind");
     }
 
     private static String kind(ErrorCount error) {

@@ -130,6 +130,8 @@ final class MessageRouter {
             errors.add(node, Reply.NONE, "answered with " + Text.shorten(body, SHORT_QUOTE) + expected);
             report(Mistake.MALFORMED_REPLY, "Node " + nodes.get(node) + " answered with "
                     + Text.shorten(body, LONG_QUOTE) + expected + ".");
+        } else if (reply.type().equals("error") && reply.code() == Reply.NONE) {
+            errors.add(node, Reply.NONE, "\"code\" is missing or not a whole number in " + message.text());
         } else if (reply.type().equals("error")) {
             errors.add(node, reply.code(), reply.text());
         }

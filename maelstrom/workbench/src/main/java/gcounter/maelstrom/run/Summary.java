@@ -105,12 +105,15 @@ final class Summary {
     }
 
     private void errors() {
-        List<ErrorCount> errors = results.errors();
+        List<ErrorCount> errors = evaluation.errors();
         for (int i = 0; i < Math.min(MOST_ERRORS, errors.size()); i++) {
             List<String> wrapped = Text.wrap(FrequentErrors.sentence(errors.get(i)), WIDTH - LABEL, LINES_OF_ERROR);
             for (int row = 0; row < wrapped.size(); row++) {
                 line(i == 0 && row == 0 ? "errors" : "", wrapped.get(row));
             }
+        }
+        if (errors.size() > MOST_ERRORS) {
+            line("", FrequentErrors.others(errors.subList(MOST_ERRORS, errors.size())));
         }
     }
 

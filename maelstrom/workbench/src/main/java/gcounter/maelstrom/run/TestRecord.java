@@ -39,7 +39,7 @@ record TestRecord(Timing timing, Workload workload, Nodes nodes, Network network
      * What the clients saw.
      *
      * @param unsolicited the replies that matched no pending request
-     * @param errors      the most frequent errors that they received
+     * @param errors      the errors that they received, the most frequent first
      * @param ownDelays   how much of their latencies was the workbench's
      */
     record Workload(History history, UnsolicitedReplies unsolicited, List<ErrorCount> errors, OwnDelays ownDelays) {

@@ -62,10 +62,10 @@ public final class ErrorReplies {
         kind.count++;
     }
 
-    /** The most frequent kinds, in descending order. */
-    public List<Kind> mostFrequent(int most) {
+    /** All kinds, the most frequent first. */
+    public List<Kind> kinds() {
         List<Kind> all = new ArrayList<>(kinds.values());
         all.sort(Comparator.comparingLong(Kind::count).reversed().thenComparing(Kind::text));
-        return all.subList(0, Math.min(most, all.size()));
+        return all;
     }
 }

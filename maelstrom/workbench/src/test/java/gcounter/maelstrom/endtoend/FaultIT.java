@@ -78,6 +78,15 @@ class FaultIT extends WorkbenchTest {
     }
 
     @Test
+    void theSummaryAndTheReportSayThatAPartitionCutNoLink() {
+        workbench.runOnce("correct", "--node-count", "1", "--nemesis", "partition", "--time-limit", "1", "--report");
+
+        assertThat(workbench.out.toString()).contains("1 partition (1 cut no link)", "No partition cut a link");
+        assertThat(workbench.store().resolve("report.html")).content()
+                .contains("No partition cut a link", " (cut no link)<");
+    }
+
+    @Test
     void pausedNodesGoOn() throws Exception {
         // With this seed the pauses are long enough to be seen.
         assertThat(workbench.run("correct", "--nemesis", "pause", "--nemesis-interval", "0.5", "--time-limit",

@@ -174,6 +174,10 @@ public final class TestNode {
         totals.merge(name, delta, Long::sum);
         if (mode.equals("lies") && wrong) {
             reply(src, line, "\"type\":\"error\",\"code\":11,\"text\":\"I did nothing\"");
+        } else if (mode.equals("omits-code")) {
+            reply(src, line, "\"type\":\"error\",\"text\":\"too slow\"");
+        } else if (mode.equals("varies-errors")) {
+            reply(src, line, "\"type\":\"error\",\"code\":" + (1000 + adds) + ",\"text\":\"no\"");
         } else {
             acknowledge(src, line, wrong);
         }

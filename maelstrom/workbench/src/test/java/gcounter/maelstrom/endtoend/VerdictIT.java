@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.results.ErrorCount;
 import gcounter.testkit.Await;
 import gcounter.testkit.Needs;
 import gcounter.testkit.Thorough;
@@ -71,6 +72,28 @@ class VerdictIT extends WorkbenchTest {
         assertThat(workbench.out.toString()).containsSubsequence("operations", " ok, ", "rate", "adds", "p99",
                 "messages", "faults      none", "to draw it  maelstrom/maelstrom lamport store/latest --cause",
                 "report ");
+    }
+
+    @Test
+    @Thorough
+    void anErrorWithoutACodeIsQuotedWithWhatItLacks() {
+        workbench.runOnce("omits-code", "--time-limit", "1");
+
+        assertThat(workbench.out.toString().replaceAll("\\s+", " "))
+                .containsSubsequence("malformed reply", "\"code\" is missing", "\"text\":\"too slow\"");
+    }
+
+    @Test
+    @Thorough
+    void theSummaryCountsEvenTheErrorsThatAreNotStored() throws Exception {
+        workbench.runOnce("varies-errors", "--time-limit", "4", "--report");
+
+        JsonNode stored = workbench.results().path("errors");
+        long shown = stored.valueStream().limit(3).mapToLong(error -> error.path("count").longValue()).sum();
+        long others = workbench.results().at("/stats/info-count").longValue() - shown;
+        assertThat(stored).hasSize(ErrorCount.MOST_STORED);
+        assertThat(workbench.out.toString()).containsPattern(" and " + others + " more errors of \\d+ other kinds");
+        assertThat(workbench.store().resolve("report.html")).content().contains("the 10 most frequent kinds");
     }
 
     @Test
