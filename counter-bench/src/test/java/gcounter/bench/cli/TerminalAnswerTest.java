@@ -3,6 +3,7 @@ package gcounter.bench.cli;
 import static gcounter.bench.jmh.results.JmhJson.forks;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Streams;
 import gcounter.bench.jmh.results.JmhJson;
 import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.report.SummaryRows;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,7 +149,8 @@ class TerminalAnswerTest {
 
         assertThat(report(entries, "--by", "impl").lines()).hasSizeLessThan(30)
                 .anyMatch(line -> line.startsWith("Map.m59 "))
-                .endsWith("Left out: 40 worse; --all lists them.", "60 worse, 0 better, 0 equal, 0 can't tell.");
+                .contains("Left out: 40 worse; --all lists them.")
+                .endsWith("60 worse, 0 better, 0 equal, 0 can't tell.");
         assertThat(report(entries, "--by", "impl", "--all").lines()).filteredOn(line -> line.startsWith("Map.m"))
                 .hasSize(60);
     }
@@ -310,6 +313,55 @@ class TerminalAnswerTest {
         }
 
         assertThat(compare(old, now).lines()).anyMatch(line -> line.startsWith("There is no verdict on Suite.loss,"));
+    }
+
+    /** Returns benchmarks with one fork, which are named after their places. */
+    private static List<JmhJson> suite(DoubleStream nanos) {
+        double[] times = nanos.toArray();
+        return IntStream.range(0, times.length).mapToObj(i -> time("a.Suite.m" + i, times[i])).toList();
+    }
+
+    private static DoubleStream repeated(int count, double nanos) {
+        return DoubleStream.generate(() -> nanos).limit(count);
+    }
+
+    @Test
+    void withOneForkManyGainsDisplaceNoLosses() throws IOException {
+        List<JmhJson> now = suite(DoubleStream.concat(DoubleStream.of(170, 160, 150), repeated(22, 25)));
+
+        assertThat(compare(suite(repeated(25, 100)), now).lines()).filteredOn(line -> line.startsWith("Suite.m"))
+                .hasSize(SummaryRows.ROOM).map(line -> line.split(" ")[0])
+                .startsWith("Suite.m0", "Suite.m1", "Suite.m2");
+    }
+
+    /** The product of the costs is 4^15 / 2^5 × 1.1 / 1.1 = 2^25, and that of a rate is its inverse. */
+    @ParameterizedTest
+    @CsvSource({"--threshold=5, 5 %: 16; faster: 6, 2.00", "--threshold=20, 20 %: 15; faster: 5, 2.00",
+        "--more-is-better=mean, 5 %: 6; faster: 16, 0.50"})
+    void oneLineSaysWhichWayTheScoresLean(String flag, String counts, String cost) throws IOException {
+        List<JmhJson> old = suite(repeated(25, 110));
+        List<JmhJson> now = suite(Streams.concat(repeated(15, 440), repeated(5, 55), repeated(3, 110),
+                DoubleStream.of(121, 100)));
+        String line = "Scores without a verdict that look slower by more than " + counts
+                + ". Geometric mean of all scores' costs: " + cost + "× the reference's. This is not a verdict.";
+
+        assertThat(compare(old, now, flag).lines()).contains(line).last().asString().endsWith(" 25 can't tell.");
+        assertThat(directory.resolve("comparison.md")).content().contains(counts);
+        assertThat(directory.resolve("comparison.html")).content().contains(counts);
+        assertThat(compare(old, now, flag, "--all").lines()).doesNotContain(line);
+    }
+
+    @Test
+    void theTendencyLeavesOutAllocationAndMissingScoresAndCountsOnlyOpenOnes() throws IOException {
+        List<JmhJson> old = new ArrayList<>(List.of(time("a.Suite.gone", 100)));
+        List<JmhJson> now = new ArrayList<>();
+        for (int i = 0; i < 25; i++) {
+            old.add(time("a.Suite.m" + i, 99, 100, 101).secondary(ALLOC, "B/op", eachFork(8, 8, 8)));
+            now.add(time("a.Suite.m" + i, 297, 300, 303).secondary(ALLOC, "B/op", eachFork(80, 80, 80)));
+        }
+
+        assertThat(compare(old, now).lines())
+                .anyMatch(line -> line.contains("5 %: 0; faster: 0. Geometric mean of all scores' costs: 3.00×"));
     }
 
     @Test

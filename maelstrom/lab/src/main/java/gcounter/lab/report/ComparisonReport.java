@@ -68,7 +68,7 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
         FindingSummary summary = summary();
         List<Block> blocks = new ArrayList<>(tableBesideSentences());
         blocks.addAll(baselines);
-        rows.leftOut().ifPresent(blocks::add);
+        blocks.addAll(leftOut());
         blocks.addAll(paragraphs(findings.remarks()));
         summary.uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
         if (!isTallied() || areSentencesEnough(MAX_LEADS)) {
@@ -91,6 +91,16 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
 
     private List<Block> table(Findings some) {
         return FindingSummary.table(rows.shownOf(summary().worstFirst(some)));
+    }
+
+    /** Counts the rows that are left out. Few scores are all shown, but many need a line on which way they lean. */
+    private List<Block> leftOut() {
+        List<Block> blocks = new ArrayList<>();
+        rows.leftOut().ifPresent(blocks::add);
+        if (!blocks.isEmpty() && sentences.isEmpty()) {
+            Tendency.of(findings).map(Block.Paragraph::new).ifPresent(blocks::add);
+        }
+        return blocks;
     }
 
     /** Returns the remarks, the sentences and the explanations, for a terminal that has its own table. */
@@ -133,7 +143,7 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
         }
         blocks.addAll(paragraphs(variants));
         blocks.addAll(baselines);
-        rows.leftOut().ifPresent(blocks::add);
+        blocks.addAll(leftOut());
         blocks.addAll(paragraphs(findings.remarks()));
         if (!explanations.isEmpty()) {
             blocks.add(new Block.Heading("Why"));
@@ -213,7 +223,7 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
         }
         blocks.addAll(table(findings));
         blocks.addAll(baselines);
-        rows.leftOut().ifPresent(blocks::add);
+        blocks.addAll(leftOut());
         summary().uncountedLosses().map(Block.Paragraph::new).ifPresent(blocks::add);
         return blocks;
     }

@@ -51,7 +51,7 @@ public final class SummaryRows {
     private final int room;
 
     /** Identifies the rows that share a turn. Figures that count have their own, so no allocation displaces a time. */
-    private record Group(RatioVerdict verdict, boolean counts, String baseline) {}
+    private record Group(RatioVerdict verdict, boolean isOpenGain, boolean counts, String baseline) {}
 
     /**
      * A comparison that a summary may show.
@@ -68,9 +68,14 @@ public final class SummaryRows {
             return comparison().shownVerdict();
         }
 
-        /** Open results share one turn among all baselines, because they are mostly noise. */
+        /**
+         * Open results share one turn among all baselines, because they are mostly noise. With one fork, all results
+         * are open. So gains without an interval have a turn of their own, and don't displace the losses.
+         */
         private Group group() {
-            return new Group(verdict(), counts, verdict() == UNDECIDED ? "" : baseline);
+            Ratio gain = comparison().gain();
+            boolean isOpenGain = verdict() == UNDECIDED && !gain.hasInterval() && gain.value() > 1;
+            return new Group(verdict(), isOpenGain, counts, verdict() == UNDECIDED ? "" : baseline);
         }
 
         /** Returns whether it keeps a gate from passing. */

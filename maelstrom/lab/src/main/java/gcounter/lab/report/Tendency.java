@@ -1,0 +1,42 @@
+package gcounter.lab.report;
+
+import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Finding;
+import gcounter.lab.comparison.Findings;
+import gcounter.lab.document.text.Numbers;
+import gcounter.lab.stats.Ratio;
+import gcounter.lab.stats.RatioVerdict;
+import java.util.List;
+import java.util.Optional;
+
+/** Says which way a suite leans as a whole, even if no score has a verdict, as with one fork. Stateless. */
+final class Tendency {
+    private static final double PERCENT = 100;
+
+    private Tendency() {}
+
+    /** Returns one line on the decisive figures that have a ratio; empty if there are none. */
+    static Optional<String> of(Findings findings) {
+        List<Comparison> scores = findings.all().stream().filter(Finding::isDecisive).map(Finding::comparison)
+                .filter(Tendency::hasRatio).toList();
+        if (scores.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Comparison> open = scores.stream().filter(one -> one.shownVerdict() == RatioVerdict.UNDECIDED).toList();
+        long slower = open.stream().filter(one -> one.isLarge() && cost(one) > 1).count();
+        long faster = open.stream().filter(one -> one.isLarge() && cost(one) < 1).count();
+        double threshold = findings.gate().threshold().orElse(Ratio.MARGIN * PERCENT);
+        double meanLog = scores.stream().mapToDouble(one -> Math.log(cost(one))).average().orElseThrow();
+        return Optional.of("Scores without a verdict that look slower by more than " + Numbers.format(threshold)
+                + " %: " + slower + "; faster: " + faster + ". Geometric mean of all scores' costs: "
+                + RatioLabel.times(Math.exp(meanLog)) + " the reference's. This is not a verdict.");
+    }
+
+    private static boolean hasRatio(Comparison score) {
+        return score.isMeasured() && Double.isFinite(Math.log(cost(score)));
+    }
+
+    private static double cost(Comparison score) {
+        return 1 / score.gain().value();
+    }
+}
