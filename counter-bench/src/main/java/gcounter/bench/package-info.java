@@ -1,6 +1,6 @@
 /**
  * The JMH benchmarks and their mutex baselines, with a package for each question. This package has what they share; any
- * thread may use it. The packages below {@code jmh} run the benchmarks and read their results.
+ * thread may use it. The packages below {@code tool} run the benchmarks and read their results.
  *
  * <p>A new benchmark should read the node's constants through {@link NodeConstants}. {@code bench full} runs it only
  * if {@code FigureTable} selects it.
@@ -19,11 +19,11 @@
  * <p>These packages run the benchmarks. Each uses only those above it in the list, which names the types to read first:
  *
  * <ol>
- * <li>{@code jmh.catalog}: {@code Catalog}, {@code Questions}, {@code PictureRow}
- * <li>{@code jmh.results}: {@code Score}, {@code Axes}, {@code ComparedResults}
- * <li>{@code jmh.report}: {@code BenchReport}
- * <li>{@code jmh.runner}: {@code BenchmarkRun}, {@code BenchmarkGroup}
- * <li>{@code jmh.readme}: {@code FigureTable}
+ * <li>{@code tool.catalog}: {@code Catalog}, {@code Questions}, {@code PictureRow}
+ * <li>{@code tool.results}: {@code Score}, {@code Axes}, {@code ComparedResults}
+ * <li>{@code tool.report}: {@code BenchReport}
+ * <li>{@code tool.runner}: {@code BenchmarkRun}, {@code BenchmarkGroup}
+ * <li>{@code tool.readme}: {@code FigureTable}
  * <li>{@code cli}: {@code Bench}
  * </ol>
  *

@@ -21,7 +21,7 @@ class LayoutTest {
     private static final String NODE = "gcounter.node";
     private static final String SERVICES = "gcounter.services";
     private static final String LAB = "gcounter.lab";
-    private static final String RUNNER = "gcounter.bench.jmh";
+    private static final String RUNNER = "gcounter.bench.tool";
 
     /** For each module's directory: the root of its own packages, and the roots of those that it may use. */
     private static final Map<String, Layer> MODULES = Map.of(

@@ -2,10 +2,10 @@ package gcounter.bench.cli;
 
 import com.google.common.collect.Lists;
 import gcounter.bench.Home;
-import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.runner.Experiment;
-import gcounter.bench.jmh.runner.FileErrors;
-import gcounter.bench.jmh.runner.MachineLock;
+import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.runner.Experiment;
+import gcounter.bench.tool.runner.FileErrors;
+import gcounter.bench.tool.runner.MachineLock;
 import gcounter.lab.run.Environment;
 import gcounter.node.ProgramVersion;
 import gcounter.services.flags.OptionRules;

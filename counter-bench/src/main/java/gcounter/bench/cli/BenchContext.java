@@ -1,9 +1,9 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.jmh.report.BenchReport;
-import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.runner.BenchmarkRun;
-import gcounter.bench.jmh.runner.Experiment;
+import gcounter.bench.tool.report.BenchReport;
+import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.runner.BenchmarkRun;
+import gcounter.bench.tool.runner.Experiment;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.RatioVerdict;

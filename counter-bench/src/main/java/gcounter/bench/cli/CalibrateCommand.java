@@ -1,15 +1,15 @@
 package gcounter.bench.cli;
 
 import gcounter.bench.baseline.Handicap;
-import gcounter.bench.jmh.report.BenchReport;
-import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.runner.BenchmarkRun;
-import gcounter.bench.jmh.runner.BuiltVariant;
-import gcounter.bench.jmh.runner.Calibration;
-import gcounter.bench.jmh.runner.Experiment;
-import gcounter.bench.jmh.runner.WorkingTree;
+import gcounter.bench.tool.report.BenchReport;
+import gcounter.bench.tool.results.Criteria;
+import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.results.Score;
+import gcounter.bench.tool.runner.BenchmarkRun;
+import gcounter.bench.tool.runner.BuiltVariant;
+import gcounter.bench.tool.runner.Calibration;
+import gcounter.bench.tool.runner.Experiment;
+import gcounter.bench.tool.runner.WorkingTree;
 import gcounter.bench.wholenode.NodeBenchmark;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.document.text.TextTable;

@@ -1,9 +1,9 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.jmh.report.BenchReport;
-import gcounter.bench.jmh.results.ComparedResults;
-import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Results;
+import gcounter.bench.tool.report.BenchReport;
+import gcounter.bench.tool.results.ComparedResults;
+import gcounter.bench.tool.results.Criteria;
+import gcounter.bench.tool.results.Results;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

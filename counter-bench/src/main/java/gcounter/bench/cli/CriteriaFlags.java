@@ -1,7 +1,7 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Results;
+import gcounter.bench.tool.results.Criteria;
+import gcounter.bench.tool.results.Results;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

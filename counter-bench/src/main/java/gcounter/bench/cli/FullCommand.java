@@ -1,8 +1,8 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.jmh.readme.FigureTable;
-import gcounter.bench.jmh.readme.Readmes;
-import gcounter.bench.jmh.results.Results;
+import gcounter.bench.tool.readme.FigureTable;
+import gcounter.bench.tool.readme.Readmes;
+import gcounter.bench.tool.results.Results;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.services.flags.TimeSpan;

@@ -1,11 +1,11 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.jmh.catalog.PictureRow;
-import gcounter.bench.jmh.readme.FigureTable;
-import gcounter.bench.jmh.readme.Readmes;
-import gcounter.bench.jmh.readme.WorkbenchRuns;
-import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.runner.Experiment;
+import gcounter.bench.tool.catalog.PictureRow;
+import gcounter.bench.tool.readme.FigureTable;
+import gcounter.bench.tool.readme.Readmes;
+import gcounter.bench.tool.readme.WorkbenchRuns;
+import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.runner.Experiment;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.StoppingRule;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.jmh.report.BenchReport;
-import gcounter.bench.jmh.results.Axes;
-import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.results.Score;
-import gcounter.bench.jmh.runner.FileErrors;
+import gcounter.bench.tool.report.BenchReport;
+import gcounter.bench.tool.results.Axes;
+import gcounter.bench.tool.results.Criteria;
+import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.results.Score;
+import gcounter.bench.tool.runner.FileErrors;
 import gcounter.lab.comparison.Case;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.shell.Launcher;

@@ -1,9 +1,9 @@
 package gcounter.bench.cli;
 
-import gcounter.bench.jmh.report.BenchReport;
-import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.runner.BuiltVariant;
-import gcounter.bench.jmh.runner.Experiment;
+import gcounter.bench.tool.report.BenchReport;
+import gcounter.bench.tool.results.Criteria;
+import gcounter.bench.tool.runner.BuiltVariant;
+import gcounter.bench.tool.runner.Experiment;
 import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Variant;

@@ -1,11 +1,11 @@
 package gcounter.bench.cli;
 
-import static gcounter.bench.jmh.results.JmhJson.forks;
+import static gcounter.bench.tool.results.JmhJson.forks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Splitter;
-import gcounter.bench.jmh.results.JmhJson;
+import gcounter.bench.tool.results.JmhJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

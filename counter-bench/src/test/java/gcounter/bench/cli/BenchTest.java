@@ -2,7 +2,7 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.jmh.runner.WorkingTree;
+import gcounter.bench.tool.runner.WorkingTree;
 import gcounter.lab.run.Environment;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -3,7 +3,7 @@ package gcounter.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import gcounter.bench.jmh.results.JmhJson;
+import gcounter.bench.tool.results.JmhJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.jmh.results.JmhJson;
+import gcounter.bench.tool.results.JmhJson;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;

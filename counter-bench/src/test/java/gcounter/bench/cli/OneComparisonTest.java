@@ -1,9 +1,9 @@
 package gcounter.bench.cli;
 
-import static gcounter.bench.jmh.results.JmhJson.forks;
+import static gcounter.bench.tool.results.JmhJson.forks;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.jmh.results.JmhJson;
+import gcounter.bench.tool.results.JmhJson;
 import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.results.Score;
+import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.results.Score;
 import gcounter.lab.run.Environment;
 import gcounter.testkit.Await;
 import gcounter.testkit.Needs;

@@ -1,10 +1,10 @@
 package gcounter.bench.cli;
 
-import static gcounter.bench.jmh.results.JmhJson.forks;
+import static gcounter.bench.tool.results.JmhJson.forks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Streams;
-import gcounter.bench.jmh.results.JmhJson;
+import gcounter.bench.tool.results.JmhJson;
 import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.report.SummaryRows;
 import java.io.ByteArrayOutputStream;

@@ -1,12 +1,12 @@
 package gcounter.bench.cli;
 
-import static gcounter.bench.jmh.results.JmhJson.forks;
+import static gcounter.bench.tool.results.JmhJson.forks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.ObjectArrays;
-import gcounter.bench.jmh.results.JmhJson;
+import gcounter.bench.tool.results.JmhJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

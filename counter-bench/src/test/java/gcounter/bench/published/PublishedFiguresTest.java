@@ -3,8 +3,8 @@ package gcounter.bench.published;
 import static gcounter.lab.stats.StoppingRule.RELIABLE_ROUNDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.jmh.readme.Readmes;
-import gcounter.bench.jmh.results.Results;
+import gcounter.bench.tool.readme.Readmes;
+import gcounter.bench.tool.results.Results;
 import gcounter.testkit.Repository;
 import java.io.IOException;
 import java.nio.file.Files;

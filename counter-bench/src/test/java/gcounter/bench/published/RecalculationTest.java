@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
-import gcounter.bench.jmh.readme.Readmes;
-import gcounter.bench.jmh.report.BenchReport;
-import gcounter.bench.jmh.results.Criteria;
-import gcounter.bench.jmh.results.Results;
-import gcounter.bench.jmh.results.Score;
+import gcounter.bench.tool.readme.Readmes;
+import gcounter.bench.tool.report.BenchReport;
+import gcounter.bench.tool.results.Criteria;
+import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.results.Score;
 import gcounter.testkit.Repository;
 import gcounter.testkit.Thorough;
 import java.io.IOException;

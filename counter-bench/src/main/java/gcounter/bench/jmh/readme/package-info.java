@@ -1,4 +1,0 @@
-/**
- * Writes the tables of figures and the picture into the repository's pages. Main thread.
- */
-package gcounter.bench.jmh.readme;

@@ -1,0 +1,229 @@
+package gcounter.bench.tool.report;
+
+import gcounter.bench.tool.results.Axes;
+import gcounter.bench.tool.results.ComparedResults;
+import gcounter.bench.tool.results.Criteria;
+import gcounter.bench.tool.results.Results;
+import gcounter.lab.comparison.Findings;
+import gcounter.lab.document.plot.DotPlot;
+import gcounter.lab.document.plot.Drawing;
+import gcounter.lab.experiment.Explanation;
+import gcounter.lab.report.Block;
+import gcounter.lab.report.ComparisonReport;
+import gcounter.lab.report.FindingSummary;
+import gcounter.lab.report.ForkPlots;
+import gcounter.lab.report.HtmlRenderer;
+import gcounter.lab.report.MarkdownRenderer;
+import gcounter.lab.report.SummaryRows;
+import gcounter.lab.report.SummaryRows.Row;
+import gcounter.lab.report.TextRenderer;
+import gcounter.lab.run.RunDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The report on one run or on two: for a terminal, as a page, as Markdown and as JSON. The laboratory's
+ * {@link ComparisonReport} presents the variants. This adds what only benchmarks have: the questions about baselines,
+ * and the figures that were not compared. The answer comes first, then the details, then the method. One thread.
+ */
+public final class BenchReport {
+    public static final String PAGE = "report.html";
+    public static final String JSON = "verdicts.json";
+    private static final String TEXT = "report.txt";
+    private static final String MARKDOWN = "report.md";
+    /** The files of the report on one run. */
+    public static final List<String> FILES = List.of(PAGE, TEXT, MARKDOWN, JSON);
+    public static final String COMPARISON_PAGE = "comparison.html";
+    public static final String COMPARISON_JSON = "comparison.json";
+
+    private final ComparedResults compared;
+    private final List<ChartData> charts;
+    private final Overview overview;
+    private final int room;
+    private final SummaryRows rows;
+    private final ComparisonReport variants;
+    private final ScoreSection scores;
+    private final MethodSection method;
+    private final List<Block> blocks = new ArrayList<>();
+    private final Set<Block> footnotes = new HashSet<>();
+    /** The pictures that also get files of their own, by name. */
+    private final Map<String, Drawing> plots = new LinkedHashMap<>();
+
+    /** @param listsAll whether the summary has every comparison */
+    public BenchReport(ComparedResults compared, List<Explanation> explanations, boolean listsAll) {
+        this.compared = compared;
+        room = listsAll ? SummaryRows.UNLIMITED : SummaryRows.ROOM;
+        charts = ChartData.of(compared.scoresToChart());
+        overview = new Overview(charts);
+        Findings ofVariants = compared.findings().only(finding -> finding.pair().inCase().hasVariants());
+        List<List<Row>> parts = new ArrayList<>(new FindingSummary(ofVariants).parts());
+        parts.addAll(overview.parts());
+        rows = new SummaryRows(parts, room);
+        variants = ComparisonReport.of(ofVariants, rows, explanations);
+        scores = new ScoreSection(compared, charts);
+        method = new MethodSection(compared);
+
+        opening();
+        charts.forEach(this::question);
+        otherFigures();
+        blocks.addAll(method.blocks());
+    }
+
+    /** Writes the report on a run. The flame graphs in the directory explain its differences. */
+    public static BenchReport write(Results results, Criteria criteria, Path directory) throws IOException {
+        ComparedResults compared = ComparedResults.of(results, criteria);
+        BenchReport report = new BenchReport(compared, Profiles.explain(compared, directory), criteria.listsAll());
+        report.writePlots(Files.createDirectories(directory.resolve("plots")));
+        report.linkFlameGraphs(directory.resolve(RunDirectory.FLAME_GRAPHS));
+        Files.writeString(directory.resolve(TEXT), report.title() + "\n\n" + TextRenderer.render(report.blocks) + "\n");
+        report.write(directory.resolve(PAGE), directory.resolve(MARKDOWN), directory.resolve(JSON));
+        return report;
+    }
+
+    /** Writes the report on two runs, under names that leave the report of either in place. */
+    public void writeComparison(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        write(directory.resolve(COMPARISON_PAGE), directory.resolve("comparison.md"),
+                directory.resolve(COMPARISON_JSON));
+    }
+
+    private void write(Path page, Path markdown, Path json) throws IOException {
+        HtmlRenderer.render(title(), blocks).write(page);
+        Files.writeString(markdown, MarkdownRenderer.render(brief()));
+        Files.writeString(json, JsonRenderer.render(findings()));
+    }
+
+    public Findings findings() {
+        return compared.findings();
+    }
+
+    public List<Explanation> explanations() {
+        return variants.explanations();
+    }
+
+    /** Returns the line that a terminal shows before the answer, if the machine was busy. */
+    public Optional<String> warning() {
+        return method.busyMachine().map(warning -> TextRenderer.render(List.of(warning)));
+    }
+
+    /** Returns the answer for a terminal. If nothing was compared, it is the scores. */
+    public String answer() {
+        if (compared.hasVariants() || !overview.isEmpty()) {
+            return variants.terminal(overview.lines(rows));
+        }
+        List<Block> answer = new ArrayList<>(new ScoreSection(compared, List.of()).briefTable(room));
+        findings().remarks().forEach(remark -> answer.add(new Block.Paragraph(remark)));
+        List<String> flags = Axes.choices(compared.scores()).stream().map(name -> "--by " + name).toList();
+        if (!flags.isEmpty()) {
+            answer.add(new Block.Paragraph("To compare them, add " + String.join(" or ", flags) + "."));
+        }
+        return TextRenderer.render(answer);
+    }
+
+    private List<Block> brief() {
+        List<Block> brief = new ArrayList<>(variants.brief(title(), overview.tables(rows)));
+        brief.addAll(scores.briefTable(room));
+        method.busyMachine().ifPresent(brief::add);
+        List<String> notes = new ArrayList<>(findings().remarks().stream().limit(room).toList());
+        notes.add(findings().all().isEmpty() ? ScoreSection.CAPTION : MethodSection.INTERVALS);
+        method.pinning().ifPresent(notes::add);
+        notes.addAll(method.variants());
+        notes.addAll(method.origin());
+        brief.add(new Block.Footnote(String.join(" ", notes)));
+        method.command(List.of()).ifPresent(brief::add);
+        return brief;
+    }
+
+    private String title() {
+        if (compared.hasTwoRuns()) {
+            return "The new run against the old one";
+        }
+        if (compared.hasVariants()) {
+            return "The experiment";
+        }
+        return charts.isEmpty() ? "Benchmarks" : Overview.TITLE;
+    }
+
+    private void opening() {
+        List<Block> pictures = new ArrayList<>();
+        variants.ratios().ifPresent(ratios -> {
+            pictures.add(ratios);
+            plots.put("experiment", ratios.drawing());
+        });
+        method.busyMachine().ifPresent(blocks::add);
+        variants.opening(pictures, method.variants(), overview.plots(rows)).forEach(this::add);
+        variants.details().forEach(this::add);
+        if (compared.hasVariants()) {
+            method.command(List.of()).ifPresent(blocks::add);
+        }
+    }
+
+    private void question(ChartData chart) {
+        QuestionSection section = new QuestionSection(chart);
+        add(new Block.Heading(chart.question().heading()));
+        section.sentences().forEach(sentence -> add(new Block.Paragraph(sentence)));
+        plot(chart.question().id(), section.plot(), plots.isEmpty() ? ForkPlots.CAPTION : "");
+        ForkPlots.withFootnote(section.table()).forEach(this::add);
+        method.command(section.arguments()).ifPresent(this::add);
+    }
+
+    private void otherFigures() {
+        if (!scores.hasRows() && scores.onlyNamed().isEmpty()) {
+            return;
+        }
+        add(new Block.Heading(plots.isEmpty() ? "All figures" : "Other figures"));
+        String caption = ForkPlots.CAPTION;
+        for (DotPlot plot : scores.plots()) {
+            plot("scores-" + (plots.size() + 1), plot, caption);
+            caption = "";
+        }
+        if (scores.hasRows()) {
+            ForkPlots.withFootnote(scores.table()).forEach(this::add);
+            add(new Block.Paragraph(ScoreSection.CAPTION));
+        }
+        if (!scores.onlyNamed().isEmpty()) {
+            add(new Block.Paragraph("The file of results also has " + String.join(", ", scores.onlyNamed()) + "."));
+        }
+    }
+
+    private void writePlots(Path pictures) throws IOException {
+        for (Map.Entry<String, Drawing> plot : plots.entrySet()) {
+            Files.writeString(pictures.resolve(plot.getKey() + ".svg"),
+                    plot.getValue().svg(Drawing.Screen.WIDE).text());
+        }
+        if (!overview.isEmpty()) {
+            Overview.write(overview.plot(rows), pictures, Overview.ID);
+        }
+    }
+
+    private void linkFlameGraphs(Path graphs) throws IOException {
+        if (Files.isDirectory(graphs)) {
+            add(new Block.Heading("Flame graphs"));
+            try (Stream<Path> files = Files.list(graphs)) {
+                files.map(file -> file.getFileName().toString()).sorted()
+                        .forEach(name -> add(new Block.Link(name, RunDirectory.FLAME_GRAPHS + "/" + name)));
+            }
+        }
+    }
+
+    private void plot(String id, Drawing plot, String caption) {
+        plots.put(id, plot);
+        add(new Block.Plot(plot, caption));
+    }
+
+    /** Adds a block, but each footnote only once. */
+    private void add(Block block) {
+        if (!(block instanceof Block.Footnote) || footnotes.add(block)) {
+            blocks.add(block);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package gcounter.bench.tool.results;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
+import gcounter.bench.tool.catalog.ResultKey;
+import gcounter.lab.program.Conditions;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads the conditions of a JMH result: JVM, JDK, options, iterations and processors. They have the names of JMH's
+ * fields, of which older versions write fewer. Any thread.
+ */
+public final class JmhConditions {
+    /** Any other field is a condition, including those that a later JMH adds. */
+    private static final Set<String> KEY_AND_FIGURES = Set.of("benchmark", "mode", "measuredMode", "threads", "params",
+            "forks", "rounds", "primaryMetric", "secondaryMetrics");
+    private static final String ITERATIONS = "measurementIterations";
+    private static final String WARM_UPS = "warmupIterations";
+    private static final String PROCESSORS = "processors";
+    private static final String PINNED = "pinned";
+    /**
+     * These conditions change the meaning of a figure, so results that differ in them are not compared. For example, a
+     * pinned node is not compared with a node that was not pinned. Users change the others to see their effect.
+     */
+    static final Set<String> ESSENTIAL = Set.of(PROCESSORS, "measurementBatchSize");
+    /** Most entries of a file have the same conditions, and these take more memory than their figures. */
+    private static final Interner<Conditions> SHARED = Interners.newWeakInterner();
+
+    private JmhConditions() {}
+
+    /** @param iterations the number of iterations that the entry has for a fork; 0 if it has no raw data */
+    static Conditions of(JsonNode entry, ResultKey key, int iterations) {
+        Map<String, String> values = new TreeMap<>();
+        entry.forEachEntry((name, value) -> {
+            if (!KEY_AND_FIGURES.contains(name)) {
+                values.put(name, text(value));
+            }
+        });
+        if (key.description().isWholeNode() && entry.has(ITERATIONS) && iterations > 0) {
+            // JMH counts the iterations of all nodes in the fork. Nodes that share a fork are pinned.
+            int nodes = Math.max(1, entry.get(ITERATIONS).asInt() / iterations);
+            values.put(ITERATIONS, Integer.toString(iterations));
+            values.put(WARM_UPS, Integer.toString(entry.path(WARM_UPS).asInt() / nodes));
+            if (!key.params().containsKey("cores")) {
+                values.put(PROCESSORS, nodes > 1 ? PINNED : "not pinned");
+            }
+        }
+        return SHARED.intern(new Conditions(values));
+    }
+
+    public static boolean isPinned(Conditions conditions) {
+        return conditions.get(PROCESSORS).equals(PINNED);
+    }
+
+    private static String text(JsonNode value) {
+        if (value.isArray()) {
+            return value.valueStream().map(JsonNode::asText).collect(Collectors.joining(" ", "[", "]"));
+        }
+        return value.isObject() ? value.toString() : value.asText();
+    }
+
+    /** Returns the JVM with its options and JMH's version, as far as the file has them. */
+    public static Optional<String> jvm(Conditions conditions) {
+        String known = Stream.of("jdkVersion", "vmName", "vmVersion", "jvmArgs", "jmhVersion")
+                .filter(conditions.all()::containsKey).map(name -> name + " " + conditions.get(name))
+                .collect(Collectors.joining(", "));
+        return Optional.of(known).filter(text -> !text.isEmpty());
+    }
+}

@@ -1,0 +1,72 @@
+package gcounter.bench.tool.runner;
+
+import gcounter.bench.BadParameterException;
+import gcounter.lab.run.RunDirectory;
+import java.io.Closeable;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.openjdk.jmh.runner.Defaults;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.format.OutputFormat;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.util.UnCloseablePrintStream;
+
+/** The file with JMH's output. It also supplies the reason when a fork fails. Main thread. */
+final class JmhLog implements Closeable {
+    /** The first line of a JVM that rejects its options, or the second if the first only announces an error. */
+    private static final Pattern JVM_ERROR = Pattern.compile("(?m)(?:Unrecognized (?:VM )?option|Improperly specified"
+            + "|Invalid \\w+ (?:heap|stack) size|Error: VM option|Missing \\+/- setting"
+            + "|(?<=Error occurred during initialization of VM\n)).+");
+
+    private final Path file;
+    private final PrintStream out;
+    private final OutputFormat format;
+
+    /** Opens the file that JMH's {@code -o} names, or else {@code jmh.log}. */
+    JmhLog(Options jmh, RunDirectory directory) throws IOException {
+        file = jmh.getOutput().hasValue() ? Path.of(jmh.getOutput().get()) : directory.path().resolve("jmh.log");
+        out = new PrintStream(new FileOutputStream(file.toFile(), directory.isResumed()), true, StandardCharsets.UTF_8);
+        format = OutputFormatFactory.createFormatInstance(new UnCloseablePrintStream(out, StandardCharsets.UTF_8),
+                jmh.verbosity().orElse(Defaults.VERBOSITY));
+    }
+
+    OutputFormat format() {
+        return format;
+    }
+
+    /** Returns the reason for a failure on one line. JMH wraps it in several exceptions, or only logs it. */
+    String explain(RunnerException failure) throws IOException {
+        String reason = failure.getMessage();
+        for (Throwable cause = failure; cause != null; cause = next(cause)) {
+            reason = cause.getMessage() == null ? reason : cause.getMessage();
+        }
+        String text = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+        Matcher jvm = JVM_ERROR.matcher(text.substring(text.lastIndexOf("# Fork:") + 1));
+        return (jvm.find() ? "the JVM did not start: " + jvm.group()
+                : String.valueOf(reason).strip().replaceAll("\\s*\\R\\s*", "; ")) + "; JMH's log is " + file;
+    }
+
+    /** Returns whether a benchmark has failed because it rejects one of its parameters. */
+    static boolean isBadParameter(RunnerException failure) {
+        return Stream.<Throwable>iterate(failure, Objects::nonNull, JmhLog::next)
+                .anyMatch(BadParameterException.class::isInstance);
+    }
+
+    private static Throwable next(Throwable failure) {
+        return failure.getSuppressed().length > 0 ? failure.getSuppressed()[0] : failure.getCause();
+    }
+
+    @Override
+    public void close() {
+        out.close();
+    }
+}

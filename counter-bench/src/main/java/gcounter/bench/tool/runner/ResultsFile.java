@@ -1,0 +1,155 @@
+package gcounter.bench.tool.runner;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterables;
+import gcounter.bench.tool.catalog.ResultKey;
+import gcounter.bench.tool.results.Axes;
+import gcounter.bench.tool.results.Criteria;
+import gcounter.bench.tool.results.JmhCorrections;
+import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.results.Score;
+import gcounter.bench.wholenode.NodeSettings;
+import gcounter.lab.comparison.Case;
+import gcounter.lab.run.AtomicFile;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.results.format.ResultFormatFactory;
+import org.openjdk.jmh.results.format.ResultFormatType;
+
+/**
+ * The journal of a run: JMH's JSON with a line for each trial. The file is complete after each fork, so a run may end
+ * at any time. Main thread.
+ */
+final class ResultsFile {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String ROUNDS = "rounds";
+
+    private final Path file;
+    private final Preparation preparation;
+    private final List<Trial> order;
+    private final List<Case<Score>> groups;
+    private final Map<ResultKey, JsonNode> entries = new LinkedHashMap<>();
+    /** Sets this run's rounds apart from those of other runs, in case their files are joined. */
+    private final String runId;
+    private List<Score> scores = List.of();
+    private boolean hasGrown;
+
+    /** Runs once, just before the first result is written. */
+    interface Preparation {
+        void run() throws IOException;
+    }
+
+    /**
+     * @param order    the order of the trials in the file, which decides their references
+     * @param criteria decides which trials share their rounds
+     * @param keep     whether to keep the results that are in the file
+     */
+    ResultsFile(Path file, List<Trial> order, Criteria criteria, boolean keep, Preparation preparation)
+            throws IOException {
+        this.file = file;
+        this.order = order;
+        this.groups = Axes.cases(Trial.unmeasured(order), criteria);
+        this.preparation = preparation;
+        if (keep && Files.exists(file)) {
+            scores = Results.read(file).scores();
+            for (JsonNode entry : JSON.readTree(file.toFile())) {
+                append(entry);
+            }
+        }
+        this.runId = entries.values().stream().map(entry -> entry.path(ROUNDS).asText().replaceFirst("/.*", ""))
+                .findFirst().orElse(Results.newRunId());
+    }
+
+    /** Adds the results of a fork, and writes the file. */
+    void add(Map<Trial, RunResult> fork) throws IOException {
+        for (Map.Entry<Trial, RunResult> result : fork.entrySet()) {
+            append(entry(result.getKey(), result.getValue()));
+        }
+        if (scores.isEmpty()) {
+            preparation.run();
+        }
+        AtomicFile.write(file, entries.keySet().stream().sorted(Comparator.comparingInt(this::position))
+                .map(key -> entries.get(key).toString()).collect(Collectors.joining(",\n", "[\n", "\n]\n")));
+        scores = Results.read(file).scores();
+        hasGrown = true;
+    }
+
+    private void append(JsonNode entry) throws IOException {
+        ResultKey key = JmhCorrections.key(entry);
+        entries.put(key, entries.containsKey(key) ? join(entries.get(key), entry) : entry);
+    }
+
+    private int position(ResultKey key) {
+        return Iterables.indexOf(order, one -> one.hasKey(key));
+    }
+
+    /** Appends later forks to the earlier ones, because other tools expect one entry for each trial. */
+    static JsonNode join(JsonNode earlier, JsonNode later) throws IOException {
+        int forks = earlier.path("forks").asInt();
+        ObjectNode joined = earlier.<ObjectNode>deepCopy().put("forks", forks + later.path("forks").asInt());
+        append(joined, "primaryMetric", later.get("primaryMetric"), forks);
+        later.path("secondaryMetrics").forEachEntry((name, metric) ->
+                append(joined.withObjectProperty("secondaryMetrics"), name, metric, forks));
+        JmhCorrections.summarize(joined);
+        return joined;
+    }
+
+    private static void append(ObjectNode parent, String name, JsonNode later, int earlierForks) {
+        String data = later.has("rawDataHistogram") ? "rawDataHistogram" : "rawData";
+        parent.putIfAbsent(name, later.<ObjectNode>deepCopy().without(data));
+        ArrayNode forks = parent.withObjectProperty(name).withArrayProperty(data);
+        while (forks.size() < earlierForks) {
+            forks.addArray(); // a fork without the figure keeps its place, so that rounds stay together
+        }
+        later.path(data).forEach(fork -> forks.add(fork.<JsonNode>deepCopy()));
+    }
+
+    /** Returns JMH's JSON without the paths of this machine, and with the name of the rounds that the trial ran in. */
+    private JsonNode entry(Trial one, RunResult result) throws IOException {
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        try (PrintStream out = new PrintStream(json, false, StandardCharsets.UTF_8)) {
+            ResultFormatFactory.getInstance(ResultFormatType.JSON, out).writeOut(List.of(result));
+        }
+        int group = Iterables.indexOf(groups, each -> each.measurements().stream().anyMatch(one::isOf));
+        ObjectNode entry = ((ObjectNode) JSON.readTree(json.toByteArray()).get(0)).put("jvm", "java")
+                .put("forks", result.getBenchmarkResults().size()).put(ROUNDS, runId + "/" + group);
+        if (!one.variant().name().isEmpty()) {
+            entry.withObject("/params").put(one.variantParam(), one.variant().name());
+        }
+        entry.withArray("jvmArgs").removeIf(flag -> NodeSettings.isOption(flag.asText()));
+        JmhCorrections.correctScores(entry);
+        if (one.variant().jvm().jdk() != null) {
+            JmhCorrections.correctJdk(entry, one.variant().jvm().jdk());
+        }
+        return entry;
+    }
+
+    /** Returns whether a fork was added since the run was started or resumed. */
+    boolean hasGrown() {
+        return hasGrown;
+    }
+
+    /** Returns the JVM options that all forks had. */
+    List<String> sharedJvmOptions() {
+        return entries.values().stream()
+                .map(entry -> entry.path("jvmArgs").valueStream().map(JsonNode::asText).toList())
+                .reduce((shared, next) -> shared.stream().filter(next::contains).toList()).orElse(List.of());
+    }
+
+    List<Score> scores() {
+        return scores;
+    }
+}
