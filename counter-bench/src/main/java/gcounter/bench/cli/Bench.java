@@ -26,6 +26,7 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.VerboseMode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -120,8 +121,10 @@ public final class Bench {
 
     @Command(name = "quick", mixinStandardHelpOptions = true, sortOptions = false,
             description = "Every question, with few combinations and three forks: fifteen minutes on two cores.")
-    int quick(@Option(names = "--out", paramLabel = "DIR", description = OUT_HELP) Path directory) throws Exception {
-        Experiment experiment = new Experiment(List.of("quick"), Experiment.parse(QUICK), null);
+    int quick(@Option(names = "--out", paramLabel = "DIR", description = OUT_HELP) Path directory,
+            @Mixin AlternationFlag alternate) throws Exception {
+        Experiment experiment = new Experiment(alternate.addTo(List.of("quick")), Experiment.parse(QUICK), null,
+                alternate.alternation());
         context.measure(context.directory(directory), experiment);
         return 0;
     }

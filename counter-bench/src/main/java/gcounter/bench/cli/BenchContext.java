@@ -2,6 +2,7 @@ package gcounter.bench.cli;
 
 import gcounter.bench.tool.report.BenchReport;
 import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.results.Score;
 import gcounter.bench.tool.runner.BenchmarkRun;
 import gcounter.bench.tool.runner.Experiment;
 import gcounter.lab.comparison.Finding;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -71,7 +73,18 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
             err.println("To add rounds: "
                     + Launcher.BENCH.command("resume", directory.path().toString(), "--budget", "5m"));
         }
+        if (experiment.couldAlternate(withoutVerdict(report))) {
+            err.println("On a noisy machine, --alternate narrows the intervals. It keeps the forks of a round alive at"
+                    + " once, so they must not need the same port or file.");
+        }
         return report;
+    }
+
+    /** Returns a side of each comparison that counts and has no verdict. */
+    private static List<Score> withoutVerdict(BenchReport report) {
+        return report.findings().all().stream()
+                .filter(finding -> finding.counts() && finding.comparison().shownVerdict() == RatioVerdict.UNDECIDED)
+                .map(finding -> (Score) finding.pair().anySide()).toList();
     }
 
     /** Prints the path of a report, its warning, and then its answer. */

@@ -5,6 +5,7 @@ import gcounter.bench.tool.report.BenchReport;
 import gcounter.bench.tool.results.Criteria;
 import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
+import gcounter.bench.tool.runner.Alternation;
 import gcounter.bench.tool.runner.BenchmarkRun;
 import gcounter.bench.tool.runner.BuiltVariant;
 import gcounter.bench.tool.runner.Calibration;
@@ -197,7 +198,7 @@ final class CalibrateCommand implements Callable<Integer> {
     private Map<Phase, Ratio> benchmark(Control control, Path place)
             throws IOException, InterruptedException, CommandLineOptionException {
         CommandLineOptions jmh = new CommandLineOptions(control.jmhArguments(COLD_AND_WARM));
-        Experiment experiment = new Experiment(List.of(), List.of(jmh), rule(place));
+        Experiment experiment = new Experiment(List.of(), List.of(jmh), rule(place), Alternation.OURS);
         try {
             experiment = experiment.with(control.variants(), context.home(), context.err()::println);
         } catch (Revision.BuildException e) {
@@ -236,7 +237,7 @@ final class CalibrateCommand implements Callable<Integer> {
         String[] jmh = (profile == null ? BENCHMARK : SHORT_BENCHMARK).split(" ");
         return new Experiment(List.of(), List.of(new CommandLineOptions(jmh)),
                 List.of(variant("a", 0, calibration), variant("b", calibration.percent(), calibration)), profile,
-                rule, Criteria.USUAL);
+                rule, Criteria.USUAL, Alternation.OURS);
     }
 
     /** An experiment that is done already is resumed without a budget, which only reads it. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -46,6 +47,9 @@ final class FullCommand implements Callable<Integer> {
                 + " the pictures get their seven rounds first, then all others six. Default: 80m")
     private Duration budget;
 
+    @Mixin
+    private final AlternationFlag alternate = new AlternationFlag();
+
     private final BenchContext context;
 
     FullCommand(BenchContext context) {
@@ -59,7 +63,8 @@ final class FullCommand implements Callable<Integer> {
         RunDirectory directory = context.directory(wanted);
         List<Results> results = ReadmeCommand.measure(context, directory,
                 Stream.concat(Stream.of(FigureTable.QUESTIONS), tables.stream()).toList(),
-                List.of("full", "--budget", budget.toSeconds() + "s"), StoppingRule.forMany(budget));
+                alternate.addTo(List.of("full", "--budget", budget.toSeconds() + "s")), StoppingRule.forMany(budget),
+                alternate.alternation());
         readmes.draw(tables.stream().filter(table -> table.isIn(results)).toList(), results,
                 context.out());
         tables.stream().filter(table -> !table.isIn(results)).forEach(table ->

@@ -5,6 +5,7 @@ import gcounter.bench.tool.readme.FigureTable;
 import gcounter.bench.tool.readme.Readmes;
 import gcounter.bench.tool.readme.WorkbenchRuns;
 import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.runner.Alternation;
 import gcounter.bench.tool.runner.Experiment;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.StoppingRule;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.openjdk.jmh.runner.options.Options;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code bench readme}: updates the figures in the manual, from a new run or from earlier ones. Main thread. */
@@ -34,6 +36,9 @@ final class ReadmeCommand implements Callable<Integer> {
             description = "Measures nothing, but takes the figures from these runs.")
     private List<Path> files = new ArrayList<>();
 
+    @Mixin
+    private final AlternationFlag alternate = new AlternationFlag();
+
     private final BenchContext context;
 
     ReadmeCommand(BenchContext context) {
@@ -51,7 +56,8 @@ final class ReadmeCommand implements Callable<Integer> {
         if (files.isEmpty()) {
             List<String> arguments = new ArrayList<>(List.of("readme"));
             names.forEach(name -> arguments.addAll(List.of("--table", name)));
-            results.addAll(measure(context, context.directory(null), tables, arguments, null));
+            results.addAll(measure(context, context.directory(null), tables, alternate.addTo(arguments), null,
+                    alternate.alternation()));
         }
         if (names.isEmpty()) {
             tables = tables.stream().filter(table -> table.isIn(results)).toList();
@@ -69,13 +75,13 @@ final class ReadmeCommand implements Callable<Integer> {
      * @param rule null for as many rounds as the pictures need
      */
     static List<Results> measure(BenchContext context, RunDirectory directory, List<FigureTable> tables,
-            List<String> arguments, StoppingRule rule) throws Exception {
+            List<String> arguments, StoppingRule rule, Alternation alternation) throws Exception {
         String rounds = rule == null ? " -f " + PictureRow.ROUNDS : "";
         List<Options> selections = Experiment.parse(tables.stream().flatMap(table -> table.selections().stream())
                 .map(selection -> selection + rounds).toList());
         List<Results> results = new ArrayList<>();
         if (!selections.isEmpty()) {
-            results.add(context.measure(directory, new Experiment(arguments, selections, rule)));
+            results.add(context.measure(directory, new Experiment(arguments, selections, rule, alternation)));
         }
         WorkbenchRuns runs = new WorkbenchRuns(context.home(), directory.path(), context.err());
         String command = "bench " + String.join(" ", arguments);

@@ -57,6 +57,9 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private final CriteriaFlags criteriaFlags = new CriteriaFlags();
 
+    @Mixin
+    private final AlternationFlag alternate = new AlternationFlag();
+
     @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
             description = "After the rounds, draw flame graphs of the variants and of their differences: cpu, alloc or"
                 + " lock. cpu also lists the functions that changed most. Default: none")
@@ -134,7 +137,7 @@ final class RunCommand implements Callable<Integer> {
         List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
         StoppingRule rule = budget == null ? null : StoppingRule.within(budget);
         Experiment experiment = new Experiment(typed, List.of(options), List.of(BuiltVariant.NONE), profile, rule,
-                criteria);
+                criteria, alternate.alternation());
         experiment.check(line -> context.err().println("bench: " + line));
         OptionRules.require(!(bisect || isGate) || wanted.size() > 1 || experiment.hasVariants(),
                 (bisect ? "--bisect needs" : "--threshold and --fail-on need") + " a variant to compare with, such as"

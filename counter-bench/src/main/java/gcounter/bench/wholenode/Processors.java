@@ -42,6 +42,14 @@ public final class Processors {
         }
     }
 
+    /** Moves a process to the last of this one's processors, if the system allows it. */
+    public static void pinToLast(long process) throws IOException {
+        int[] all = allowed();
+        if (all.length > 1) {
+            move(process, all[all.length - 1]);
+        }
+    }
+
     /** Returns whether all nodes have moved. */
     private static boolean divide(List<Long> nodes, int[] all, int forNodes) {
         boolean moved = true;

@@ -4,14 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
-import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,22 +42,9 @@ class PlainJmhIT {
             }
             """;
 
-    /** A run starts several JVMs in turn and writes a report, while other tests' benchmarks use the same cores. */
-    private static final Duration FORKS_AND_REPORT = Duration.ofMinutes(1);
-
     @TempDir
     private Path directory;
-
-    private void run(String tool, String... arguments) throws Exception {
-        String classPath = directory + File.pathSeparator + System.getProperty("java.class.path");
-        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/" + tool, "-cp",
-                classPath));
-        command.addAll(List.of(arguments));
-        Path log = directory.resolve("log");
-        int status = Await.exit(new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(log.toFile()).start(), FORKS_AND_REPORT);
-        assertThat(status).as(Files.readString(log)).isZero();
-    }
+    private ForeignProject project;
 
     private List<String> cases(String file) throws IOException {
         return Results.read(directory.resolve(file)).scores().stream().map(PlainJmhIT::describe).toList();
@@ -77,14 +59,13 @@ class PlainJmhIT {
 
     @BeforeEach
     void compile() throws Exception {
-        Files.writeString(directory.resolve("Outer.java"), FIXTURES);
-        run("javac", "-processor", "org.openjdk.jmh.generators.BenchmarkProcessor", "-d", ".", "Outer.java");
+        project = ForeignProject.compile(directory, "Outer.java", FIXTURES);
     }
 
     @Test
     void aVariantKeepsTheBenchmarksOwnParameterAndOptions() throws Exception {
-        run("java", "-Djmh.ignoreLock=true", Bench.class.getName(), "run", "counted", "-f", "1", "--out", "ours",
-                "--java-opts", "x=--add-modules java.xml");
+        project.run("java", "-Djmh.ignoreLock=true", Bench.class.getName(), "run", "counted", "-f", "1",
+                "--out", "ours", "--java-opts", "x=--add-modules java.xml");
 
         assertThat(cases("ours")).hasSize(4).filteredOn(one -> one.contains("bench.variant=x")).hasSize(2)
                 .allMatch(one -> one.contains("--add-modules java.sql --add-modules java.xml"));
@@ -95,8 +76,8 @@ class PlainJmhIT {
 
     @Test
     void runsWhatJmhRuns() throws Exception {
-        run("java", "-Djmh.ignoreLock=true", "org.openjdk.jmh.Main", "mine", "-f", "1", "-rf", "json");
-        run("java", "-Djmh.ignoreLock=true", Bench.class.getName(), "run", "mine", "-f", "1", "--out", "ours");
+        project.run("java", "-Djmh.ignoreLock=true", "org.openjdk.jmh.Main", "mine", "-f", "1", "-rf", "json");
+        project.run("java", "-Djmh.ignoreLock=true", Bench.class.getName(), "run", "mine", "-f", "1", "--out", "ours");
 
         assertThat(cases("ours")).hasSize(5).containsExactlyInAnyOrderElementsOf(cases("jmh-result.json"));
     }

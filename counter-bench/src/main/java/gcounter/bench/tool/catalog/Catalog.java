@@ -13,7 +13,7 @@ public final class Catalog {
     static final Description CONTENTION = part("addpath", "ContentionBenchmark", Baselines.CONTENDED_PATHS);
     public static final Description ADD_PATH = part("addpath", "AddPathBenchmark", Baselines.PATHS);
     static final Description DELAY = part("addpath", "DelayBenchmark", Baselines.PATHS);
-    static final Description PARSER = part("parser", "ParserBenchmark", Baselines.PARSERS);
+    public static final Description PARSER = part("parser", "ParserBenchmark", Baselines.PARSERS);
     public static final Description FLOOD = node("FloodBenchmark", Kind.DRIVEN_NODE, Baselines.NODES,
             NODE_CPU,
             AuxCounter.microsPerRequest("driverCpu", "driver's CPU time per request"));

@@ -43,8 +43,7 @@ final class BenchmarkGroup implements Group<Trial> {
 
     private BenchmarkGroup(Case<Score> plan, List<Trial> all, Instrument instrument, QualityGate gate, int pairs) {
         this.plan = plan;
-        this.trials = plan.measurements().stream()
-                .flatMap(key -> all.stream().filter(one -> one.isOf(key)).limit(1)).toList();
+        this.trials = Trial.of(plan, all);
         this.instrument = instrument;
         this.gate = gate;
         this.pairs = pairs;
@@ -86,11 +85,11 @@ final class BenchmarkGroup implements Group<Trial> {
 
     @Override
     public void measure(List<Trial> variants, int round) throws IOException, InterruptedException {
-        if (Trial.canShareAFork(trials)) {
+        if (Trial.canShareAFork(trials) || trials.stream().noneMatch(Trial::isWholeNode)) {
             instrument.measure(variants, round);
             return;
         }
-        // Trials that began in forks of their own stay there, because a shared fork would pin them.
+        // Nodes that began in forks of their own stay there, because a shared fork would pin them.
         for (Trial one : variants) {
             instrument.measure(List.of(one), round);
         }

@@ -39,6 +39,7 @@ public final class BenchmarkRun {
     /** The time that the run took before it was resumed. */
     private final Duration earlier;
     private final Stopwatch measuring = Stopwatch.createUnstarted();
+    private List<Trial> alternating = List.of();
     private BenchReport report;
 
     /** @param home the repository */
@@ -59,6 +60,8 @@ public final class BenchmarkRun {
         List<String> skipped = new ArrayList<>();
         List<Trial> trials = trials(line -> skipped.add("bench: " + line));
         skipped.forEach(err::println);
+        alternating = experiment.alternation().select(trials, experiment.criteria(), experiment.jmh(),
+                line -> err.println("bench: " + line));
         requireSameProgram();
         ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), directory.isResumed(),
                 this::replaceEarlierRun);
@@ -72,7 +75,8 @@ public final class BenchmarkRun {
                 Rounds rounds = extraBudget == null ? experiment.rounds(trials)
                         : experiment.roundsUntil(earlier.plus(extraBudget));
                 RunProgress progress = rounds.progress(trials.size(), this::elapsed);
-                Forks forks = new Forks(experiment.jmh(), log, results, directory.path(), interruption, progress, err);
+                Forks forks = new Forks(experiment.jmh(), alternating, log, results, directory.path(), interruption,
+                        progress, err);
                 run(trials, rounds, forks);
             } finally {
                 finish(results);
@@ -165,7 +169,9 @@ public final class BenchmarkRun {
     }
 
     private Environment environment(List<String> flags) {
-        return probe.environment(experiment.command(), experiment.arguments(), flags, earlier);
+        List<String> benchmarks = alternating.stream().map(one -> one.resultKey().name()).distinct().toList();
+        return probe.environment(experiment.command(), experiment.arguments(), flags, earlier)
+                .withAlternating(benchmarks);
     }
 
     private void writeEnvironment(List<String> flags) throws IOException {

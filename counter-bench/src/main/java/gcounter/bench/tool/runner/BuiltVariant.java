@@ -9,12 +9,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
-import org.openjdk.jmh.results.RunResult;
-import org.openjdk.jmh.runner.Runner;
-import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 
 /**
@@ -82,12 +78,17 @@ public record BuiltVariant(String name, Path counter, NodeJvm jvm, Provenance pr
         return jvm.options().isBlank() ? List.of() : List.of(jvm.options().strip().split("\\s+"));
     }
 
-    /** Runs JMH with forks that have this variant's classes. JMH takes their class path from a system property. */
-    Collection<RunResult> run(Runner jmh) throws RunnerException {
+    /** A step during which JMH may start a fork. */
+    interface Launch<T, E extends Exception> {
+        T run() throws E;
+    }
+
+    /** Gives this variant's classes to the forks of a step. JMH takes their class path from a system property. */
+    <T, E extends Exception> T withItsClasses(Launch<T, E> launch) throws E {
         String usual = System.getProperty(CLASS_PATH);
         System.setProperty(CLASS_PATH, classPath(usual));
         try {
-            return jmh.run();
+            return launch.run();
         } finally {
             System.setProperty(CLASS_PATH, usual);
         }

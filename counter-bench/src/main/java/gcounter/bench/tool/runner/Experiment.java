@@ -31,20 +31,22 @@ import org.openjdk.jmh.runner.options.Options;
 /**
  * The plan of a run: the benchmarks, the variants and the stopping rule. Immutable.
  *
- * @param arguments  the arguments of {@code bench}, so that the run can be resumed
- * @param selections benchmarks with their parameters. The first one's other options count for all
- * @param variants   the variants of the node; each benchmark runs with all of them
- * @param profile    the kind of flame graph; null for none
- * @param rule       null for the usual one, with a minute for each comparison, and at least five minutes
- * @param criteria   what is compared, and what fails
+ * @param arguments   the arguments of {@code bench}, so that the run can be resumed
+ * @param selections  benchmarks with their parameters. The first one's other options count for all
+ * @param variants    the variants of the node; each benchmark runs with all of them
+ * @param profile     the kind of flame graph; null for none
+ * @param rule        null for the usual one, with a minute for each comparison, and at least five minutes
+ * @param criteria    what is compared, and what fails
+ * @param alternation the benchmarks whose forks alternate
  */
 public record Experiment(List<String> arguments, List<? extends Options> selections, List<BuiltVariant> variants,
-        Profile profile, StoppingRule rule, Criteria criteria) {
+        Profile profile, StoppingRule rule, Criteria criteria, Alternation alternation) {
     private static final int LEAST_MINUTES = 5;
 
     /** Plans a run without variants or flame graphs. */
-    public Experiment(List<String> arguments, List<? extends Options> selections, StoppingRule rule) {
-        this(arguments, selections, List.of(BuiltVariant.NONE), null, rule, Criteria.USUAL);
+    public Experiment(List<String> arguments, List<? extends Options> selections, StoppingRule rule,
+            Alternation alternation) {
+        this(arguments, selections, List.of(BuiltVariant.NONE), null, rule, Criteria.USUAL, alternation);
     }
 
     /** Parses selections of benchmarks. Each line has arguments of JMH, separated by spaces. */
@@ -109,6 +111,16 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         return Axes.cases(Trial.unmeasured(trials()), criteria).stream().anyMatch(Case::hasVariants);
     }
 
+    /** Returns whether {@code --alternate} would make the forks of any of these scores alternate, unlike now. */
+    public boolean couldAlternate(List<Score> scores) {
+        List<Score> foreign = scores.stream().filter(score -> score.key().description().isForeign()).toList();
+        if (alternation != Alternation.OURS || foreign.isEmpty()) {
+            return false;
+        }
+        List<Trial> possible = Alternation.ALL.select(trials(), criteria, jmh(), reason -> { });
+        return possible.stream().anyMatch(one -> foreign.stream().anyMatch(one::isOf));
+    }
+
     /** Builds the variants, and returns the same plan for all of them. */
     public Experiment with(List<Variant> wanted, Path home, Consumer<String> console)
             throws IOException, InterruptedException, Revision.BuildException {
@@ -122,7 +134,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         }
         boolean hasBaselines = baselines.stream().anyMatch(one -> one.params().containsKey(ResultKey.NODE));
         List<BuiltVariant> built = BuiltVariant.of(wanted, hasBaselines, home, console);
-        return new Experiment(arguments, selections, built, profile, rule, criteria);
+        return new Experiment(arguments, selections, built, profile, rule, criteria, alternation);
     }
 
     /** Expands the benchmarks' patterns and parameters. */

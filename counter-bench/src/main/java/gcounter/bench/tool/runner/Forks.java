@@ -28,17 +28,19 @@ import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.ProfilerConfig;
 
 /**
- * Runs JMH, one fork at a time, and stores each result at once. Main thread.
+ * Runs JMH's forks, and stores each result at once. Main thread.
  *
- * @param jmh       the options of the whole run
- * @param log       takes JMH's output
- * @param directory the run's directory
- * @param err       takes a line for each result
+ * @param jmh         the options of the whole run
+ * @param alternating the trials whose forks alternate
+ * @param log         takes JMH's output
+ * @param directory   the run's directory
+ * @param err         takes a line for each result
  */
-record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Interruption interruption,
-        RunProgress progress, PrintStream err) implements BenchmarkGroup.Instrument {
+record Forks(Options jmh, List<Trial> alternating, JmhLog log, ResultsFile results, Path directory,
+        Interruption interruption, RunProgress progress, PrintStream err) implements BenchmarkGroup.Instrument {
     /** A profile runs this many times as long as a round, so that it has thousands of samples. */
     private static final int PROFILE_STRETCH = 4;
 
@@ -53,15 +55,52 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
 
     @Override
     public void measure(List<Trial> trials, int round) throws IOException, InterruptedException {
-        for (List<Trial> turns : split(trials)) {
-            String name = turns.get(0).fileName() + "-round-" + (round + 1);
-            ChainedOptionsBuilder options = ForkOptions.of(jmh, turns, profilers().of(name), 1);
-            RunResult fork = run(turns.get(0), round == 0 ? options : options.warmupForks(0));
-            profilers().keep(name, fork);
-            results.add(Turns.divide(fork, turns));
-            List<String> lines = turns.stream().map(one -> describe(one, round)).toList();
-            progress.advance(lines, scores().stream().mapToInt(Score::rounds).sum()).forEach(err::println);
+        if (alternating.containsAll(trials)) {
+            alternate(trials, round);
+            return;
         }
+        for (List<Trial> turns : split(trials)) {
+            Trial first = turns.get(0);
+            RunResult fork = run(first, options(turns, round, List.of()));
+            profilers().keep(forkName(first, round), fork);
+            store(Turns.divide(fork, turns), round);
+        }
+    }
+
+    private void alternate(List<Trial> trials, int round) throws IOException, InterruptedException {
+        AlternatingRound forks = new AlternatingRound(
+                (one, baton) -> options(List.of(one), round, List.of(baton)).build(), log, interruption);
+        Map<Trial, RunResult> measured;
+        try {
+            measured = forks.run(trials);
+        } catch (RunnerException e) {
+            throw failure(e);
+        } catch (IOException e) {
+            throw new ExperimentException("the forks can't alternate: " + FileErrors.describe(e)
+                    + "; --no-alternate runs them one after the other");
+        }
+        for (Trial one : trials) {
+            profilers().keep(forkName(one, round), measured.get(one));
+        }
+        store(measured, round);
+    }
+
+    /** @param firstProfilers go before the user's */
+    private ChainedOptionsBuilder options(List<Trial> turns, int round, List<ProfilerConfig> firstProfilers) {
+        List<ProfilerConfig> all = new ArrayList<>(firstProfilers);
+        all.addAll(profilers().of(forkName(turns.get(0), round)));
+        ChainedOptionsBuilder options = ForkOptions.of(jmh, turns, all, 1);
+        return round == 0 ? options : options.warmupForks(0);
+    }
+
+    private static String forkName(Trial first, int round) {
+        return first.fileName() + "-round-" + (round + 1);
+    }
+
+    private void store(Map<Trial, RunResult> measured, int round) throws IOException {
+        results.add(measured);
+        List<String> lines = measured.keySet().stream().map(one -> describe(one, round)).toList();
+        progress.advance(lines, scores().stream().mapToInt(Score::rounds).sum()).forEach(err::println);
     }
 
     /** Returns a round's figures as the report has them. */
@@ -120,14 +159,18 @@ record Forks(Options jmh, JmhLog log, ResultsFile results, Path directory, Inter
         }
         try {
             Runner runner = new Runner(options.build(), log.format());
-            return (first.isWholeNode() ? runner.run() : first.variant().run(runner)).stream().findFirst()
-                    .orElseThrow(() -> new RunnerException(first + " gave no result"));
+            return first.resultIn(first.isWholeNode() ? runner.run() : first.variant().withItsClasses(runner::run));
         } catch (RunnerException e) {
-            if (JmhLog.isBadParameter(e)) {
-                throw new OptionRules.InvalidOptionException(log.explain(e));
-            }
-            String advice = scores().isEmpty() ? "" : ". " + BenchmarkRun.howToGoOn(directory);
-            throw new ExperimentException(log.explain(e) + advice);
+            throw failure(e);
         }
+    }
+
+    /** @throws OptionRules.InvalidOptionException if the user's parameters are to blame */
+    private ExperimentException failure(RunnerException cause) throws IOException {
+        if (JmhLog.isBadParameter(cause)) {
+            throw new OptionRules.InvalidOptionException(log.explain(cause));
+        }
+        String advice = scores().isEmpty() ? "" : ". " + BenchmarkRun.howToGoOn(directory);
+        return new ExperimentException(log.explain(cause) + advice);
     }
 }

@@ -1,10 +1,12 @@
 package gcounter.bench.tool.runner;
 
+import com.google.common.io.ByteSource;
 import gcounter.bench.BadParameterException;
 import gcounter.lab.run.RunDirectory;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.VerboseMode;
 import org.openjdk.jmh.util.UnCloseablePrintStream;
 
 /** The file with JMH's output. It also supplies the reason when a fork fails. Main thread. */
@@ -29,18 +32,28 @@ final class JmhLog implements Closeable {
 
     private final Path file;
     private final PrintStream out;
-    private final OutputFormat format;
+    private final VerboseMode verbosity;
 
     /** Opens the file that JMH's {@code -o} names, or else {@code jmh.log}. */
     JmhLog(Options jmh, RunDirectory directory) throws IOException {
         file = jmh.getOutput().hasValue() ? Path.of(jmh.getOutput().get()) : directory.path().resolve("jmh.log");
         out = new PrintStream(new FileOutputStream(file.toFile(), directory.isResumed()), true, StandardCharsets.UTF_8);
-        format = OutputFormatFactory.createFormatInstance(new UnCloseablePrintStream(out, StandardCharsets.UTF_8),
-                jmh.verbosity().orElse(Defaults.VERBOSITY));
+        verbosity = jmh.verbosity().orElse(Defaults.VERBOSITY);
     }
 
-    OutputFormat format() {
-        return format;
+    /** Returns a format that writes to the file. */
+    OutputFormat format() throws IOException {
+        return formatFor(out);
+    }
+
+    /** Returns a format for output that has to wait for {@link #append}, because other forks write meanwhile. */
+    OutputFormat formatFor(OutputStream target) throws IOException {
+        return OutputFormatFactory.createFormatInstance(new UnCloseablePrintStream(target, StandardCharsets.UTF_8),
+                verbosity);
+    }
+
+    void append(ByteSource output) throws IOException {
+        output.copyTo(out);
     }
 
     /** Returns the reason for a failure on one line. JMH wraps it in several exceptions, or only logs it. */

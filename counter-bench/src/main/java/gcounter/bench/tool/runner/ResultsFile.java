@@ -73,7 +73,7 @@ final class ResultsFile {
                 .findFirst().orElse(Results.newRunId());
     }
 
-    /** Adds the results of a fork, and writes the file. */
+    /** Adds the results of a fork, or of forks that alternated, and writes the file. */
     void add(Map<Trial, RunResult> fork) throws IOException {
         for (Map.Entry<Trial, RunResult> result : fork.entrySet()) {
             append(entry(result.getKey(), result.getValue()));

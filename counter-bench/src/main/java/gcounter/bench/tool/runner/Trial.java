@@ -4,6 +4,7 @@ import gcounter.bench.tool.catalog.Catalog;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.bench.tool.results.Score;
 import gcounter.bench.wholenode.NodeSettings;
+import gcounter.lab.comparison.Case;
 import gcounter.services.flags.OptionRules.InvalidOptionException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,7 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.Options;
 
 /** One benchmark with one set of parameters and one variant of the node. Its forks yield a score. Immutable. */
@@ -30,6 +33,11 @@ record Trial(String benchmark, Mode mode, Map<String, String> params, BuiltVaria
             }
         }
         return trials;
+    }
+
+    /** Returns the trials that measure the scores of a case. */
+    static List<Trial> of(Case<Score> plan, List<Trial> all) {
+        return plan.measurements().stream().flatMap(key -> all.stream().filter(one -> one.isOf(key)).limit(1)).toList();
     }
 
     /** Returns scores without figures, so that trials can be grouped as their results will be. */
@@ -85,6 +93,11 @@ record Trial(String benchmark, Mode mode, Map<String, String> params, BuiltVaria
     boolean canTakeTurns() {
         return isWholeNode() && params.containsKey(ResultKey.NODE)
                 && !params.getOrDefault(ResultKey.OPTIONS, "").contains("--idle");
+    }
+
+    /** Returns the only result of its fork. */
+    RunResult resultIn(Collection<RunResult> fork) throws RunnerException {
+        return fork.stream().findFirst().orElseThrow(() -> new RunnerException(this + " gave no result"));
     }
 
     NodeSettings node() {

@@ -1,4 +1,5 @@
 /**
- * Runs an experiment with JMH, one fork at a time, and stores each result at once. Main thread.
+ * Runs an experiment with JMH, and stores each result at once. Only one fork runs at any time: the forks of a round
+ * either follow each other, or alternate as {@code AlternatingRound} describes. Main thread.
  */
 package gcounter.bench.tool.runner;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Holds the catalog to the list of benchmarks that JMH's annotation processor writes. */
 class SelectionsIT {
     private static List<ResultKey> keys(List<String> selections) throws Exception {
-        return new Experiment(List.of(), Experiment.parse(selections), null).trials().stream()
+        return new Experiment(List.of(), Experiment.parse(selections), null, Alternation.OURS).trials().stream()
                 .map(Trial::resultKey).toList();
     }
 

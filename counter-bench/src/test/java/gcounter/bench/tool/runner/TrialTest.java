@@ -110,7 +110,7 @@ class TrialTest {
     void anExperimentNamesTheNodesThatLackItsOptions(String nodes, String param, String warning) throws Exception {
         Options jmh = new CommandLineOptions("NodeBenchmark", "-p", nodes, "-p", param);
 
-        assertThat(new Experiment(List.of(), List.of(jmh), null).ignoredOptions())
+        assertThat(new Experiment(List.of(), List.of(jmh), null, Alternation.OURS).ignoredOptions())
                 .isEqualTo(Optional.ofNullable(warning).map("Only node=counter gets -p options, so "::concat));
     }
 

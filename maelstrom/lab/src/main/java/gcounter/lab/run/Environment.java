@@ -1,5 +1,6 @@
 package gcounter.lab.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -29,10 +30,12 @@ import java.util.Objects;
  * @param arguments   the arguments that resume the run; empty if it can't be resumed
  * @param variants    what each variant is, by its name
  * @param sources     a hash of the uncommitted changes and of the revisions that were compared; empty if unknown
+ * @param alternating the benchmarks whose forks alternated with each iteration; null for a sweep, and before 1.9.0
  */
 public record Environment(String command, String commit, String date, long seconds, String machine,
         List<String> flags, String jmh, double loadBefore, double loadAfter, double othersShare, double stealShare,
-        double throttledSeconds, List<String> arguments, Map<String, Provenance> variants, String sources) {
+        double throttledSeconds, List<String> arguments, Map<String, Provenance> variants, String sources,
+        @JsonInclude(JsonInclude.Include.NON_NULL) List<String> alternating) {
     private static final double BUSY_LOAD = 1;
     /** A machine is busy if the run has lost more than this share of it. */
     private static final double BUSY_SHARE = 0.05;
@@ -52,6 +55,11 @@ public record Environment(String command, String commit, String date, long secon
         arguments = arguments == null ? List.of() : arguments;
         variants = variants == null ? Map.of() : variants;
         sources = Objects.requireNonNullElse(sources, "");
+    }
+
+    public Environment withAlternating(List<String> benchmarks) {
+        return new Environment(command, commit, date, seconds, machine, flags, jmh, loadBefore, loadAfter, othersShare,
+                stealShare, throttledSeconds, arguments, variants, sources, benchmarks);
     }
 
     /** Returns the path of the record that belongs to a file of results. */
@@ -82,6 +90,9 @@ public record Environment(String command, String commit, String date, long secon
         String duration = seconds < 120 ? seconds + " s" : Math.round(seconds / 60.0) + " min";
         lines.add("Run: " + command + ", " + date + ", commit " + commit + ", " + duration
                 + (jmh.isEmpty() ? "" : ", JMH " + jmh));
+        if (alternating != null && !alternating.isEmpty()) {
+            lines.add("Forks that alternated with each iteration: " + String.join(", ", alternating));
+        }
         lines.add("Load average: " + loadBefore + " before, " + loadAfter + " after." + (othersShare < 0 ? ""
                 : " During the run, other programs used " + percent(othersShare) + " of the machine."));
         return lines;

@@ -1,0 +1,59 @@
+package gcounter.bench.tool.runner;
+
+import gcounter.bench.tool.catalog.Description;
+import gcounter.bench.tool.results.Axes;
+import gcounter.bench.tool.results.Criteria;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.openjdk.jmh.profile.ProfilerFactory;
+import org.openjdk.jmh.runner.options.Options;
+
+/**
+ * The user's choice of the benchmarks whose forks alternate with each iteration. A shared machine changes its speed
+ * within seconds, so forks that run one after the other meet different machines.
+ */
+public enum Alternation {
+    NONE,
+    /** The default. Two live forks of somebody else's benchmark might want the same port or file. */
+    OURS,
+    ALL;
+
+    /** Each fork of a round holds its memory until the round ends. */
+    public static final int MAX_FORKS = 8;
+
+    /**
+     * Returns the trials whose forks alternate. The trials of a case all do, or none does.
+     *
+     * @param console takes the reason if forks that were chosen can't alternate
+     */
+    List<Trial> select(List<Trial> trials, Criteria criteria, Options jmh, Consumer<String> console) {
+        List<List<Trial>> chosen = Axes.cases(Trial.unmeasured(trials), criteria).stream()
+                .map(plan -> Trial.of(plan, trials)).filter(this::covers).toList();
+        if (jmh.getForkCount().orElse(1) == 0) {
+            return List.of();
+        }
+        chosen.stream().flatMap(group -> obstacle(group, jmh).stream()).distinct()
+                .forEach(reason -> console.accept("forks run one after the other " + reason));
+        return chosen.stream().filter(group -> obstacle(group, jmh).isEmpty()).flatMap(List::stream).toList();
+    }
+
+    private boolean covers(List<Trial> group) {
+        return group.size() > 1 && group.stream().map(one -> one.resultKey().description()).allMatch(this::covers);
+    }
+
+    /** Whole nodes take turns within one fork. */
+    private boolean covers(Description benchmark) {
+        return this != NONE && !benchmark.isWholeNode() && (this == ALL || !benchmark.isForeign());
+    }
+
+    private static Optional<String> obstacle(List<Trial> group, Options jmh) {
+        if (!ProfilerFactory.getSupportedExternal(jmh.getProfilers()).isEmpty()) {
+            return Optional.of("with a profiler that watches the whole process");
+        }
+        if (group.size() > MAX_FORKS) {
+            return Optional.of("where more than " + MAX_FORKS + " variants are compared");
+        }
+        return Optional.empty();
+    }
+}

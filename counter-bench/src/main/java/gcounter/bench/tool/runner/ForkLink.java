@@ -1,0 +1,69 @@
+package gcounter.bench.tool.runner;
+
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+
+/** The connection to the {@link Baton} of one JVM, which is stopped between its turns. Main thread. */
+final class ForkLink implements Closeable {
+    private final Socket socket;
+    private final long pid;
+    private final ForkSignals signals;
+
+    /** @throws IOException if the other side is not a process that this one has started */
+    ForkLink(Socket socket) throws IOException {
+        this.socket = socket;
+        try {
+            pid = readPid(socket);
+            signals = new ForkSignals(pid);
+        } catch (IOException e) {
+            socket.close(); // the JVM then fails at the end of its turn
+            throw e;
+        }
+    }
+
+    private static long readPid(Socket socket) throws IOException {
+        long pid = new DataInputStream(socket.getInputStream()).readLong();
+        if (ProcessHandle.current().descendants().noneMatch(process -> process.pid() == pid)) {
+            throw new IOException("a fork has the process id " + pid + ", which bench has not started");
+        }
+        return pid;
+    }
+
+    long pid() {
+        return pid;
+    }
+
+    void startTurn() throws IOException {
+        signals.resume();
+        socket.getOutputStream().write(0);
+    }
+
+    /** Waits for the end of the turn, and stops the JVM. Returns false if the JVM exits instead. */
+    boolean awaitEndOfTurn() throws IOException {
+        if (!receive()) {
+            signals.dismiss();
+            return false;
+        }
+        signals.stop();
+        return true;
+    }
+
+    private boolean receive() throws IOException {
+        try {
+            return socket.getInputStream().read() >= 0;
+        } catch (SocketException e) {
+            return false; // the JVM has died with a byte unread, and JMH reports that
+        }
+    }
+
+    /** Kills the JVM if it has not exited. */
+    @Override
+    public void close() throws IOException {
+        try (socket) {
+            signals.close();
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package gcounter.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gcounter.bench.tool.results.Results;
+import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
+import gcounter.testkit.Signals;
+import gcounter.testkit.Thorough;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs {@code bench} on a user's benchmarks, which record what their forks do. */
+class AlternatingForksIT {
+    private static final String FIXTURES = """
+            package mine;
+            import java.nio.channels.FileChannel;
+            import java.nio.file.*;
+            import org.openjdk.jmh.annotations.*;
+            import org.openjdk.jmh.infra.IterationParams;
+            import static java.nio.file.StandardOpenOption.*;
+            import static java.util.concurrent.TimeUnit.MILLISECONDS;
+            @State(Scope.Benchmark)
+            @Warmup(iterations = 2, time = 10, timeUnit = MILLISECONDS)
+            @Measurement(iterations = 2, time = 10, timeUnit = MILLISECONDS)
+            public class Mine {
+                @Param({"a", "b"}) public String impl;
+                boolean isMeasured;
+                static void note(String file, String text) throws Exception {
+                    Files.writeString(Path.of(file), text, CREATE, APPEND);
+                }
+                // A measured iteration gets a capital letter.
+                @Setup(Level.Iteration) public void begin(IterationParams iteration) throws Exception {
+                    isMeasured = iteration.getType().name().equals("MEASUREMENT");
+                    note("turns", isMeasured ? impl.toUpperCase() : impl);
+                }
+                @Benchmark public void sleeps() throws Exception { Thread.sleep(150); }
+                @Benchmark public void other() {}
+                @Benchmark public void troubled() throws Exception {
+                    if (isMeasured && Files.exists(Path.of("trouble"))) {
+                        note("troubled", "");
+                        while (Files.exists(Path.of("trouble"))) { Thread.sleep(10); }
+                        throw new IllegalStateException("as ordered");
+                    }
+                }
+                @State(Scope.Benchmark) public static class Exclusive {
+                    FileChannel file;
+                    @Setup public void lock() throws Exception {
+                        file = FileChannel.open(Path.of("lock"), CREATE, WRITE);
+                        if (file.tryLock() == null) { throw new IllegalStateException("the file is in use"); }
+                    }
+                }
+                @Benchmark public void locks(Exclusive exclusive) {}
+                public static class Extra { @Benchmark public void bulk() {} }
+            }
+            """;
+    private static final String HINT = "--alternate narrows the intervals";
+
+    @TempDir
+    private Path directory;
+    private ForeignProject project;
+
+    @BeforeEach
+    void compile() throws Exception {
+        project = ForeignProject.compile(directory, "Mine.java", FIXTURES);
+    }
+
+    private Process start(String arguments) throws IOException {
+        return project.start("java", ("-Djmh.ignoreLock=true " + Bench.class.getName() + " " + arguments).split(" "));
+    }
+
+    private Process startRun(String arguments) throws IOException {
+        return start("run --by impl -f 1 --out out " + arguments);
+    }
+
+    private void assertSucceeds(Process bench) throws Exception {
+        assertThat(Await.exit(bench)).as(project.output()).isZero();
+    }
+
+    private String turns() throws IOException {
+        return Files.readString(directory.resolve("turns"));
+    }
+
+    @Test
+    void forksWarmUpInTurnAndThenAlternateInChangingOrder() throws Exception {
+        assertSucceeds(startRun("other -i 4 --alternate"));
+
+        assertThat(turns()).isEqualTo("bbaa" + "BA" + "AB" + "AB" + "BA");
+        Results results = Results.read(directory.resolve("out"));
+        assertThat(results.scores()).hasSize(2).allMatch(score -> score.rounds() == 1);
+        assertThat(results.environment().alternating()).containsExactly("Mine.other");
+        assertThat(directory.resolve("out/report.txt")).content()
+                .contains("alternated with each iteration: Mine.other");
+        assertThat(project.output()).contains("can't tell").doesNotContain(HINT);
+        assertThat(iterationsInTheLog()).isEqualTo("1234" + "1234");
+    }
+
+    private String iterationsInTheLog() throws IOException {
+        return Files.readAllLines(directory.resolve("out/jmh.log")).stream()
+                .filter(line -> line.startsWith("Iteration ")).map(line -> line.replaceAll("Iteration +|:.*", ""))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    @Thorough
+    void aUsersForksAreAliveAtOnceOnlyWithTheFlag() throws Exception {
+        assertSucceeds(startRun("locks"));
+        assertThat(turns()).isEqualTo("bbBB" + "aaAA");
+        assertThat(project.output()).contains("can't tell", HINT);
+        assertThat(Results.read(directory.resolve("out")).environment().alternating()).isEmpty();
+
+        assertThat(Await.exit(startRun("locks --alternate"))).isEqualTo(255);
+        assertThat(project.output()).contains("the file is in use");
+    }
+
+    /** The first fork waits for six seconds. JMH would interrupt its sleep, which outlasts the grace of 100 ms. */
+    @Test
+    @Thorough
+    void waitingDoesNotCountAgainstTheTimeout() throws Exception {
+        assertSucceeds(startRun("sleeps --alternate -p impl=a,b,c,d -w 1s -to 5s"));
+
+        assertThat(directory.resolve("out/jmh.log")).content().doesNotContain("timed out");
+    }
+
+    @Test
+    @Thorough
+    void warmUpForksAndWarmUpBenchmarksTakePart() throws Exception {
+        assertSucceeds(startRun("other --alternate -wi 1 -w 10ms -i 1 -wf 1 -wmb bulk"));
+
+        assertThat(turns().replaceAll("[a-z]", "")).isEqualTo("BA" + "AB");
+        assertThat(Results.read(directory.resolve("out")).scores()).hasSize(2).allMatch(score -> score.rounds() == 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM", "KILL", "failure"})
+    @Thorough
+    void noProcessSurvivesTheRunAndItCanBeResumed(String end) throws Exception {
+        Needs.linux();
+        Path trouble = Files.createFile(directory.resolve("trouble"));
+        Process bench = startRun("troubled --alternate -p impl=a,b,c");
+        Await.value("a measured iteration", () -> Files.exists(directory.resolve("troubled")) || !bench.isAlive(),
+                found -> found);
+        List<ProcessHandle> children = bench.descendants().toList();
+        assertThat(children).as("forks that wait").filteredOn(child -> state(child) == 'T').hasSize(2);
+
+        if (end.equals("failure")) {
+            Files.delete(trouble);
+            assertThat(Await.exit(bench)).isEqualTo(255);
+            assertThat(project.output()).contains("as ordered");
+        } else {
+            Signals.send(end, bench);
+            Await.exit(bench);
+        }
+
+        Await.value("no process", () -> children.stream().filter(child -> state(child) != 'Z').toList(), List::isEmpty);
+        Files.deleteIfExists(trouble);
+        assertSucceeds(start("resume out"));
+        assertThat(Results.read(directory.resolve("out")).scores()).hasSize(3).allMatch(score -> score.rounds() == 1);
+    }
+
+    /** Returns T for a stopped process, and Z for one that has ended, whether or not it was reaped. */
+    private static char state(ProcessHandle process) {
+        try {
+            String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
+            return stat.charAt(stat.lastIndexOf(')') + 2);
+        } catch (IOException e) {
+            return 'Z';
+        }
+    }
+}
