@@ -8,6 +8,7 @@ import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
 import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
+import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A TLS session can be resumed only while its certificates are valid. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -66,10 +67,15 @@ class ResumedSessionIT {
         daemons.close();
     }
 
+    /** Without its key's file, the daemon can't end its sessions, and has to refuse the resumed one. */
     @ParameterizedTest
-    @EnumSource
-    void aClientResumesUntilItsCertificateExpires(Request request) throws Exception {
-        daemons.tls(authority.issue("n0")).start("n0");
+    @CsvSource({"HTTP, true", "LINE, true", "GOSSIP, true", "HTTP, false", "LINE, false", "GOSSIP, false"})
+    void aClientResumesUntilItsCertificateExpires(Request request, boolean hasKeyFile) throws Exception {
+        Credentials own = authority.issue("n0");
+        daemons.tls(own).start("n0");
+        if (!hasKeyFile) {
+            Files.delete(own.key());
+        }
         SslContext client = resuming(authority.issue("n1", LIFE));
         Instant expiry = Instant.now().plus(LIFE);
 
@@ -78,11 +84,34 @@ class ResumedSessionIT {
         awaitTime(expiry);
 
         assertThatThrownBy(() -> send(request, 7, client)).isInstanceOf(IOException.class);
-        Await.value("the refusal", daemons.told::toString, log -> log.contains("CN=n1 has expired at"));
+        String reason = hasKeyFile ? "validity check failed" : "CN=n1 has expired at";
+        Await.value("the refusal", daemons.told::toString, log -> log.contains(reason));
         try (Talker other = new Talker(connect(daemons.address("n0"), resuming(authority.issue("other"))), "n0")) {
             other.add("other", 1);
             assertThat(other.read("other")).isEqualTo(1);
         }
+    }
+
+    @Test
+    void aClientThatHasRenewedItsCertificateNeverFails() throws Exception {
+        daemons.tls(authority.issue("n0")).start("n0");
+        AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
+        SslContext client = SslContextBuilder.forClient().trustManager(authority.certificate().toFile())
+                .keyManager(keys).build();
+        show(authority.issue("n1", LIFE), keys);
+        Instant expiry = Instant.now().plus(LIFE);
+        long first = send(Request.HTTP, 0, client);
+
+        show(authority.issue("n1"), keys);
+        awaitTime(expiry);
+
+        long second = send(Request.HTTP, 0, client);
+        assertThat(second).isGreaterThan(first);
+        assertThat(send(Request.HTTP, 0, client)).as("the resumed session").isEqualTo(second);
+    }
+
+    private static void show(Credentials own, AdvancedTlsX509KeyManager keys) throws Exception {
+        keys.updateIdentityCredentials(own.certificate().toFile(), own.key().toFile());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package gcounter.daemon.server;
 
+import gcounter.services.tls.ReloadingSslContext;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
@@ -13,11 +14,22 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Refuses a client that resumes a TLS session whose certificates have expired. The JDK checks them only in a session's
- * first handshake. This handler follows the {@link SslHandler}, and leaves the pipeline when the client has passed.
- * Runs on the connection's event loop.
+ * Keeps a TLS session from outliving the client's certificates, which the JDK checks only in its first handshake.
+ *
+ * <p>It has the port's sessions end when one of those certificates expires. The client then makes a full handshake, in
+ * which it can show a renewed certificate. If a session is resumed all the same, as when the daemon's own files can't
+ * be read again, this handler refuses the client.
+ *
+ * <p>It follows the {@link SslHandler}, and leaves the pipeline when the client has passed. Runs on the connection's
+ * event loop.
  */
 public final class ExpiryCheck extends ChannelInboundHandlerAdapter {
+    private final ReloadingSslContext tls;
+
+    public ExpiryCheck(ReloadingSslContext tls) {
+        this.tls = tls;
+    }
+
     /** An exception reaches the {@link Connection}, which logs it and closes. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event)
@@ -35,16 +47,18 @@ public final class ExpiryCheck extends ChannelInboundHandlerAdapter {
         ReferenceCountUtil.release(request);
     }
 
-    /** A certificate that expired before the session began does not matter, because the JDK did without it. */
-    private static void check(SSLSession session) throws SSLPeerUnverifiedException, CertificateExpiredException {
+    private void check(SSLSession session) throws SSLPeerUnverifiedException, CertificateExpiredException {
         Instant begin = Instant.ofEpochMilli(session.getCreationTime());
-        Instant now = Instant.now();
         for (Certificate shown : session.getPeerCertificates()) {
             X509Certificate certificate = (X509Certificate) shown;
             Instant expiry = certificate.getNotAfter().toInstant();
-            if (!expiry.isBefore(begin) && expiry.isBefore(now)) {
-                throw new CertificateExpiredException("the certificate of " + certificate.getSubjectX500Principal()
-                        + " has expired at " + expiry);
+            if (expiry.isBefore(begin)) {
+                continue; // the first handshake did without it
+            }
+            tls.endSessionsAt(expiry);
+            if (expiry.isBefore(Instant.now())) {
+                throw new CertificateExpiredException("a session was resumed, but the certificate of "
+                        + certificate.getSubjectX500Principal() + " has expired at " + expiry);
             }
         }
     }
