@@ -26,15 +26,14 @@ final class ErrorButApplied {
         if (!read.isWithin(trace.store())) {
             return Optional.empty();
         }
-        return Cause.first(failed.stream().map(add -> byWrite(trace, add, read)));
+        return Cause.first(failed.stream().filter(add -> !trace.hasTwin(add)).map(add -> byWrite(trace, add, read)));
     }
 
     /** Finds the write that carried the delta, at a node whose writes add more than it acknowledged. */
     private static Optional<Cause> byWrite(Trace trace, ClientCall add, WrongRead read) {
         Optional<StoreLog.Write> write = trace.store().writesOf(trace.sentDuring(add)).stream()
                 .filter(each -> each.growth() == add.value() && each.answer().sent() <= read.call().end()).findFirst();
-        if (write.isEmpty() || trace.store().addedBy(add.node()) <= trace.acknowledgedSum(add.node(), Long.MAX_VALUE)
-                || trace.hasTwin(add)) {
+        if (write.isEmpty() || trace.store().addedBy(add.node()) <= trace.acknowledgedSum(add.node(), Long.MAX_VALUE)) {
             return Optional.empty();
         }
         Step applied = Steps.of(write.get().request(), "applied");

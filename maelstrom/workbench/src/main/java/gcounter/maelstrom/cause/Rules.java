@@ -6,6 +6,7 @@ import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Searches the journal for proof of a known mistake. A node may have several, so only evidence on the symptom that the
@@ -65,8 +66,8 @@ record Rules(TestResults results, Trace trace) {
         if (first.request() == null) {
             return Optional.empty();
         }
-        List<ClientCall> failures = trace.calls().stream().skip(first.row())
-                .filter(call -> call.outcome() != Outcome.OK).limit(MAX_FAILURES).toList();
-        return StuckKey.find(trace, failures).or(() -> NoTimeout.find(trace, first));
+        Stream<ClientCall> failures = trace.calls().stream().skip(first.row())
+                .filter(call -> call.outcome() != Outcome.OK).limit(MAX_FAILURES);
+        return Cause.first(failures.map(call -> StuckKey.find(trace, call))).or(() -> NoTimeout.find(trace, first));
     }
 }

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cause;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.ClientCall;
@@ -12,11 +13,12 @@ import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.workload.Outcome;
 import gcounter.services.message.Names;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Evidence that an operation failed because every CAS on one key fails from some write on. For example, n0 takes a lock
@@ -26,18 +28,14 @@ import java.util.Set;
  * @param failures   the CAS requests on the key after it, which all failed
  * @param earlier    the CAS requests on the key that failed before it
  */
-record StuckKey(Packet lastChange, List<Packet> failures, Set<Packet> earlier) {
+record StuckKey(Packet lastChange, List<Packet> failures, List<Packet> earlier) {
     /** Fewer failures in a row may be contention. */
     private static final int MIN_FAILURES = 10;
     /** An operation that does not retry may not depend on its CAS. */
     private static final int MIN_ATTEMPTS = 3;
 
-    /** @param failed operations that did not succeed, and whose requests are in the journal */
-    static Optional<Cause> find(Trace trace, List<ClientCall> failed) {
-        return Cause.first(failed.stream().map(call -> examine(trace, call, failed)));
-    }
-
-    private static Optional<Cause> examine(Trace trace, ClientCall call, List<ClientCall> failed) {
+    /** @param call an operation that did not succeed, and whose request is in the journal */
+    static Optional<Cause> find(Trace trace, ClientCall call) {
         Set<Packet> attempts = trace.sentDuring(call).stream()
                 .filter(request -> request.type().equals("cas") && Names.isService(request.dest()))
                 .collect(ImmutableSet.toImmutableSet());
@@ -45,7 +43,7 @@ record StuckKey(Packet lastChange, List<Packet> failures, Set<Packet> earlier) {
                 .flatMap(key -> of(trace, key).stream())
                 .filter(stuck -> stuck.failures.stream().filter(attempts::contains).count() >= MIN_ATTEMPTS)
                 .filter(stuck -> !stuck.isHarmless(trace, call))
-                .filter(stuck -> failed.stream().noneMatch(each -> stuck.changedWhileFailing(trace, each)))
+                .filter(stuck -> !stuck.changedWhileFailing(attempts) && !stuck.repeatsOldFailures())
                 .findFirst().map(stuck -> stuck.cause(trace, call));
     }
 
@@ -53,7 +51,7 @@ record StuckKey(Packet lastChange, List<Packet> failures, Set<Packet> earlier) {
     private static Optional<StuckKey> of(Trace trace, StoreLog.Key key) {
         Packet lastChange = null;
         Set<Packet> failures = new LinkedHashSet<>();
-        Set<Packet> earlier = new HashSet<>();
+        List<Packet> earlier = new ArrayList<>();
         for (Packet answer : trace.sentBy(key.store())) {
             Packet request = answer.request();
             if (request == null || request.type().equals("read") || !StoreLog.Key.of(request).equals(key)) {
@@ -79,12 +77,21 @@ record StuckKey(Packet lastChange, List<Packet> failures, Set<Packet> earlier) {
     }
 
     /**
-     * Whether an operation kept failing before the last change, so that this change is not to blame. A CAS from the
-     * value that the change replaced does not count, because it only waited for its turn, as at a busy lock.
+     * The CAS requests that failed before the last change. Those from the value that it replaced are left out, because
+     * they only waited for their turn, as at a busy lock.
      */
-    private boolean changedWhileFailing(Trace trace, ClientCall call) {
-        return trace.sentDuring(call).stream().filter(earlier::contains)
-                .filter(cas -> !cas.field("from").equals(lastChange.field("from"))).count() >= MIN_ATTEMPTS;
+    private Stream<Packet> failedRegardless() {
+        return earlier.stream().filter(cas -> !cas.field("from").equals(lastChange.field("from")));
+    }
+
+    private boolean changedWhileFailing(Set<Packet> attempts) {
+        return failedRegardless().filter(attempts::contains).count() >= MIN_ATTEMPTS;
+    }
+
+    /** Whether a node goes on with a CAS that failed before the last change too, so that the change is not to blame. */
+    private boolean repeatsOldFailures() {
+        Set<JsonNode> refused = failedRegardless().map(cas -> cas.field("from")).collect(Collectors.toSet());
+        return failures.stream().filter(cas -> refused.contains(cas.field("from"))).count() >= MIN_FAILURES;
     }
 
     /** Also shows what happened to the writer next: the replies, its first lost request, and its first kill. */

@@ -121,7 +121,7 @@ public record TestReport(Page page, TestResults results, History history, OwnDel
                     results.errors().stream().map(TestReport::row).toList());
         }
         if (results.errors().size() == ErrorCount.MOST_STORED) {
-            page.paragraph("These are the " + ErrorCount.MOST_STORED + " most frequent kinds.");
+            page.paragraph("The results keep only the " + ErrorCount.MOST_STORED + " most frequent kinds.");
         }
     }
 

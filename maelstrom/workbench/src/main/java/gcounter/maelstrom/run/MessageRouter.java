@@ -131,7 +131,7 @@ final class MessageRouter {
             report(Mistake.MALFORMED_REPLY, "Node " + nodes.get(node) + " answered with "
                     + Text.shorten(body, LONG_QUOTE) + expected + ".");
         } else if (reply.type().equals("error") && reply.code() == Reply.NONE) {
-            errors.add(node, Reply.NONE, "\"code\" is missing or not a whole number in " + message.text());
+            errors.add(node, Reply.NONE, "\"code\" is missing or not an integer in " + message.text());
         } else if (reply.type().equals("error")) {
             errors.add(node, reply.code(), reply.text());
         }

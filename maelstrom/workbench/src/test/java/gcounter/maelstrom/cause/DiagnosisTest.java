@@ -66,6 +66,22 @@ class DiagnosisTest {
         assertThat(causes).isNotEmpty().allMatch(cause -> is(cause, CauseKind.STUCK_KEY));
     }
 
+    @Test
+    void aPeersCounterIsNoTwinOfAnAdd() throws IOException {
+        Simulation simulation = new Simulation(new Setup(Design.SHARED_KEY, Set.of(), Set.of(), 0),
+                (node, number, delta, done) -> {
+                    if (node.name().equals("n0")) {
+                        node.addByCas(delta, () -> node.addByCas(delta, done));
+                    } else {
+                        node.call("n0", ModelNode.body("gossip").put("round", number), answer -> { });
+                        node.addByCas(delta, done);
+                    }
+                });
+        simulation.run();
+
+        assertThat(simulation.diagnose().orElseThrow().finding()).isEqualTo("n0 wrote one delta to seq-kv twice");
+    }
+
     /** Some mistakes show in only one test of ten. So it tries seeds until enough tests have failed. */
     private static List<CauseResult> checkedCauses(Mistake mistake, long firstSeed, long stride) throws IOException {
         List<CauseResult> causes = new ArrayList<>();

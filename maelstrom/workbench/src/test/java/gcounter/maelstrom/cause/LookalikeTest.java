@@ -92,9 +92,26 @@ class LookalikeTest {
                     if (node.name().equals("n0") && number == 5) {
                         repeatUntilOk(node, cas(ModelNode.KEY, -1, delta), done);
                     } else {
-                        addByCas(node, delta, done);
+                        node.addByCas(delta, done);
                     }
                 });
+    }
+
+    @Test
+    void aCasThatFailsFromEverNewValuesIsNoStuckKey() throws IOException {
+        assertNeverBlamedFor(CauseKind.STUCK_KEY, 8,
+                seed -> new Setup(Design.SHARED_KEY, WITH_AVAILABILITY, Set.of(), seed),
+                (node, number, delta, done) -> {
+                    if (node.name().equals("n0") && number == 5) {
+                        failForEver(node, -1);
+                    } else {
+                        node.addByCas(delta, done);
+                    }
+                });
+    }
+
+    private static void failForEver(ModelNode node, long from) {
+        node.call(STORE, cas(ModelNode.KEY, from, 0), answer -> failForEver(node, from - 1));
     }
 
     private static void repeatUntilOk(ModelNode node, ObjectNode cas, Runnable done) {
@@ -105,10 +122,6 @@ class LookalikeTest {
                 repeatUntilOk(node, cas, done);
             }
         });
-    }
-
-    private static void addByCas(ModelNode node, long delta, Runnable done) {
-        node.addInStore(ModelNode.KEY, delta, body("add_ok"), reply -> done.run());
     }
 
     /** Only n0 writes. The bug is that n1 passes each delta on to it, and also to n2, which passes it on again. */
@@ -126,7 +139,7 @@ class LookalikeTest {
 
     private static void passOnToN0(ModelNode node, long delta, Runnable done) {
         if (node.name().equals("n0")) {
-            addByCas(node, delta, done);
+            node.addByCas(delta, done);
             return;
         }
         node.call("n0", body("add").put("delta", delta), answer -> done.run());

@@ -197,8 +197,12 @@ public final class ModelNode {
         done.run();
     }
 
+    void addByCas(long delta, Runnable done) {
+        addInStore(KEY, delta, body("add_ok"), reply -> done.run());
+    }
+
     /** @param success the reply once the delta is stored */
-    void addInStore(String key, long delta, ObjectNode success, Consumer<ObjectNode> reply) {
+    private void addInStore(String key, long delta, ObjectNode success, Consumer<ObjectNode> reply) {
         load(key, value -> {
             boolean blind = makes(Mistake.WRITES_WITHOUT_CAS);
             call("seq-kv", blind ? write(key, value + delta) : cas(key, value, value + delta), answer -> {

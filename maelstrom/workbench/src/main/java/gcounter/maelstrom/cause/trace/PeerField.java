@@ -2,6 +2,8 @@ package gcounter.maelstrom.cause.trace;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,18 @@ public record PeerField(String path, List<Value> values) {
         public Packet packet() {
             return delivery.packet();
         }
+    }
+
+    /** Whether a sender's number ever fell. Deltas do that, but totals, counters and constants don't. */
+    boolean mayHoldDeltas() {
+        Map<String, Long> latest = new HashMap<>();
+        for (Value value : values.stream().sorted(Comparator.comparingLong(each -> each.packet().id())).toList()) {
+            Long previous = latest.put(value.packet().src(), value.number());
+            if (previous != null && value.number() < previous) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** All fields that a node received from other nodes until a time. */

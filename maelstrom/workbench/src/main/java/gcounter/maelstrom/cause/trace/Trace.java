@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import gcounter.maelstrom.check.WorkloadResult;
@@ -50,6 +49,8 @@ public final class Trace {
     private final ListMultimap<String, ClientCall> reads = ArrayListMultimap.create();
     private final ListMultimap<String, Downtime> downtimes = ArrayListMultimap.create();
     private final Set<String> answeredTypes = new HashSet<>();
+    /** Filled when a node is first asked for. */
+    private final Map<String, List<PeerField.Value>> peerDeltas = new HashMap<>();
     private final boolean isWhole;
     private final boolean showsWhoSentWhat;
     private final StoreLog store;
@@ -334,8 +335,13 @@ public final class Trace {
     /** No reply shows when a node is done with a peer's message. So it counts for as long as a client would wait. */
     private boolean hasTwinFromPeer(ClientCall add) {
         long earliest = add.begin() - TimeUnit.NANOSECONDS.toMicros(Clients.TIMEOUT);
-        return Lists.reverse(receivedBy(add.node(), add.end())).stream()
-                .takeWhile(delivery -> delivery.time() >= earliest).map(Delivery::packet)
-                .anyMatch(packet -> packet.isBetweenNodes() && packet.numbers().containsValue(add.value()));
+        return peerDeltas.computeIfAbsent(add.node(), this::deltasFromPeers).stream()
+                .filter(delta -> delta.number() == add.value()).mapToLong(delta -> delta.delivery().time())
+                .anyMatch(arrival -> arrival >= earliest && arrival <= add.end());
+    }
+
+    private List<PeerField.Value> deltasFromPeers(String node) {
+        return PeerField.receivedBy(this, node, Long.MAX_VALUE).stream().filter(PeerField::mayHoldDeltas)
+                .flatMap(field -> field.values().stream()).toList();
     }
 }
