@@ -336,14 +336,15 @@ class TerminalAnswerTest {
 
     /** The product of the costs is 4^15 / 2^5 × 1.1 / 1.1 = 2^25, and that of a rate is its inverse. */
     @ParameterizedTest
-    @CsvSource({"--threshold=5, 5 %: 16; faster: 6, 2.00", "--threshold=20, 20 %: 15; faster: 5, 2.00",
-        "--more-is-better=mean, 5 %: 6; faster: 16, 0.50"})
+    @CsvSource({"--threshold=5, 16 look slower and 6 faster by more than 5 %, 2.00",
+        "--threshold=20, 15 look slower and 5 faster by more than 20 %, 2.00",
+        "--more-is-better=mean, 6 look slower and 16 faster by more than 5 %, 0.50"})
     void oneLineSaysWhichWayTheScoresLean(String flag, String counts, String cost) throws IOException {
         List<JmhJson> old = suite(repeated(25, 110));
         List<JmhJson> now = suite(Streams.concat(repeated(15, 440), repeated(5, 55), repeated(3, 110),
                 DoubleStream.of(121, 100)));
-        String line = "Scores without a verdict that look slower by more than " + counts
-                + ". Geometric mean of all scores' costs: " + cost + "× the reference's. This is not a verdict.";
+        String line = "Scores without a verdict: 25, of which " + counts + ". Over all scores, an operation costs "
+                + cost + "× as much (geometric mean). This is not a verdict.";
 
         assertThat(compare(old, now, flag).lines()).contains(line).last().asString().endsWith(" 25 can't tell.");
         assertThat(directory.resolve("comparison.md")).content().contains(counts);
@@ -361,7 +362,7 @@ class TerminalAnswerTest {
         }
 
         assertThat(compare(old, now).lines())
-                .anyMatch(line -> line.contains("5 %: 0; faster: 0. Geometric mean of all scores' costs: 3.00×"));
+                .anyMatch(line -> line.startsWith("Over all scores, an operation costs 3.00× as much"));
     }
 
     @Test

@@ -97,7 +97,8 @@ public record ComparisonReport(Findings findings, SummaryRows rows, List<String>
     private List<Block> leftOut() {
         List<Block> blocks = new ArrayList<>();
         rows.leftOut().ifPresent(blocks::add);
-        if (!blocks.isEmpty() && sentences.isEmpty()) {
+        boolean hasManyAnswers = sentences.isEmpty();
+        if (!blocks.isEmpty() && hasManyAnswers) {
             Tendency.of(findings).map(Block.Paragraph::new).ifPresent(blocks::add);
         }
         return blocks;

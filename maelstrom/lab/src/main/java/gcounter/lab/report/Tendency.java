@@ -3,6 +3,7 @@ package gcounter.lab.report;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
+import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.RatioVerdict;
@@ -22,14 +23,21 @@ final class Tendency {
         if (scores.isEmpty()) {
             return Optional.empty();
         }
+        double meanLog = scores.stream().mapToDouble(one -> Math.log(cost(one))).average().orElseThrow();
+        return Optional.of(openScores(scores, findings.gate()) + "Over all scores, an operation costs "
+                + RatioLabel.times(Math.exp(meanLog)) + " as much (geometric mean). This is not a verdict.");
+    }
+
+    private static String openScores(List<Comparison> scores, QualityGate gate) {
         List<Comparison> open = scores.stream().filter(one -> one.shownVerdict() == RatioVerdict.UNDECIDED).toList();
+        if (open.isEmpty()) {
+            return "";
+        }
         long slower = open.stream().filter(one -> one.isLarge() && cost(one) > 1).count();
         long faster = open.stream().filter(one -> one.isLarge() && cost(one) < 1).count();
-        double threshold = findings.gate().threshold().orElse(Ratio.MARGIN * PERCENT);
-        double meanLog = scores.stream().mapToDouble(one -> Math.log(cost(one))).average().orElseThrow();
-        return Optional.of("Scores without a verdict that look slower by more than " + Numbers.format(threshold)
-                + " %: " + slower + "; faster: " + faster + ". Geometric mean of all scores' costs: "
-                + RatioLabel.times(Math.exp(meanLog)) + " the reference's. This is not a verdict.");
+        double threshold = gate.threshold().orElse(Ratio.MARGIN * PERCENT);
+        return "Scores without a verdict: " + open.size() + ", of which " + slower + (slower == 1 ? " looks" : " look")
+                + " slower and " + faster + " faster by more than " + Numbers.format(threshold) + " %. ";
     }
 
     private static boolean hasRatio(Comparison score) {
