@@ -7,7 +7,6 @@ import gcounter.bench.tool.catalog.Catalog;
 import gcounter.bench.wholenode.Processors;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Collection;
@@ -29,9 +28,6 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
  * thread.
  */
 final class AlternatingFork implements Closeable {
-    /** An address and not a name, because a variant's JVM options may prefer IPv6. */
-    static final String LOOPBACK = "127.0.0.1";
-
     private static final int MAX_OUTPUT_IN_MEMORY = 1 << 20;
 
     private final Trial trial;
@@ -41,7 +37,7 @@ final class AlternatingFork implements Closeable {
     /** JMH's output enters the log in one piece, when the fork has ended. */
     private final FileBackedOutputStream output = new FileBackedOutputStream(MAX_OUTPUT_IN_MEMORY);
     /** The runner's thread closes it at its end, which wakes the main thread. */
-    private final ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK));
+    private final ServerSocket listener = new ServerSocket(0, 1, Baton.loopback());
     private final FutureTask<Collection<RunResult>> results;
     private final Thread runnerThread;
     /** Null before the first turn, and after the last. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.List;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -33,6 +34,11 @@ public final class Baton implements InternalProfiler {
         this.port = Integer.parseInt(port);
     }
 
+    /** Returns the same address in each JVM. The JDK's own choice depends on a variant's JVM options. */
+    static InetAddress loopback() throws UnknownHostException {
+        return InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+    }
+
     @Override
     public String getDescription() {
         return "lets forks alternate";
@@ -44,7 +50,7 @@ public final class Baton implements InternalProfiler {
             return;
         }
         try {
-            link = new Socket(InetAddress.getByName(AlternatingFork.LOOPBACK), port);
+            link = new Socket(loopback(), port);
             new DataOutputStream(link.getOutputStream()).writeLong(ProcessHandle.current().pid());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
