@@ -74,8 +74,8 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
                     + Launcher.BENCH.command("resume", directory.path().toString(), "--budget", "5m"));
         }
         if (experiment.couldAlternate(withoutVerdict(report))) {
-            err.println("On a noisy machine, --alternate narrows the intervals. It keeps the forks of a round alive at"
-                    + " once, so they must not need the same port or file.");
+            err.println("On a noisy machine, a new run with --alternate narrows the intervals. It keeps the forks of a"
+                    + " round alive at once, so they must not need the same port or file.");
         }
         return report;
     }

@@ -59,6 +59,13 @@ class AlternatingForksIT {
                     }
                 }
                 @Benchmark public void locks(Exclusive exclusive) {}
+                @State(Scope.Benchmark) public static class Server {
+                    @Setup public void start() throws Exception {
+                        if (Files.exists(Path.of("child"))) { throw new IllegalStateException("the second fails"); }
+                        note("child", "" + new ProcessBuilder("sleep", "600").inheritIO().start().pid());
+                    }
+                }
+                @Benchmark public void hasChild(Server server) {}
                 public static class Extra { @Benchmark public void bulk() {} }
             }
             """;
@@ -98,7 +105,7 @@ class AlternatingForksIT {
         assertThat(results.scores()).hasSize(2).allMatch(score -> score.rounds() == 1);
         assertThat(results.environment().alternating()).containsExactly("Mine.other");
         assertThat(directory.resolve("out/report.txt")).content()
-                .contains("alternated with each iteration: Mine.other");
+                .contains("alternate with each iteration in: Mine.other");
         assertThat(project.output()).contains("can't tell").doesNotContain(HINT);
         assertThat(iterationsInTheLog()).isEqualTo("1234" + "1234");
     }
@@ -118,7 +125,7 @@ class AlternatingForksIT {
         assertThat(Results.read(directory.resolve("out")).environment().alternating()).isEmpty();
 
         assertThat(Await.exit(startRun("locks --alternate"))).isEqualTo(255);
-        assertThat(project.output()).contains("the file is in use");
+        assertThat(project.output()).contains("the file is in use", "use --no-alternate");
     }
 
     /** The first fork waits for six seconds. JMH would interrupt its sleep, which outlasts the grace of 100 ms. */
@@ -140,7 +147,7 @@ class AlternatingForksIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"TERM", "KILL", "failure"})
+    @ValueSource(strings = {"TERM", "KILL", "hang-up", "failure"})
     @Thorough
     void noProcessSurvivesTheRunAndItCanBeResumed(String end) throws Exception {
         Needs.linux();
@@ -155,15 +162,37 @@ class AlternatingForksIT {
             Files.delete(trouble);
             assertThat(Await.exit(bench)).isEqualTo(255);
             assertThat(project.output()).contains("as ordered");
+        } else if (end.equals("hang-up")) {
+            for (ProcessHandle child : children) { // a terminal signals the whole job, and so also the shells
+                new ProcessBuilder("sh", "-c", "kill -s HUP " + child.pid()).start().waitFor();
+            }
+            Await.exit(bench.destroyForcibly());
         } else {
             Signals.send(end, bench);
             Await.exit(bench);
         }
 
-        Await.value("no process", () -> children.stream().filter(child -> state(child) != 'Z').toList(), List::isEmpty);
+        awaitEnd(children);
         Files.deleteIfExists(trouble);
+        Files.delete(directory.resolve("turns"));
         assertSucceeds(start("resume out"));
+        assertThat(turns()).as("warm-ups, and then measured iterations").matches("[abc]{6}[ABC]{6}");
         assertThat(Results.read(directory.resolve("out")).scores()).hasSize(3).allMatch(score -> score.rounds() == 1);
+    }
+
+    @Test
+    @Thorough
+    void theChildOfAKilledForkEndsToo() throws Exception {
+        Needs.linux();
+
+        assertThat(Await.exit(startRun("hasChild --alternate"))).isEqualTo(255);
+
+        assertThat(project.output()).contains("the second fails");
+        awaitEnd(ProcessHandle.of(Long.parseLong(Files.readString(directory.resolve("child")))).stream().toList());
+    }
+
+    private static void awaitEnd(List<ProcessHandle> processes) {
+        Await.value("no process", () -> processes.stream().filter(one -> state(one) != 'Z').toList(), List::isEmpty);
     }
 
     /** Returns T for a stopped process, and Z for one that has ended, whether or not it was reaped. */

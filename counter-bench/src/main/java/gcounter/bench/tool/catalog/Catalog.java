@@ -13,7 +13,7 @@ public final class Catalog {
     static final Description CONTENTION = part("addpath", "ContentionBenchmark", Baselines.CONTENDED_PATHS);
     public static final Description ADD_PATH = part("addpath", "AddPathBenchmark", Baselines.PATHS);
     static final Description DELAY = part("addpath", "DelayBenchmark", Baselines.PATHS);
-    public static final Description PARSER = part("parser", "ParserBenchmark", Baselines.PARSERS);
+    static final Description PARSER = part("parser", "ParserBenchmark", Baselines.PARSERS);
     public static final Description FLOOD = node("FloodBenchmark", Kind.DRIVEN_NODE, Baselines.NODES,
             NODE_CPU,
             AuxCounter.microsPerRequest("driverCpu", "driver's CPU time per request"));
@@ -53,6 +53,11 @@ public final class Catalog {
         }
         boolean isWholeNode = benchmark.startsWith(OTHER_NODE.packageName() + ".");
         return find(benchmark).orElse(isWholeNode ? OTHER_NODE : FOREIGN);
+    }
+
+    /** Returns whether a benchmark is known to start no thread beside JMH's, such as a flusher. */
+    public static boolean hasOneThread(String benchmark) {
+        return describe(benchmark).equals(PARSER);
     }
 
     /** Returns a benchmark's name of today, because ours have moved between packages. */

@@ -8,7 +8,7 @@ import gcounter.bench.wholenode.Processors;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.net.Socket;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -29,6 +29,8 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
  */
 final class AlternatingFork implements Closeable {
     private static final int MAX_OUTPUT_IN_MEMORY = 1 << 20;
+    /** The runner waits for the end of a killed fork's output, which a detached process can keep open for ever. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final Trial trial;
     private final JmhLog log;
@@ -40,9 +42,8 @@ final class AlternatingFork implements Closeable {
     private final ServerSocket listener = new ServerSocket(0, 1, Baton.loopback());
     private final FutureTask<Collection<RunResult>> results;
     private final Thread runnerThread;
-    /** Null before the first turn, and after the last. */
+    /** Null while there is no JVM. */
     private ForkLink link;
-    private boolean isPinned;
 
     /** @param withBaton makes JMH's options from the profiler that has to come first */
     AlternatingFork(Trial trial, Function<ProfilerConfig, Options> withBaton, JmhLog log) throws IOException {
@@ -50,7 +51,7 @@ final class AlternatingFork implements Closeable {
         this.log = log;
         ProfilerConfig baton = new ProfilerConfig(Baton.class.getName(), Integer.toString(listener.getLocalPort()));
         Options options = withBaton.apply(baton);
-        needsOneCore = trial.resultKey().description().equals(Catalog.PARSER) && options.getThreads().orElse(1) == 1;
+        needsOneCore = Catalog.hasOneThread(trial.benchmark()) && options.getThreads().orElse(1) == 1;
         Runner runner = new Runner(options, log.formatFor(output));
         results = new FutureTask<>(() -> {
             try (listener) {
@@ -70,37 +71,45 @@ final class AlternatingFork implements Closeable {
     }
 
     private boolean runTurn() throws IOException {
-        if (link == null) {
+        if (runnerThread.getState() == Thread.State.NEW) {
             runnerThread.start();
-            awaitJvm();
-        } else {
-            link.startTurn();
+            return warmUpNextJvm();
         }
-        while (link != null && !link.awaitEndOfTurn()) {
-            link.close();
-            awaitJvm();
-        }
-        if (link != null && needsOneCore && !isPinned) {
-            Processors.pinToLast(link.pid());
-            isPinned = true;
-        }
-        return link != null;
+        link.startTurn();
+        return link.awaitEndOfTurn() || warmUpNextJvm();
     }
 
-    /** Waits until the runner has started another JVM, or has ended. */
-    private void awaitJvm() throws IOException {
-        link = null;
-        isPinned = false;
-        Socket socket;
+    /** Waits until the runner's next JVM has warmed up. Returns false if the runner ends instead. */
+    private boolean warmUpNextJvm() throws IOException {
+        while (acceptNextJvm()) {
+            if (link.awaitEndOfTurn()) {
+                if (needsOneCore) {
+                    Processors.pinToLast(link.pid());
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean acceptNextJvm() throws IOException {
+        closeLink();
         try {
-            socket = listener.accept();
+            link = new ForkLink(listener.accept());
+            return true;
         } catch (IOException e) {
             if (listener.isClosed()) {
-                return;
+                return false;
             }
             throw e;
         }
-        link = new ForkLink(socket);
+    }
+
+    private void closeLink() throws IOException {
+        if (link != null) {
+            link.close();
+            link = null;
+        }
     }
 
     /** Writes the fork's output to the log, and returns what the runner has returned. */
@@ -119,10 +128,8 @@ final class AlternatingFork implements Closeable {
     @Override
     public void close() throws IOException {
         listener.close();
-        if (link != null) {
-            link.close();
-        }
-        Uninterruptibles.joinUninterruptibly(runnerThread);
+        closeLink();
+        Uninterruptibles.joinUninterruptibly(runnerThread, PATIENCE);
         output.reset();
     }
 }

@@ -3,8 +3,13 @@ package gcounter.bench.tool.runner;
 import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.results.Axes;
 import gcounter.bench.tool.results.Criteria;
+import gcounter.bench.tool.results.Score;
+import gcounter.lab.comparison.Case;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.openjdk.jmh.profile.ProfilerFactory;
 import org.openjdk.jmh.runner.options.Options;
@@ -28,22 +33,24 @@ public enum Alternation {
      * @param console takes the reason if forks that were chosen can't alternate
      */
     List<Trial> select(List<Trial> trials, Criteria criteria, Options jmh, Consumer<String> console) {
-        List<List<Trial>> chosen = Axes.cases(Trial.unmeasured(trials), criteria).stream()
-                .map(plan -> Trial.of(plan, trials)).filter(this::covers).toList();
         if (jmh.getForkCount().orElse(1) == 0) {
             return List.of();
         }
-        chosen.stream().flatMap(group -> obstacle(group, jmh).stream()).distinct()
-                .forEach(reason -> console.accept("forks run one after the other " + reason));
-        return chosen.stream().filter(group -> obstacle(group, jmh).isEmpty()).flatMap(List::stream).toList();
-    }
-
-    private boolean covers(List<Trial> group) {
-        return group.size() > 1 && group.stream().map(one -> one.resultKey().description()).allMatch(this::covers);
+        List<Trial> alternating = new ArrayList<>();
+        Set<String> obstacles = new LinkedHashSet<>();
+        for (Case<Score> plan : Axes.cases(Trial.unmeasured(trials), criteria)) {
+            List<Trial> group = Trial.of(plan, trials);
+            if (group.size() > 1 && group.stream().allMatch(this::covers)) {
+                obstacle(group, jmh).ifPresentOrElse(obstacles::add, () -> alternating.addAll(group));
+            }
+        }
+        obstacles.forEach(reason -> console.accept("forks run one after the other " + reason));
+        return alternating;
     }
 
     /** Whole nodes take turns within one fork. */
-    private boolean covers(Description benchmark) {
+    private boolean covers(Trial one) {
+        Description benchmark = one.resultKey().description();
         return this != NONE && !benchmark.isWholeNode() && (this == ALL || !benchmark.isForeign());
     }
 

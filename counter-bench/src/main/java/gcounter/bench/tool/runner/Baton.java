@@ -63,7 +63,8 @@ public final class Baton implements InternalProfiler {
         if (iteration.getType() == IterationType.WARMUP) {
             warmUps++;
         }
-        if (isMeasured(benchmark) && warmUps == benchmark.getWarmup().getCount()) {
+        boolean isWarm = warmUps == benchmark.getWarmup().getCount();
+        if (isMeasured(benchmark) && isWarm) {
             awaitTurn();
         }
         return List.of();

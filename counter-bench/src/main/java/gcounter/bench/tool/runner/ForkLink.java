@@ -9,31 +9,28 @@ import java.net.SocketException;
 /** The connection to the {@link Baton} of one JVM, which is stopped between its turns. Main thread. */
 final class ForkLink implements Closeable {
     private final Socket socket;
-    private final long pid;
+    private final ProcessHandle jvm;
     private final ForkSignals signals;
 
     /** @throws IOException if the other side is not a process that this one has started */
     ForkLink(Socket socket) throws IOException {
         this.socket = socket;
         try {
-            pid = readPid(socket);
-            signals = new ForkSignals(pid);
+            jvm = descendant(new DataInputStream(socket.getInputStream()).readLong());
+            signals = new ForkSignals(jvm.pid());
         } catch (IOException e) {
             socket.close(); // the JVM then fails at the end of its turn
             throw e;
         }
     }
 
-    private static long readPid(Socket socket) throws IOException {
-        long pid = new DataInputStream(socket.getInputStream()).readLong();
-        if (ProcessHandle.current().descendants().noneMatch(process -> process.pid() == pid)) {
-            throw new IOException("a fork has the process id " + pid + ", which bench has not started");
-        }
-        return pid;
+    private static ProcessHandle descendant(long pid) throws IOException {
+        return ProcessHandle.current().descendants().filter(process -> process.pid() == pid).findAny().orElseThrow(
+                () -> new IOException("a fork has the process id " + pid + ", which bench has not started"));
     }
 
     long pid() {
-        return pid;
+        return jvm.pid();
     }
 
     void startTurn() throws IOException {
@@ -59,10 +56,11 @@ final class ForkLink implements Closeable {
         }
     }
 
-    /** Kills the JVM if it has not exited. */
+    /** Kills the JVM if it has not exited, and its children, because no tear-down will end them. */
     @Override
     public void close() throws IOException {
         try (socket) {
+            jvm.descendants().forEach(ProcessHandle::destroyForcibly);
             signals.close();
         }
     }

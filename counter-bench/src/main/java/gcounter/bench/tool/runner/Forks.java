@@ -74,7 +74,7 @@ record Forks(Options jmh, List<Trial> alternating, JmhLog log, ResultsFile resul
         try {
             measured = forks.run(trials);
         } catch (RunnerException e) {
-            throw failure(e);
+            throw failure(e, round == 0 ? ". If the forks need the same port or file, use --no-alternate" : "");
         } catch (IOException e) {
             throw new ExperimentException("the forks can't alternate: " + FileErrors.describe(e)
                     + "; --no-alternate runs them one after the other");
@@ -161,16 +161,19 @@ record Forks(Options jmh, List<Trial> alternating, JmhLog log, ResultsFile resul
             Runner runner = new Runner(options.build(), log.format());
             return first.resultIn(first.isWholeNode() ? runner.run() : first.variant().withItsClasses(runner::run));
         } catch (RunnerException e) {
-            throw failure(e);
+            throw failure(e, "");
         }
     }
 
-    /** @throws OptionRules.InvalidOptionException if the user's parameters are to blame */
-    private ExperimentException failure(RunnerException cause) throws IOException {
+    /**
+     * @param hint follows the reason
+     * @throws OptionRules.InvalidOptionException if the user's parameters are to blame
+     */
+    private ExperimentException failure(RunnerException cause, String hint) throws IOException {
         if (JmhLog.isBadParameter(cause)) {
             throw new OptionRules.InvalidOptionException(log.explain(cause));
         }
         String advice = scores().isEmpty() ? "" : ". " + BenchmarkRun.howToGoOn(directory);
-        return new ExperimentException(log.explain(cause) + advice);
+        return new ExperimentException(log.explain(cause) + hint + advice);
     }
 }

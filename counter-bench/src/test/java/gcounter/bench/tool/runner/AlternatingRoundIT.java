@@ -68,7 +68,8 @@ class AlternatingRoundIT {
     }
 
     private BuiltVariant variant(String revision) {
-        return new BuiltVariant(revision, directory.resolve(revision + "/maelstrom/counter"), new NodeJvm(null, ""));
+        Path counter = directory.resolve(revision + "/maelstrom/counter");
+        return new BuiltVariant(revision, counter, new NodeJvm(null, "-Drevision=" + revision));
     }
 
     private void observe(ProcessHandle child) {
@@ -77,9 +78,11 @@ class AlternatingRoundIT {
             String command = Files.readString(process.resolve("cmdline"));
             String allowed = Files.readString(process.resolve("status"))
                     .replaceFirst("(?s).*Cpus_allowed_list:\\s*(\\S+).*", "$1");
-            if (command.contains("ForkedMain")) {
-                REVISIONS.stream().filter(revision -> command.contains(directory.resolve(revision).toString()))
-                        .forEach(revision -> processors.put(revision, allowed));
+            for (String revision : REVISIONS) {
+                if (command.contains("-Drevision=" + revision)) {
+                    assertThat(command).contains("-cp\0" + directory.resolve(revision));
+                    processors.put(revision, allowed);
+                }
             }
         } catch (IOException e) {
             // The process has ended.

@@ -30,7 +30,7 @@ import java.util.Objects;
  * @param arguments   the arguments that resume the run; empty if it can't be resumed
  * @param variants    what each variant is, by its name
  * @param sources     a hash of the uncommitted changes and of the revisions that were compared; empty if unknown
- * @param alternating the benchmarks whose forks alternated with each iteration; null for a sweep, and before 1.9.0
+ * @param alternating the benchmarks whose forks alternate with each iteration; null for a sweep, and before 1.9.0
  */
 public record Environment(String command, String commit, String date, long seconds, String machine,
         List<String> flags, String jmh, double loadBefore, double loadAfter, double othersShare, double stealShare,
@@ -91,7 +91,7 @@ public record Environment(String command, String commit, String date, long secon
         lines.add("Run: " + command + ", " + date + ", commit " + commit + ", " + duration
                 + (jmh.isEmpty() ? "" : ", JMH " + jmh));
         if (alternating != null && !alternating.isEmpty()) {
-            lines.add("Forks that alternated with each iteration: " + String.join(", ", alternating));
+            lines.add("Forks alternate with each iteration in: " + String.join(", ", alternating));
         }
         lines.add("Load average: " + loadBefore + " before, " + loadAfter + " after." + (othersShare < 0 ? ""
                 : " During the run, other programs used " + percent(othersShare) + " of the machine."));
