@@ -1,5 +1,6 @@
 package gcounter.bench.tool.catalog;
 
+import com.google.common.collect.ImmutableMap;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +15,15 @@ import java.util.Map;
 public record PictureRow(Step step, String label, Question question, String figure, Map<String, String> params) {
     /** Each row gets at least this many rounds. */
     public static final int ROUNDS = 7;
+
+    /** The add paths in the README's table of several handlers, with their descriptions. */
+    public static final Map<String, String> RIVALS = ImmutableMap.of(
+            "lock", "one lock for all handlers",
+            "disruptor", "one Disruptor for all handlers",
+            "striped", "a lock for each handler",
+            "disruptor-rings", "a Disruptor for each handler");
+    /** Some rivals are about as fast as our path, and only a narrow interval can show that. */
+    private static final int RIVAL_ROUNDS = 20;
 
     private static final Step NO_READ =
             new Step("No read before the CAS: no-groups-node against the usual solution", "no_groups", "cas_per_add");
@@ -124,6 +134,16 @@ public record PictureRow(Step step, String label, Question question, String figu
     /** Names the row and its sides, for a message. */
     public String describe() {
         return question.heading() + " (" + label + "), " + step.variant + " against " + step.reference;
+    }
+
+    /** Returns the rounds that {@code bench full} gives a result before it turns to others, or 0. */
+    public static int reservedRounds(ResultKey key) {
+        String path = key.param(Baselines.CONTENDED_PATHS.param());
+        boolean isOursOrRival = path.equals(Baselines.CONTENDED_PATHS.ours()) || RIVALS.containsKey(path);
+        if (isOursOrRival && Questions.CONTENTION.asks(key)) {
+            return RIVAL_ROUNDS;
+        }
+        return isSide(key) ? ROUNDS : 0;
     }
 
     /** Returns whether a result is a side of any row. */

@@ -100,7 +100,7 @@ public enum FigureTable {
                     "ColdBenchmark -p requests=3000 -p node=counter,own_thread", "ParserBenchmark", "IdleBenchmark");
             case SINKS -> List.of(PATHS, PATHS + " -p sink=checksum");
             case CONTENTION -> List.of(CONTENDED_ADDS, CONTENDED_BURSTS);
-            case HANDLERS -> List.of(CONTENDED_ADDS + " -p path=node," + String.join(",", PathTable.RIVALS.keySet()));
+            case HANDLERS -> List.of(CONTENDED_ADDS + " -p path=node," + String.join(",", PictureRow.RIVALS.keySet()));
             case MUTEX -> List.of(FLOOD, C2_FLOOD, ONE_CORE_FLOOD, "ArrivalBenchmark -p node=counter,mutex",
                     "NodeBenchmark -p window=64 -p mix=adds -p node=counter,mutex",
                     "OneAddBenchmark -p node=counter,mutex", "ColdBenchmark -p requests=3000 -p node=counter,mutex");

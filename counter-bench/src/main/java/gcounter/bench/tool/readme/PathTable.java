@@ -1,6 +1,5 @@
 package gcounter.bench.tool.readme;
 
-import com.google.common.collect.ImmutableMap;
 import gcounter.bench.tool.catalog.PictureRow;
 import gcounter.bench.tool.catalog.Questions;
 import gcounter.bench.tool.results.Score;
@@ -9,7 +8,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -17,13 +15,6 @@ import java.util.stream.Stream;
 record PathTable(FigureTable table, List<String> baselines, List<Score> scores) {
     static final List<String> SINK_BASELINES =
             List.of("disruptor", "disruptor-rings", "adder+queue", "striped", "lock");
-
-    /** The baselines of {@link #handlers}, with their descriptions. */
-    static final Map<String, String> RIVALS = ImmutableMap.of(
-            "lock", "one lock for all handlers",
-            "disruptor", "one Disruptor for all handlers",
-            "striped", "a lock for each handler",
-            "disruptor-rings", "a Disruptor for each handler");
 
     private static final List<Load> SINGLE_ADDS = List.of(new Load(1, 1), new Load(2, 1), new Load(4, 1));
     /** Those whose handlers share a buffer come first. */
@@ -47,7 +38,7 @@ record PathTable(FigureTable table, List<String> baselines, List<Score> scores) 
 
     /** Returns whether the scores have every cell of {@link #handlers}. */
     static boolean hasHandlers(List<Score> scores) {
-        return hasCells(SINGLE_ADDS, RIVALS.keySet(), scores);
+        return hasCells(SINGLE_ADDS, PictureRow.RIVALS.keySet(), scores);
     }
 
     private static boolean hasCells(List<Load> loads, Collection<String> baselines, List<Score> scores) {
@@ -66,13 +57,13 @@ record PathTable(FigureTable table, List<String> baselines, List<Score> scores) 
         return lines;
     }
 
-    /** Returns the head and a row for each of the {@link #RIVALS}, with a column for each number of handlers. */
+    /** Returns the head and a row for each rival, with a column for each number of handlers. */
     static List<List<String>> handlers(List<Score> scores) throws IOException {
-        PathTable table = new PathTable(FigureTable.HANDLERS, List.copyOf(RIVALS.keySet()), scores);
+        PathTable table = new PathTable(FigureTable.HANDLERS, List.copyOf(PictureRow.RIVALS.keySet()), scores);
         List<List<String>> lines = new ArrayList<>();
         lines.add(List.of("our speed divided by that of", "1 handler", "2 handlers", "4 handlers", "rounds"));
         for (String rival : table.baselines) {
-            String label = RIVALS.get(rival) + " (`" + rival + "`)";
+            String label = PictureRow.RIVALS.get(rival) + " (`" + rival + "`)";
             lines.add(table.row(label, SINGLE_ADDS.stream().map(load -> load.against(rival)).toList()));
         }
         return lines;

@@ -102,7 +102,7 @@ final class BenchmarkGroup implements Group<Trial> {
 
     @Override
     public int reservedRounds(Trial one, StoppingRule rule) {
-        return rule.isForMany() && PictureRow.isSide(one.resultKey()) ? PictureRow.ROUNDS : 0;
+        return rule.isForMany() ? PictureRow.reservedRounds(one.resultKey()) : 0;
     }
 
     /** Rounds end when the ratios that the report leads with are precise, and the gate has its verdicts. */

@@ -226,4 +226,25 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         assertThat(forks.get(cold("mutex"))).hasSize(7);
         assertThat(forks.get(node("mutex", "64"))).hasSize(1);
     }
+
+    @Test
+    void onlyTheRivalsInTheReadmeGetTwentyRounds() throws Exception {
+        Trial ours = contention("node", "1");
+        Trial rival = contention("disruptor-rings", "1");
+        Trial other = contention("adder+queue", "1");
+        Trial rivalInBursts = contention("disruptor-rings", "64");
+
+        run(0, StoppingRule.forMany(Duration.ofHours(1)),
+                Map.of(ours, 0.0, rival, 0.0, other, 0.0, contention("node", "64"), 0.0, rivalInBursts, 0.0));
+
+        assertThat(forks.get(ours)).hasSize(20);
+        assertThat(forks.get(rival)).hasSize(20);
+        assertThat(forks.get(other)).hasSize(6);
+        assertThat(forks.get(rivalInBursts)).hasSize(6);
+    }
+
+    private static Trial contention(String path, String burst) {
+        return new Trial("gcounter.bench.addpath.ContentionBenchmark.handlers2", Mode.Throughput,
+                Map.of("path", path, "burst", burst), BuiltVariant.NONE);
+    }
 }
