@@ -62,7 +62,7 @@ record TableMarkdown(FigureTable table, List<Results> results) {
         if (run == null) {
             return "Nobody has noted when and where this was measured.";
         }
-        return ("Measured on " + run.date().replaceFirst("T.*", "") + " by `counter-bench/" + run.command()
+        return ("Measured on " + run.day() + " by `counter-bench/" + run.command()
                 + "` at commit " + run.commit() + ": " + run.machine() + ". "
                 + String.join(" ", run.disturbances())).strip();
     }

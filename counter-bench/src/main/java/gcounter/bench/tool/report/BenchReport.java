@@ -160,6 +160,10 @@ public final class BenchReport {
             plots.put("experiment", ratios.drawing());
         });
         method.busyMachine().ifPresent(blocks::add);
+        if (!overview.isEmpty()) {
+            method.origin().forEach(line -> add(new Block.Paragraph(line)));
+            overview.terms().ifPresent(this::add);
+        }
         variants.opening(pictures, method.variants(), overview.plots(rows)).forEach(this::add);
         variants.details().forEach(this::add);
         if (compared.hasVariants()) {

@@ -71,11 +71,18 @@ record MethodSection(ComparedResults compared) {
         return environment().flatMap(Block.Warning::ofBusyMachine);
     }
 
-    /** Returns sentences with the machine and the commit, or else with the JVMs that the results name. */
+    /** Returns sentences with the date, the commit and the machine, or else with the JVMs that the results name. */
     List<String> origin() {
-        return compared.runs().values().stream().flatMap(run -> run.environment() == null ? jvms(run).stream()
-                : Stream.of("Measured at commit " + run.environment().commit() + " on " + run.environment().machine()))
-                .distinct().map(line -> line.endsWith(".") ? line : line + ".").toList();
+        return compared.runs().values().stream().flatMap(MethodSection::origin).distinct()
+                .map(line -> line.endsWith(".") ? line : line + ".").toList();
+    }
+
+    private static Stream<String> origin(Results results) {
+        Environment run = results.environment();
+        if (run == null) {
+            return jvms(results).stream();
+        }
+        return Stream.of("Measured on " + run.day() + " at commit " + run.commit() + ": " + run.machine());
     }
 
     private static List<String> jvms(Results run) {

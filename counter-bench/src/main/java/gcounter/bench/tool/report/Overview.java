@@ -1,5 +1,6 @@
 package gcounter.bench.tool.report;
 
+import com.google.common.collect.ImmutableMap;
 import gcounter.bench.tool.catalog.Baselines;
 import gcounter.bench.tool.catalog.Question;
 import gcounter.bench.tool.catalog.Topic;
@@ -18,7 +19,9 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The start of a report with baselines: it draws the chosen ratios, topic by topic. Immutable. */
 public final class Overview {
@@ -28,6 +31,11 @@ public final class Overview {
 
     /** A larger factor would squeeze the close comparisons together. */
     private static final double LIMIT = 6;
+    /** The words in the names of cases that a new reader can't guess. */
+    private static final Map<String, String> TERMS = ImmutableMap.of(
+            "Flood", "as many requests as a node takes",
+            "Cold", "a new node's first requests",
+            "C2", "the JVM's optimising compiler, which the nodes' launchers turn off");
 
     private final Map<Topic, List<Row>> topics = new EnumMap<>(Topic.class);
 
@@ -65,6 +73,14 @@ public final class Overview {
 
     private List<Row> rows() {
         return topics.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns a line that explains the terms in the names of the cases, if they have any. */
+    Optional<Block> terms() {
+        String cases = rows().stream().map(Row::caseName).collect(Collectors.joining(" "));
+        String line = TERMS.keySet().stream().filter(cases::contains)
+                .map(term -> term + ": " + TERMS.get(term) + ".").collect(Collectors.joining(" "));
+        return line.isEmpty() ? Optional.empty() : Optional.of(new Block.Paragraph(line));
     }
 
     /** Returns the overview for a terminal. A single topic needs no heading there. */

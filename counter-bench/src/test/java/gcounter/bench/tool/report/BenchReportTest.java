@@ -3,6 +3,7 @@ package gcounter.bench.tool.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.tool.catalog.Description;
+import gcounter.bench.tool.readme.Readmes;
 import gcounter.bench.tool.results.Criteria;
 import gcounter.bench.tool.results.JmhJson;
 import gcounter.bench.tool.results.Results;
@@ -10,6 +11,7 @@ import gcounter.bench.tool.results.Sample;
 import gcounter.bench.tool.results.Score;
 import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
+import gcounter.testkit.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -70,6 +72,32 @@ class BenchReportTest {
         for (String name : List.of("report.txt", "report.md", "report.html")) {
             assertThat(directory.resolve(name)).content()
                     .containsSubsequence("a mutex", "the usual", "each idea", "hand-over", "nodes that do");
+        }
+    }
+
+    @Test
+    void opensWithTheMachineAndTheTermsThatItUses() throws Exception {
+        Sample.environment(0).write(Environment.beside(file()));
+
+        assertThat(report(new Sample(1, 0).cold("counter", 60).cold("mutex", 60))).startsWith("""
+                How fast the counter is
+
+                Measured on 2026-01-01 at commit abc1234: 2 processors, Linux 6, Java 17.
+                Cold: a new node's first requests.
+
+                ## Is it faster than a mutex?
+                """);
+        assertThat(report(new Sample(1, 0).addPath("node", 4, 40).addPath("lock", 4, 40)))
+                .contains("Java 17.\n\n## Is the hand-over alone faster?");
+    }
+
+    @Test
+    void thePublishedRunExplainsAllTermsBeforeItsFirstFigure() throws Exception {
+        BenchReport.write(Results.read(Repository.path(Readmes.RESULTS)), Criteria.USUAL, directory);
+
+        for (String name : List.of("report.txt", "report.html")) {
+            assertThat(directory.resolve(name)).content()
+                    .containsSubsequence("Measured on ", "Java ", "Flood: ", "Cold: ", "C2: ", "than a mutex?", "Of ");
         }
     }
 

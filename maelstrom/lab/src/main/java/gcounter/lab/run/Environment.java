@@ -81,6 +81,11 @@ public record Environment(String command, String commit, String date, long secon
         AtomicFile.write(file, JSON.writeValueAsString(this));
     }
 
+    /** Returns the date without the time. */
+    public String day() {
+        return date.replaceFirst("T.*", "");
+    }
+
     /** Returns the facts, as lines for a report. */
     public List<String> description() {
         List<String> lines = new ArrayList<>(List.of("Machine: " + machine));
