@@ -49,7 +49,10 @@ public final class Gate {
 
     /**
      * Sets how many drained adds wait for their reply. Flusher, before it releases their places. So a handler that
-     * counts first its adds on the way and then these may count an add twice, but misses none.
+     * counts first its adds on the way and then these may count one of them twice, but misses none of them.
+     *
+     * <p>Deferred adds are the exception: nothing counts them between {@link #onDecided} and this call, later in the
+     * same turn. So a handler on another thread may exceed the limit by their number. The counter stays exact.
      */
     public void waiting(int adds) {
         waiting = adds;
