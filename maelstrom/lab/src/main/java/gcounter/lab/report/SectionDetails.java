@@ -17,7 +17,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Presents a section in full: a plot of its forks, and a table with every figure that was compared. Immutable. */
+/**
+ * The plot and the table that a report shows under the heading of one {@link Section}.
+ *
+ * <p>For example, {@code --by impl} compares {@code new} with {@code old} at three sizes. That is one section with
+ * three cases, and {@code size} is its scale. The plot has a line for {@code old} and one for {@code new}, over the
+ * sizes. The table has a row for each figure, size and variant, and starts like this:
+ *
+ * <pre>
+ * quantity  size  impl  against  ratio                          mean  unit         range  forks
+ * speed       10  old                                            100  ops/s    99 to 101      6
+ * speed       10  new   old      1.20× (1.18 to 1.22), better    120  ops/s   119 to 121      6
+ * speed      100  old                                             10  ops/s  9.9 to 10.1      6
+ * </pre>
+ *
+ * <p>With a single size, there is no scale. The table then lacks that column, and the plot has a row for each variant,
+ * with a dot for each fork. Immutable.
+ */
 final class SectionDetails {
     private final Section section;
     private final Case<?> first;
@@ -88,7 +104,11 @@ final class SectionDetails {
         return new DataTable(head, rows).withoutEmptyColumns();
     }
 
-    /** @param example any finding on the figure */
+    /**
+     * Returns the row of one variant in one case. A reference has no ratio.
+     *
+     * @param example any finding on the row's figure, which gives its name and unit
+     */
     private List<?> row(Case<?> one, Measurement measurement, Finding example) {
         String name = name(measurement);
         Optional<Finding> finding = section.findings().stream()

@@ -25,9 +25,21 @@ import java.util.Set;
 /**
  * Chooses the rows of a summary, for the terminal, the text, the Markdown and the page. Immutable.
  *
- * <p>The rows come in parts, which may overlap. A short part is shown whole. In a longer one, the verdicts take turns,
- * until they fill the room that the earlier parts have left. Even without room, the extremes of each verdict have a
- * row, and so has each baseline, and each loss that keeps a gate from passing.
+ * <p>The rows come in parts, which may overlap: all comparisons of variants, then their main figures, and then each
+ * topic of the baselines. A benchmark's score is a main figure, and so are a node's cold and warm costs. A part with up
+ * to {@value #ROOM} rows is shown whole. A longer one gets the room that the earlier parts have left, by these rules:
+ *
+ * <ol>
+ * <li>The verdicts take turns, each with its largest ratio first. Figures that count for a gate have turns of their
+ *     own. "Equal" has no turn, and "passes" has one only for gains beyond the threshold.
+ * <li>Within "can't tell", clear losses go first. The whole interval of a <em>clear loss</em> lies beyond the
+ *     threshold, but Holm's correction leaves it open. The rest go by their ratio, or by the worse end of their
+ *     interval if that is larger.
+ * <li>One fork gives no interval, so its gains and its losses each have a turn. Tiny gains can thus take half of the
+ *     rows.
+ * <li>Even without room, the extremes of each turn have a row, and so has each baseline, with the largest win and
+ *     loss against it. So have up to {@value #MAX_LOSSES} failures and clear losses that keep a gate from passing.
+ * </ol>
  */
 public final class SummaryRows {
     /** More rows would bury the rest of a pull request. */
@@ -70,7 +82,7 @@ public final class SummaryRows {
 
         /**
          * Open results share one turn among all baselines, because they are mostly noise. With one fork, all results
-         * are open. So gains without an interval have a turn of their own, and don't displace the losses.
+         * are open. So gains without an interval have a turn of their own, and leave the other to the losses.
          */
         private Group group() {
             Ratio gain = comparison().gain();

@@ -10,7 +10,10 @@ import gcounter.lab.stats.RatioVerdict;
 import java.util.List;
 import java.util.Optional;
 
-/** Says which way a suite leans as a whole, even if no score has a verdict, as with one fork. Stateless. */
+/**
+ * Says which way a suite leans as a whole, even if no score has a verdict, as with one fork. A summary has this line if
+ * it leaves out rows, and has more than {@value SummaryRows#ROOM} main figures. Stateless.
+ */
 final class Tendency {
     private static final double PERCENT = 100;
 
