@@ -2,8 +2,7 @@
  * The JMH benchmarks and their mutex baselines, with a package for each question. This package has what they share; any
  * thread may use it. The packages below {@code tool} run the benchmarks and read their results.
  *
- * <p>A new benchmark should read the node's constants through {@link NodeConstants}. {@code bench full} runs it only
- * if {@code FigureTable} selects it.
+ * <p>The module's README has the baselines, and the steps for adding a benchmark.
  *
  * <p>The package {@code gcounter.lab.comparison} defines the terms of a comparison. The benchmarks add these:
  *
