@@ -35,7 +35,7 @@ public final class Intake extends HandOver {
 
     /**
      * The sum of all adds. Never reset. An {@code AtomicLong} loses a third of the speed when four handlers publish
-     * single adds, and shows no difference with one handler: see {@code counter-bench/doc/experiments.md}.
+     * single adds, and gains a tenth with one handler: see {@code counter-bench/doc/experiments.md}.
      */
     private final LongAdder localDelta;
     /** JCTools' variant without {@code Unsafe}, because newer JDKs warn of that. */
