@@ -22,7 +22,8 @@ public enum Release {
     R31078F5F("31078f5f"),
     R3BC13F3F("3bc13f3f"),
     R30B6D2B5("30b6d2b5"),
-    R6F5429A1("6f5429a1");
+    R6F5429A1("6f5429a1"),
+    E903BB3E("e903bb3e");
 
     private static final Path RECORDS = Repository.path("maelstrom/src/test/released");
 
