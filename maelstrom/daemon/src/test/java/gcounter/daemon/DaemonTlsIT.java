@@ -59,7 +59,7 @@ class DaemonTlsIT {
     void strangersGetNothing() throws Exception {
         Credentials foreign = new TestAuthority(directory.resolve("theirs")).issue("client");
         daemons.start("n0");
-        try (Talker friend = talker(authority.issue("client").client())) {
+        try (Talker friend = talker(authority.issue("client").client().build())) {
             friend.add("friend", 5);
             assertThat(heard(plain())).as("in the clear").isNull();
             assertThat(heard(trusting())).as("without a certificate").isNull();
@@ -73,8 +73,8 @@ class DaemonTlsIT {
     void onlyWhoHasACertificateOfThePeersNameGossips() throws Exception {
         String gossip = "{\"src\":\"n1\",\"dest\":\"n0\",\"body\":{\"type\":\"gossip\",\"totals\":{\"n1\":9}}}\n";
         daemons.start("n0");
-        SslContext client = authority.issue("client").client();
-        SslContext n1 = authority.issue("n1").client();
+        SslContext client = authority.issue("client").client().build();
+        SslContext n1 = authority.issue("n1").client().build();
         try (Talker friend = talker(client); Talker impostor = talker(client); Talker peer = talker(n1)) {
             impostor.send(gossip);
             assertThat(impostor.line()).contains("gossip is for the cluster's nodes");
@@ -89,8 +89,8 @@ class DaemonTlsIT {
     void peersGetInHoweverManyClientsThereAre() throws Exception {
         daemons.clients(1);
         daemons.start("n0");
-        SslContext client = authority.issue("client").client();
-        SslContext n1 = authority.issue("n1").client();
+        SslContext client = authority.issue("client").client().build();
+        SslContext n1 = authority.issue("n1").client().build();
         try (Talker only = talker(client); Talker peer = talker(n1)) {
             assertThat(only.read("only")).isZero();
             peer.send("{\"src\":\"n1\",\"dest\":\"n0\",\"body\":{\"type\":\"gossip\",\"totals\":{\"n1\":9}}}\n");
@@ -104,7 +104,7 @@ class DaemonTlsIT {
         Credentials after = next.issue("n0");
         SslContext old = trusting(authority.issue("client"));
         daemons.start("n0");
-        try (Talker before = talker(authority.issue("client").client())) {
+        try (Talker before = talker(authority.issue("client").client().build())) {
             before.add("before", 5);
             replace(after.authority(), own.authority());
             replace(after.certificate(), own.certificate());
@@ -124,7 +124,7 @@ class DaemonTlsIT {
             stalled.add(socket);
             socket.getOutputStream().write(new byte[] {0x16, 0x03, 0x01, 0x02, 0x00, 0x01});
         }
-        try (Talker friend = talker(authority.issue("client").client())) {
+        try (Talker friend = talker(authority.issue("client").client().build())) {
             assertThat(friend.add("friend", 5).path("type").asText()).isEqualTo("add_ok");
         }
     }

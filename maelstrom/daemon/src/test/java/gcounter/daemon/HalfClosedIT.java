@@ -46,7 +46,7 @@ class HalfClosedIT {
         if (usesTls) {
             TestAuthority authority = new TestAuthority(directory);
             daemons.tls(authority.issue("n0"));
-            sockets = ((JdkSslContext) authority.issue("client").client()).context().getSocketFactory();
+            sockets = ((JdkSslContext) authority.issue("client").client().build()).context().getSocketFactory();
         }
         daemons.start("n0");
     }

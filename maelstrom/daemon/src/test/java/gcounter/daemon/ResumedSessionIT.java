@@ -13,6 +13,7 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A TLS session can be resumed only while its certificates are valid. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -34,6 +37,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ResumedSessionIT {
     /** Enough for a few handshakes on a busy machine. */
     private static final Duration LIFE = Duration.ofSeconds(15);
+    /** How long a client waits between its connect and its handshake. Certificates expire on a whole second. */
+    private static final Duration BEFORE_HANDSHAKE = Duration.ofSeconds(3);
 
     @TempDir
     private Path directory;
@@ -67,15 +72,10 @@ class ResumedSessionIT {
         daemons.close();
     }
 
-    /** Without its key's file, the daemon can't end its sessions, and has to refuse the resumed one. */
     @ParameterizedTest
     @CsvSource({"HTTP, true", "LINE, true", "GOSSIP, true", "HTTP, false", "LINE, false", "GOSSIP, false"})
     void aClientResumesUntilItsCertificateExpires(Request request, boolean hasKeyFile) throws Exception {
-        Credentials own = authority.issue("n0");
-        daemons.tls(own).start("n0");
-        if (!hasKeyFile) {
-            Files.delete(own.key());
-        }
+        start(hasKeyFile);
         SslContext client = resuming(authority.issue("n1", LIFE));
         Instant expiry = Instant.now().plus(LIFE);
 
@@ -84,17 +84,29 @@ class ResumedSessionIT {
         awaitTime(expiry);
 
         assertThatThrownBy(() -> send(request, 7, client)).isInstanceOf(IOException.class);
-        String reason = hasKeyFile ? "validity check failed" : "CN=n1 has expired at";
-        Await.value("the refusal", daemons.told::toString, log -> log.contains(reason));
+        awaitRefusal();
         try (Talker other = new Talker(connect(daemons.address("n0"), resuming(authority.issue("other"))), "n0")) {
             other.add("other", 1);
             assertThat(other.read("other")).isEqualTo(1);
         }
     }
 
-    @Test
-    void aClientThatHasRenewedItsCertificateNeverFails() throws Exception {
-        daemons.tls(authority.issue("n0")).start("n0");
+    private void start(boolean hasKeyFile) throws Exception {
+        Credentials own = authority.issue("n0");
+        daemons.tls(own).start("n0");
+        if (!hasKeyFile) {
+            Files.delete(own.key());
+        }
+    }
+
+    private void awaitRefusal() {
+        Await.value("the refusal", daemons.told::toString, log -> log.contains("validity check failed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aClientThatHasRenewedItsCertificateNeverFails(boolean hasKeyFile) throws Exception {
+        start(hasKeyFile);
         AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
         SslContext client = SslContextBuilder.forClient().trustManager(authority.certificate().toFile())
                 .keyManager(keys).build();
@@ -103,11 +115,33 @@ class ResumedSessionIT {
         long first = send(Request.HTTP, 0, client);
 
         show(authority.issue("n1"), keys);
+        awaitTime(expiry.minus(BEFORE_HANDSHAKE));
+        SSLSocket early = connect(daemons.http("n0"), client);
         awaitTime(expiry);
 
+        send(Request.HTTP, 0, early);
         long second = send(Request.HTTP, 0, client);
         assertThat(second).isGreaterThan(first);
         assertThat(send(Request.HTTP, 0, client)).as("the resumed session").isEqualTo(second);
+    }
+
+    /** A load balancer checks a port in that way. The log has one line on failed connections in ten seconds. */
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP", "LINE"})
+    void connectionsThatAreResetDoNotHideARefusal(Request request) throws Exception {
+        start(true);
+        SslContext expired = resuming(authority.issue("test", -1));
+        for (int i = 0; i < 20; i++) {
+            try (Socket probe = new Socket(address(request).getHost(), address(request).getPort())) {
+                probe.setSoLinger(true, 0);
+            }
+        }
+        send(request, 0, resuming(authority.issue("other")));
+
+        assertThatThrownBy(() -> send(request, 0, expired)).isInstanceOf(IOException.class);
+
+        awaitRefusal();
+        assertThat(daemons.told).filteredOn(line -> line.contains("A connection has failed")).hasSize(1);
     }
 
     private static void show(Credentials own, AdvancedTlsX509KeyManager keys) throws Exception {
@@ -130,7 +164,7 @@ class ResumedSessionIT {
 
     @Test
     void ourClientsRefuseAServerWhoseCertificateHasExpired() throws Exception {
-        SslContext client = authority.issue("n1").client();
+        SslContext client = authority.issue("n1").client().build();
         daemons.tls(authority.issue("n0", LIFE)).start("n0");
         Instant expiry = Instant.now().plus(LIFE);
 
@@ -150,6 +184,11 @@ class ResumedSessionIT {
                 .keyManager(own.certificate().toFile(), own.key().toFile()).build();
     }
 
+    private HostAndPort address(Request request) {
+        return request == Request.HTTP ? daemons.http("n0") : daemons.address("n0");
+    }
+
+    /** The handshake begins with the first request. */
     private static SSLSocket connect(HostAndPort address, SslContext tls) throws IOException {
         return (SSLSocket) ((JdkSslContext) tls).context().getSocketFactory()
                 .createSocket(address.getHost(), address.getPort());
@@ -161,7 +200,10 @@ class ResumedSessionIT {
      * @throws IOException if there is no answer
      */
     private long send(Request request, int amount, SslContext tls) throws IOException {
-        SSLSocket socket = connect(request == Request.HTTP ? daemons.http("n0") : daemons.address("n0"), tls);
+        return send(request, amount, connect(address(request), tls));
+    }
+
+    private static long send(Request request, int amount, SSLSocket socket) throws IOException {
         try (Talker talker = new Talker(socket, "n0")) {
             talker.send(request.format.replace("%d", Integer.toString(amount)));
             String answer = talker.line();

@@ -146,8 +146,8 @@ class WorstClientsIT {
         if (behaviour.name().startsWith("HTTP2")) {
             Credentials credentials = new TestAuthority(directory).issue("n0");
             flags.addAll(DaemonProcess.flags(credentials));
-            tls = credentials.client(GrpcSslContexts.forClient());
-            sockets = ((JdkSslContext) credentials.client()).context().getSocketFactory();
+            tls = credentials.client(GrpcSslContexts.forClient()).build();
+            sockets = ((JdkSslContext) credentials.client().build()).context().getSocketFactory();
         }
         boolean hasStore = behaviour != Behaviour.LINES_WAITING_FOR_THE_STORE;
         try (ServerSocket silentStore = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {

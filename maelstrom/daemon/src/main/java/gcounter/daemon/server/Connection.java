@@ -3,8 +3,9 @@ package gcounter.daemon.server;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import java.nio.channels.ClosedChannelException;
+import java.io.IOException;
 import java.util.List;
+import javax.net.ssl.SSLException;
 
 /**
  * An accepted connection, as the last handler of its pipeline: its admission, its silence and its memory. An exception
@@ -55,9 +56,14 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
 
     /** Logs why the connection, or one of its streams, has failed. A client that has left is not a failure. */
     public void logFailure(Throwable cause) {
-        if (!(cause instanceof ClosedChannelException) && !memory.isEvicted()) {
+        if (!hasLeft(cause) && !memory.isEvicted()) {
             log.limited("connection", "A connection has failed.", "remote", channel.remoteAddress(), "reason", cause);
         }
+    }
+
+    /** A reset has no type of its own, and the system translates its text. So any error of the socket counts. */
+    private static boolean hasLeft(Throwable cause) {
+        return cause instanceof IOException && !(cause instanceof SSLException);
     }
 
     /** Logs the fields or parameters of a request that mean nothing to the daemon, if there are any. */

@@ -39,7 +39,7 @@ final class Http2Client implements AutoCloseable {
     private final Channel channel;
 
     Http2Client(HostAndPort address, Credentials credentials) throws IOException, InterruptedException {
-        SslContext tls = credentials.client(GrpcSslContexts.forClient());
+        SslContext tls = credentials.client(GrpcSslContexts.forClient()).build();
         channel = new Bootstrap().group(loop).channel(NioSocketChannel.class).handler(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel fresh) {

@@ -180,7 +180,7 @@ class HttpIT {
     }
 
     private static SSLContext context(Credentials credentials) throws IOException {
-        return ((JdkSslContext) credentials.client()).context();
+        return ((JdkSslContext) credentials.client().build()).context();
     }
 
     @Test

@@ -95,7 +95,7 @@ class CredentialsTest {
     void acceptsCertificateAndKeyInOneFile() throws Exception {
         Path both = Files.writeString(directory.resolve("both.pem"),
                 Files.readString(good.key()) + Files.readString(good.certificate()));
-        assertThat(new Credentials(good.authority(), both, both).server().isServer()).isTrue();
+        assertThat(new Credentials(good.authority(), both, both).server().build().isServer()).isTrue();
     }
 
     /** PKCS#8 marks an encrypted key in its label, and the older forms in a header. */
@@ -129,8 +129,8 @@ class CredentialsTest {
     }
 
     private static void assertUsable(Credentials credentials) throws IOException {
-        assertThat(credentials.server().isServer()).isTrue();
-        assertThat(credentials.client().isClient()).isTrue();
+        assertThat(credentials.server().build().isServer()).isTrue();
+        assertThat(credentials.client().build().isClient()).isTrue();
     }
 
     private static void assertUnusable(Credentials credentials, String clause) {
