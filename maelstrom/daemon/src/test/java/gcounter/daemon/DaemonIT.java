@@ -3,6 +3,7 @@ package gcounter.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.net.HostAndPort;
 import gcounter.daemon.server.DaemonOptions;
 import gcounter.daemon.server.Log;
 import gcounter.daemon.server.MemoryStore;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,6 +143,23 @@ class DaemonIT {
                         .isEqualTo("add_ok");
             }
             assertThat(good.read("good")).as("-Dgarbage.seed=" + seed).isEqualTo(lines);
+        }
+    }
+
+    @Test
+    @Thorough
+    void anAnswerHasAsciiDigitsInAnyLocale(@TempDir Path directory) throws Exception {
+        HostAndPort address = Fixtures.freeAddress();
+        DaemonProcess daemon = new DaemonProcess("n0", directory, List.of("--listen", address.toString()));
+        daemon.jvmOptions("-Duser.language=ar", "-Duser.country=EG").start();
+        try {
+            daemon.awaitListening(address);
+            try (Talker bad = new Talker(address, "n0")) {
+                bad.send("[".repeat(1001) + "\n");
+                assertThat(bad.line()).contains("(1001) exceeds the maximum allowed (1000)");
+            }
+        } finally {
+            daemon.kill();
         }
     }
 
