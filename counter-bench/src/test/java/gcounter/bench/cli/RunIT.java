@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -99,7 +100,8 @@ class RunIT {
         assertThat(scores).extracting(score -> score.param("options")).containsExactly("--slots 1", "");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("mutex ran without --slots 1");
         // JMH writes numbers in the user's locale, and quotes those with a comma.
-        String cpu = String.format("%f", scores.get(0).values("nodeCpu").mean());
+        Locale users = Locale.getDefault(Locale.Category.FORMAT);
+        String cpu = String.format(users, "%f", scores.get(0).values("nodeCpu").mean());
         assertThat(directory.resolve("r.csv")).content().containsAnyOf("," + cpu + ",", ",\"" + cpu + "\",");
         assertThat(directory.resolve("jmh.log")).content().containsOnlyOnce("# Fork: 1 of 1")
                 .contains("# Measurement: 4 iterations, 50 ms each");

@@ -43,8 +43,8 @@ record Bounds(FlusherSettings settings, int adds, int reads, int lives, boolean 
 
     @Override
     public String toString() {
-        return String.format("%s adds=%d reads=%d lives=%d zombies=%b calls=%d repeats=%d waits=%d pauses=%s races=%d"
-                + " slots=%d prompt=%d",
+        return String.format("%s adds=%s reads=%s lives=%s zombies=%b calls=%s repeats=%s waits=%s pauses=%s races=%s"
+                + " slots=%s prompt=%s",
                 settings.readFresh() ? "fresh" : "view", adds, reads, lives, zombies, calls, repeats, waits, pauses,
                 races, slots, prompt);
     }

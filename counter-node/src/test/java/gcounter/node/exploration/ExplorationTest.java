@@ -103,14 +103,14 @@ class ExplorationTest {
             } catch (Violation e) {
                 throw new AssertionError(bounds + ": " + Counterexample.find(bounds, MOST_STATES), e);
             }
-            System.out.printf("%s%n  states=%d schedules=%d depth=%d steps=%d futures=%d %s, %d ms%n", bounds,
+            System.out.printf("%s%n  states=%s schedules=%s depth=%s steps=%s futures=%s %s, %s ms%n", bounds,
                     search.states(), search.schedules(), search.depth(), search.moves(), search.futures(),
                     model.localSteps().effort(), (System.nanoTime() - start) / 1_000_000);
             states += search.states();
             schedules += search.schedules();
             depth = Math.max(depth, search.depth());
         }
-        System.out.printf("states=%d schedules=%d depth=%d%n", states, schedules, depth);
+        System.out.printf("states=%s schedules=%s depth=%s%n", states, schedules, depth);
         return states;
     }
 }

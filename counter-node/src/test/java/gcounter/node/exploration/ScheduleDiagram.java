@@ -151,7 +151,7 @@ final class ScheduleDiagram {
             }
         }
         for (int r = 0; r < rows.size(); r++) {
-            StringBuilder line = new StringBuilder(r < 2 ? "    " : String.format("%3d ", r - 1));
+            StringBuilder line = new StringBuilder(r < 2 ? "    " : String.format("%3s ", r - 1));
             for (int i = 0; i <= STORE; i++) {
                 if (used[i]) {
                     String cell = row(r)[i].strip();

@@ -11,7 +11,7 @@ class ResultsFileTest {
     private static JsonNode entry(int score, String secondary) throws IOException {
         return new ObjectMapper().readTree("""
                 {"benchmark": "a.B.c", "mode": "thrpt", "forks": 1, "secondaryMetrics": {%s},
-                 "primaryMetric": {"scoreUnit": "ops/s", "rawData": [[%d]]}}""".formatted(secondary, score));
+                 "primaryMetric": {"scoreUnit": "ops/s", "rawData": [[%s]]}}""".formatted(secondary, score));
     }
 
     @Test

@@ -84,8 +84,8 @@ class BrowserIT extends WorkbenchTest {
     private Path stored(String name, String valid, int rate, double p99) throws Exception {
         Path test = Files.createDirectories(directory.resolve("store/g-counter").resolve(name));
         Files.writeString(test.resolve("results.json"), """
-                {"valid?": %s, "rate": {"asked": %d, "achieved": %d}, "faults": [{"fault": "kill"}],
-                 "latency": {"add": {"count": 9, "p50": 1, "p99": %s}}, "test": {"bin": "/bin/counter", "rate": %d}}
+                {"valid?": %s, "rate": {"asked": %s, "achieved": %s}, "faults": [{"fault": "kill"}],
+                 "latency": {"add": {"count": 9, "p50": 1, "p99": %s}}, "test": {"bin": "/bin/counter", "rate": %s}}
                 """.formatted(valid, rate, rate, p99, rate));
         return test;
     }

@@ -19,9 +19,9 @@ class TestComparisonTest {
     private Path run(String name, String valid, int rate, double achieved, boolean withLatencies) throws Exception {
         Path run = Files.createDirectories(directory.resolve(name));
         Files.writeString(run.resolve("results.json"), """
-                {"valid?": %s, "rate": {"asked": %d, "achieved": %s, "limit": null}, "stats": {"fail-count": 0},
+                {"valid?": %s, "rate": {"asked": %s, "achieved": %s, "limit": null}, "stats": {"fail-count": 0},
                  "latency": {"unit": "ms", "add": {"p50": 1.5}}, "node-cpu": {"us-per-op": %s},
-                 "test": {"bin": "node", "rate": %d, "nodes": ["n0", "n1"]}}
+                 "test": {"bin": "node", "rate": %s, "nodes": ["n0", "n1"]}}
                 """.formatted(valid, rate, achieved, 2 * rate, rate));
         if (withLatencies) {
             History history = new History();

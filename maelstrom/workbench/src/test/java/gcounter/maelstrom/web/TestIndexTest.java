@@ -113,7 +113,7 @@ class TestIndexTest {
     @Test
     void manyAreSortedThenShownPageByPage() throws Exception {
         for (int i = 0; i < 450; i++) {
-            test("t" + i, "{\"valid?\": %s, \"rate\": {\"asked\": %d}, \"test\": {\"bin\": \"/a/node\"}}"
+            test("t" + i, "{\"valid?\": %s, \"rate\": {\"asked\": %s}, \"test\": {\"bin\": \"/a/node\"}}"
                     .formatted(i % 3 > 0, i));
         }
         String html = new ListView(new TestIndex(root), Query.of("q=not+valid&sort=asked&page=2")).html().text();
