@@ -334,6 +334,27 @@ class TerminalAnswerTest {
                 .startsWith("Suite.m0", "Suite.m1", "Suite.m2");
     }
 
+    @Test
+    void withOneForkTinyGainsDisplaceNoLosses() throws IOException {
+        List<JmhJson> now = suite(DoubleStream.concat(repeated(45, 150), repeated(15, 99.9)));
+
+        assertThat(compare(suite(repeated(60, 100)), now).lines()).filteredOn(line -> line.startsWith("Suite.m"))
+                .hasSize(SummaryRows.ROOM).allMatch(line -> line.contains("1.50×"));
+    }
+
+    @Test
+    void severalVariantsGetNoCommonTendency() throws IOException {
+        List<JmhJson> entries = new ArrayList<>();
+        for (int i = 0; i < 15; i++) {
+            entries.add(time("a.Suite.m" + i, 100).param("impl", "base"));
+            entries.add(time("a.Suite.m" + i, 50).param("impl", "fast"));
+            entries.add(time("a.Suite.m" + i, 200).param("impl", "slow"));
+        }
+
+        assertThat(report(entries, "--by", "impl=base").lines()).anyMatch(line -> line.startsWith("Left out: "))
+                .noneMatch(line -> line.contains("Over all scores"));
+    }
+
     /** The product of the costs is 4^15 / 2^5 × 1.1 / 1.1 = 2^25, and that of a rate is its inverse. */
     @ParameterizedTest
     @CsvSource({"--threshold=5, 16 look slower and 6 faster by more than 5 %, 2.00",
