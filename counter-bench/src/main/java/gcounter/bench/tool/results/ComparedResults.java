@@ -13,6 +13,7 @@ import gcounter.lab.document.text.ShortList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -138,8 +139,19 @@ public final class ComparedResults {
         }
         List<String> remarks = new ArrayList<>(runs.get(Axes.OLD).environment().conditions()
                 .contrast(Axes.OLD, runs.get(Axes.NEW).environment().conditions(), Axes.NEW));
+        alternatedOnlyIn(Axes.OLD, Axes.NEW).ifPresent(remarks::add);
+        alternatedOnlyIn(Axes.NEW, Axes.OLD).ifPresent(remarks::add);
         runs.forEach((name, run) -> run.disturbances().forEach(why -> remarks.add("In the " + name + " run: " + why)));
         return remarks;
+    }
+
+    private Optional<String> alternatedOnlyIn(String run, String other) {
+        List<String> benchmarks = scores.stream().filter(score -> score.run().equals(other))
+                .map(score -> score.key().name()).distinct()
+                .filter(name -> runs.get(run).environment().alternates(name))
+                .filter(name -> !runs.get(other).environment().alternates(name)).toList();
+        return benchmarks.isEmpty() ? Optional.empty() : Optional.of("Only in the " + run + " run did the forks of "
+                + ShortList.of(benchmarks) + " alternate, which can change the figures.");
     }
 
     /** Returns the runs by their names. A single one has the empty name. */

@@ -18,6 +18,7 @@ import gcounter.lab.stats.RatioVerdict;
 import gcounter.testkit.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +145,24 @@ class TwoRunsTest {
                 .contains("Missing for new: ColdBenchmark.requests node=counter requests=9000.")
                 .contains("Only in the new run: ColdBenchmark.requests node=mutex requests=9000.")
                 .contains("No record of the machine").endsWith("The sides have no benchmark in common: can't tell.");
+    }
+
+    @Test
+    void remarksOnTheBenchmarksThatAlternatedInOnlyOneRun() throws Exception {
+        Sample both = new Sample(1, 0.01).addPath("lock", 1, 40).addPath("lock", 2, 40);
+        Sample.environment(0).write(directory.resolve("old.environment.json"));
+        Sample.environment(0).withAlternating(List.of("AddPathBenchmark.handlers1", "ParserBenchmark.parse"))
+                .write(directory.resolve("new.environment.json"));
+
+        ComparedResults compared = compare(both, both);
+
+        assertThat(compared.findings().outcome()).isEqualTo(OverallVerdict.NOT_SLOWER);
+        assertThat(text(compared)).contains("Only in the new run did the forks of AddPathBenchmark.handlers1 alternate")
+                .doesNotContain("Only in the old run");
+
+        Files.copy(directory.resolve("new.environment.json"), directory.resolve("old.environment.json"),
+                StandardCopyOption.REPLACE_EXISTING);
+        assertThat(text(compare(both, both))).doesNotContain("alternate");
     }
 
     @Test

@@ -62,6 +62,11 @@ public record Environment(String command, String commit, String date, long secon
                 stealShare, throttledSeconds, arguments, variants, sources, benchmarks);
     }
 
+    /** Returns whether the forks of a benchmark alternated. */
+    public boolean alternates(String benchmark) {
+        return alternating != null && alternating.contains(benchmark);
+    }
+
     /** Returns the path of the record that belongs to a file of results. */
     public static Path beside(Path results) {
         String stem = results.getFileName().toString().replaceFirst("\\.json$", "");
