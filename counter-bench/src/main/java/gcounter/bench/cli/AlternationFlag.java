@@ -11,7 +11,8 @@ final class AlternationFlag {
     @Option(names = "--alternate", negatable = true,
             description = "Whether the forks of a round alternate with each iteration, which narrows the intervals on a"
                 + " noisy machine. Up to " + Alternation.MAX_FORKS + " forks are then alive at once. Default: only in"
-                + " our benchmarks inside one JVM, because forks of yours might want the same port or file.")
+                + " our benchmarks inside one JVM, and not with -jvm, -jvmArgs and the like, or a -prof other than gc,"
+                + " because live forks might want the same port or file.")
     private Boolean isWanted;
 
     Alternation alternation() {

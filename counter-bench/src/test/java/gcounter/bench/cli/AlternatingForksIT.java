@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,10 @@ class AlternatingForksIT {
                 }
                 @Benchmark public void hasChild(Server server) {}
                 public static class Extra { @Benchmark public void bulk() {} }
+                @State(Scope.Benchmark) public static class Cold {
+                    @Param({"a", "b"}) public String impl;
+                    @Benchmark @BenchmarkMode(Mode.SingleShotTime) public void once() {}
+                }
             }
             """;
     private static final String HINT = "--alternate narrows the intervals";
@@ -128,6 +133,24 @@ class AlternatingForksIT {
         assertThat(project.output()).contains("the file is in use", "use --no-alternate");
     }
 
+    @Test
+    @Thorough
+    void aMistypedJvmOptionGetsNoHintAboutPorts() throws Exception {
+        assertThat(Await.exit(startRun("other --alternate -jvmArgsAppend -XX:+NoSuchFlag"))).isEqualTo(255);
+
+        assertThat(project.output()).contains("the JVM did not start", "NoSuchFlag").doesNotContain("same port");
+    }
+
+    /** JMH gives a single shot no warm-up by default. */
+    @Test
+    @Thorough
+    void forksWithoutAWarmUpDoNotClaimToAlternate() throws Exception {
+        assertSucceeds(startRun("once --alternate"));
+
+        assertThat(project.output()).contains("forks run one after the other without a warm-up");
+        assertThat(directory.resolve("out/report.txt")).content().doesNotContain("Forks alternate");
+    }
+
     /** The first fork waits for six seconds. JMH would interrupt its sleep, which outlasts the grace of 100 ms. */
     @Test
     @Thorough
@@ -151,19 +174,22 @@ class AlternatingForksIT {
     @Thorough
     void noProcessSurvivesTheRunAndItCanBeResumed(String end) throws Exception {
         Needs.linux();
+        Needs.program("setsid");
         Path trouble = Files.createFile(directory.resolve("trouble"));
         Process bench = startRun("troubled --alternate -p impl=a,b,c");
         Await.value("a measured iteration", () -> Files.exists(directory.resolve("troubled")) || !bench.isAlive(),
                 found -> found);
         List<ProcessHandle> children = bench.descendants().toList();
         assertThat(children).as("forks that wait").filteredOn(child -> state(child) == 'T').hasSize(2);
+        assertThat(children).as("processes that a shell's exit would hang up")
+                .noneMatch(child -> session(child).equals(session(bench.toHandle())));
 
         if (end.equals("failure")) {
             Files.delete(trouble);
             assertThat(Await.exit(bench)).isEqualTo(255);
             assertThat(project.output()).contains("as ordered");
         } else if (end.equals("hang-up")) {
-            for (ProcessHandle child : children) { // a terminal signals the whole job, and so also the shells
+            for (ProcessHandle child : children) { // without setsid, a terminal signals the shells too
                 new ProcessBuilder("sh", "-c", "kill -s HUP " + child.pid()).start().waitFor();
             }
             Await.exit(bench.destroyForcibly());
@@ -197,11 +223,20 @@ class AlternatingForksIT {
 
     /** Returns T for a stopped process, and Z for one that has ended, whether or not it was reaped. */
     private static char state(ProcessHandle process) {
+        return stat(process).map(fields -> fields[0].charAt(0)).orElse('Z');
+    }
+
+    private static String session(ProcessHandle process) {
+        return stat(process).orElseThrow()[3];
+    }
+
+    /** Returns the fields after the name of the process, unless it was reaped. */
+    private static Optional<String[]> stat(ProcessHandle process) {
         try {
             String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
-            return stat.charAt(stat.lastIndexOf(')') + 2);
+            return Optional.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
         } catch (IOException e) {
-            return 'Z';
+            return Optional.empty();
         }
     }
 }

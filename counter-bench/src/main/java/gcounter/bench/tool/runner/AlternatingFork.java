@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
@@ -45,12 +46,12 @@ final class AlternatingFork implements Closeable {
     /** Null while there is no JVM. */
     private ForkLink link;
 
-    /** @param withBaton makes JMH's options from the profiler that has to come first */
-    AlternatingFork(Trial trial, Function<ProfilerConfig, Options> withBaton, JmhLog log) throws IOException {
+    /** @param withFirst makes JMH's options from the profilers that have to come first */
+    AlternatingFork(Trial trial, Function<List<ProfilerConfig>, Options> withFirst, JmhLog log) throws IOException {
         this.trial = trial;
         this.log = log;
         ProfilerConfig baton = new ProfilerConfig(Baton.class.getName(), Integer.toString(listener.getLocalPort()));
-        Options options = withBaton.apply(baton);
+        Options options = withFirst.apply(List.of(baton, OwnSession.PROFILER));
         needsOneCore = Catalog.hasOneThread(trial.benchmark()) && options.getThreads().orElse(1) == 1;
         Runner runner = new Runner(options, log.formatFor(output));
         results = new FutureTask<>(() -> {

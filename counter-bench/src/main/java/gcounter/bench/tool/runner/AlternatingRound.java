@@ -18,9 +18,10 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
  * A round whose forks alternate. They start and warm up one after the other. Then each takes one measured iteration in
  * each cycle, and the order changes with each cycle. Only one fork runs at any time. Main thread.
  *
- * @param options makes a fork's options from its trial, and from the profiler that has to come first
+ * @param options makes a fork's options from its trial, and from the profilers that have to come first
  */
-record AlternatingRound(BiFunction<Trial, ProfilerConfig, Options> options, JmhLog log, Interruption interruption) {
+record AlternatingRound(BiFunction<Trial, List<ProfilerConfig>, Options> options, JmhLog log,
+        Interruption interruption) {
     private static final RoundOrder ORDER = new RoundOrder(0);
 
     /** Returns the result of each trial. If one fork fails, the others are killed. */
@@ -29,7 +30,7 @@ record AlternatingRound(BiFunction<Trial, ProfilerConfig, Options> options, JmhL
         try (Closer closer = Closer.create()) {
             List<AlternatingFork> forks = new ArrayList<>();
             for (Trial one : trials) {
-                forks.add(closer.register(new AlternatingFork(one, baton -> options.apply(one, baton), log)));
+                forks.add(closer.register(new AlternatingFork(one, first -> options.apply(one, first), log)));
             }
             takeTurns(forks, results);
             for (int cycle = 0; results.size() < forks.size(); cycle++) {

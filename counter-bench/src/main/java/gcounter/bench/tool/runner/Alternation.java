@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.openjdk.jmh.profile.ProfilerFactory;
+import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.Options;
 
 /**
@@ -20,7 +21,7 @@ import org.openjdk.jmh.runner.options.Options;
  */
 public enum Alternation {
     NONE,
-    /** The default. Two live forks of somebody else's benchmark might want the same port or file. */
+    /** The default. Two live forks might want the same port or file, if their code or options are the user's. */
     OURS,
     ALL;
 
@@ -54,13 +55,31 @@ public enum Alternation {
         return this != NONE && !benchmark.isWholeNode() && (this == ALL || !benchmark.isForeign());
     }
 
-    private static Optional<String> obstacle(List<Trial> group, Options jmh) {
+    private Optional<String> obstacle(List<Trial> group, Options jmh) {
         if (!ProfilerFactory.getSupportedExternal(jmh.getProfilers()).isEmpty()) {
             return Optional.of("with a profiler that watches the whole process");
         }
         if (group.size() > MAX_FORKS) {
             return Optional.of("where more than " + MAX_FORKS + " variants are compared");
         }
+        // A fork first waits at the end of its warm-up, so without one it would measure at once.
+        if (group.stream().anyMatch(one -> one.warmUps(jmh) == 0)) {
+            return Optional.of("without a warm-up");
+        }
+        if (!jmh.getWarmupMode().orElse(Defaults.WARMUP_MODE).isIndi()) {
+            return Optional.of("with -wm BULK");
+        }
+        if (this == OURS && hasUsersOptions(jmh)) {
+            return Optional.of("with -jvm, -jvmArgs, -jvmArgsAppend, -jvmArgsPrepend, or a -prof other than gc,"
+                    + " unless you add --alternate");
+        }
         return Optional.empty();
+    }
+
+    /** These options reach every fork. They may take a port or a file, hide its process, or measure its wait. */
+    private static boolean hasUsersOptions(Options jmh) {
+        boolean choosesJvm = jmh.getJvm().hasValue() || jmh.getJvmArgs().hasValue()
+                || jmh.getJvmArgsAppend().hasValue() || jmh.getJvmArgsPrepend().hasValue();
+        return choosesJvm || jmh.getProfilers().stream().anyMatch(one -> !one.getKlass().equals(JmhProfilers.GC));
     }
 }

@@ -8,10 +8,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
@@ -47,13 +45,8 @@ final class ForkOptions extends OptionsBuilder {
                 .shouldFailOnError(true); // a trial without a result would get its turn forever
         first.params().forEach(fork::param);
         if (turns.size() * stretch > 1) {
-            BenchmarkListEntry declared = first.declaration();
-            boolean isSingleShot = first.mode() == Mode.SingleShotTime;
-            int warmUps = run.getWarmupIterations().orElse(declared.getWarmupIterations()
-                    .orElse(isSingleShot ? Defaults.WARMUP_ITERATIONS_SINGLESHOT : Defaults.WARMUP_ITERATIONS));
-            int iterations = run.getMeasurementIterations().orElse(declared.getMeasurementIterations().orElse(
-                    isSingleShot ? Defaults.MEASUREMENT_ITERATIONS_SINGLESHOT : Defaults.MEASUREMENT_ITERATIONS));
-            fork.warmupIterations(turns.size() * warmUps).measurementIterations(turns.size() * stretch * iterations);
+            fork.warmupIterations(turns.size() * first.warmUps(run))
+                    .measurementIterations(turns.size() * stretch * first.iterations(run));
         }
         if (first.isWholeNode()) {
             String nodes = NodeSettings.option(turns.stream().map(Trial::node).toList());

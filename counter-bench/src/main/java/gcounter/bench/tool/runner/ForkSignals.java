@@ -3,13 +3,16 @@ package gcounter.bench.tool.runner;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Stops and resumes a fork with all its threads, so that its compiler, its collector and its flusher take nothing from
  * the other forks. Java can't send those signals, so a shell does.
  *
  * <p>The shell kills the fork when its stdin closes. So the fork does not stay stopped for ever, even after
- * {@code kill -9} of this process. The shell ignores Ctrl-C for the same reason. Main thread.
+ * {@code kill -9} of this process. For the same reason, the shell ignores Ctrl-C, and has a session of its own, which
+ * a signal to the user's whole job does not reach. Main thread.
  */
 final class ForkSignals implements Closeable {
     /** Each command gets an empty line as its answer, unless it is the last. */
@@ -26,8 +29,9 @@ final class ForkSignals implements Closeable {
     private final Process shell;
 
     ForkSignals(long pid) throws IOException {
-        shell = new ProcessBuilder("/bin/sh", "-c", SCRIPT, "fork-signals", Long.toString(pid))
-                .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        List<String> command = new ArrayList<>(OwnSession.prefix());
+        command.addAll(List.of("/bin/sh", "-c", SCRIPT, "fork-signals", Long.toString(pid)));
+        shell = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     }
 
     void stop() throws IOException {

@@ -69,12 +69,13 @@ record Forks(Options jmh, List<Trial> alternating, JmhLog log, ResultsFile resul
 
     private void alternate(List<Trial> trials, int round) throws IOException, InterruptedException {
         AlternatingRound forks = new AlternatingRound(
-                (one, baton) -> options(List.of(one), round, List.of(baton)).build(), log, interruption);
+                (one, first) -> options(List.of(one), round, first).build(), log, interruption);
         Map<Trial, RunResult> measured;
         try {
             measured = forks.run(trials);
         } catch (RunnerException e) {
-            throw failure(e, round == 0 ? ". If the forks need the same port or file, use --no-alternate" : "");
+            boolean mayConflict = round == 0 && log.saysInUse();
+            throw failure(e, mayConflict ? ". If the forks need the same port or file, use --no-alternate" : "");
         } catch (IOException e) {
             throw new ExperimentException("the forks can't alternate: " + FileErrors.describe(e)
                     + "; --no-alternate runs them one after the other");

@@ -29,6 +29,9 @@ final class JmhLog implements Closeable {
     private static final Pattern JVM_ERROR = Pattern.compile("(?m)(?:Unrecognized (?:VM )?option|Improperly specified"
             + "|Invalid \\w+ (?:heap|stack) size|Error: VM option|Missing \\+/- setting"
             + "|(?<=Error occurred during initialization of VM\n)).+");
+    /** A port or a file is taken. The system translates its own text, so Java's words for a failed bind count too. */
+    private static final Pattern IN_USE =
+            Pattern.compile("(?i)\\bin use\\b|already ?exists|FileLock|BindException|bind failed");
 
     private final Path file;
     private final PrintStream out;
@@ -62,10 +65,19 @@ final class JmhLog implements Closeable {
         for (Throwable cause = failure; cause != null; cause = next(cause)) {
             reason = cause.getMessage() == null ? reason : cause.getMessage();
         }
-        String text = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
-        Matcher jvm = JVM_ERROR.matcher(text.substring(text.lastIndexOf("# Fork:") + 1));
+        Matcher jvm = JVM_ERROR.matcher(lastFork());
         return (jvm.find() ? "the JVM did not start: " + jvm.group()
                 : String.valueOf(reason).strip().replaceAll("\\s*\\R\\s*", "; ")) + "; JMH's log is " + file;
+    }
+
+    /** Returns whether the last fork has found a port or a file in use. */
+    boolean saysInUse() throws IOException {
+        return IN_USE.matcher(lastFork()).find();
+    }
+
+    private String lastFork() throws IOException {
+        String text = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+        return text.substring(text.lastIndexOf("# Fork:") + 1);
     }
 
     /** Returns whether a benchmark has failed because it rejects one of its parameters. */

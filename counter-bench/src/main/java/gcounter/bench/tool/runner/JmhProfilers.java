@@ -25,7 +25,7 @@ record JmhProfilers(List<ProfilerConfig> asked, Path directory) {
     static final String DIRECTORY = "profiles";
 
     /** Every fork has this one, for the bytes that an operation allocates. */
-    private static final String GC = "gc";
+    static final String GC = "gc";
     /** These write files, by default to the current directory. */
     private static final Set<String> WRITERS = Set.of("jfr", "async");
 

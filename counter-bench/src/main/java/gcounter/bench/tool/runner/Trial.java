@@ -15,6 +15,7 @@ import java.util.Map;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.Options;
 
@@ -107,6 +108,19 @@ record Trial(String benchmark, Mode mode, Map<String, String> params, BuiltVaria
     /** Returns what its annotations say. */
     BenchmarkListEntry declaration() {
         return Declarations.of(benchmark).orElseThrow();
+    }
+
+    /** Returns the number of its warm-up iterations, as JMH chooses it. */
+    int warmUps(Options jmh) {
+        int usual = mode == Mode.SingleShotTime ? Defaults.WARMUP_ITERATIONS_SINGLESHOT : Defaults.WARMUP_ITERATIONS;
+        return jmh.getWarmupIterations().orElse(declaration().getWarmupIterations().orElse(usual));
+    }
+
+    /** Returns the number of its measured iterations, as JMH chooses it. */
+    int iterations(Options jmh) {
+        int usual = mode == Mode.SingleShotTime ? Defaults.MEASUREMENT_ITERATIONS_SINGLESHOT
+                : Defaults.MEASUREMENT_ITERATIONS;
+        return jmh.getMeasurementIterations().orElse(declaration().getMeasurementIterations().orElse(usual));
     }
 
     /** Identifies this trial in the file of results. */

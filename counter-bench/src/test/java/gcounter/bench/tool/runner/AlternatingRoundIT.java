@@ -52,7 +52,7 @@ class AlternatingRoundIT {
         try (JmhLog log = new JmhLog(jmh, new RunDirectory(directory.resolve("results.json"), false));
                 Interruption interruption = new Interruption(() -> { }, () -> { })) {
             AlternatingRound round = new AlternatingRound(
-                    (one, baton) -> ForkOptions.of(jmh, List.of(one), List.of(baton), 1).build(), log, interruption);
+                    (one, first) -> ForkOptions.of(jmh, List.of(one), first, 1).build(), log, interruption);
             FutureTask<Integer> results = new FutureTask<>(() -> round.run(trials).size());
             new Thread(results).start();
             Await.value("the end of the round", () -> {

@@ -15,7 +15,16 @@ class AlternationIT {
     @CsvSource(delimiter = '|', textBlock = """
             OURS | ParserBenchmark                                             | 3 |
             OURS | ContentionBenchmark.handlers2 -p burst=1                    | 7 |
-            OURS | DelayBenchmark -prof gc -prof stack                         | 3 |
+            OURS | DelayBenchmark -prof gc                                     | 3 |
+            OURS | DelayBenchmark -prof gc -prof stack                         | 0 | unless you add --alternate
+            OURS | ParserBenchmark -jvm /opt/wrapper                           | 0 | unless you add --alternate
+            OURS | ParserBenchmark -jvmArgs -Xint                              | 0 | unless you add --alternate
+            OURS | ParserBenchmark -jvmArgsAppend -Xint                        | 0 | unless you add --alternate
+            OURS | ParserBenchmark -jvmArgsPrepend -Xint                       | 0 | unless you add --alternate
+            ALL  | DelayBenchmark -prof stack -jvmArgsAppend -Xint             | 3 |
+            OURS | NodeBenchmark -jvmArgsAppend -Xint                          | 0 |
+            ALL  | ParserBenchmark -wi 0                                       | 0 | without a warm-up
+            ALL  | ParserBenchmark -wm BULK                                    | 0 | with -wm BULK
             NONE | ParserBenchmark                                             | 0 |
             ALL  | NodeBenchmark                                               | 0 |
             ALL  | ParserBenchmark -p parser=shapes                            | 0 |

@@ -1,0 +1,65 @@
+package gcounter.bench.tool.runner;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.profile.ExternalProfiler;
+import org.openjdk.jmh.results.BenchmarkResult;
+import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.runner.options.ProfilerConfig;
+
+/**
+ * Starts an alternating fork with {@code setsid}, outside the user's job. When a shell exits, the system sends SIGHUP
+ * to each of its jobs that has a stopped process, and that would end a run in the background.
+ *
+ * <p>It is a profiler, because JMH lets only those put a program before {@code java}. Stateless.
+ */
+public final class OwnSession implements ExternalProfiler {
+    static final ProfilerConfig PROFILER = new ProfilerConfig(OwnSession.class.getName());
+
+    /** Returns the words that go before a command. There are none if {@code setsid} is not on the path. */
+    static List<String> prefix() {
+        String[] directories = System.getenv().getOrDefault("PATH", "").split(File.pathSeparator);
+        boolean isInstalled = Stream.of(directories).map(one -> Path.of(one, "setsid")).anyMatch(Files::isExecutable);
+        return isInstalled ? List.of("setsid") : List.of();
+    }
+
+    @Override
+    public String getDescription() {
+        return "starts a fork in a session of its own";
+    }
+
+    @Override
+    public Collection<String> addJVMInvokeOptions(BenchmarkParams benchmark) {
+        return prefix();
+    }
+
+    @Override
+    public Collection<String> addJVMOptions(BenchmarkParams benchmark) {
+        return List.of();
+    }
+
+    @Override
+    public void beforeTrial(BenchmarkParams benchmark) {
+        // It measures nothing.
+    }
+
+    @Override
+    public Collection<? extends Result<?>> afterTrial(BenchmarkResult result, long pid, File out, File err) {
+        return List.of();
+    }
+
+    @Override
+    public boolean allowPrintOut() {
+        return true;
+    }
+
+    @Override
+    public boolean allowPrintErr() {
+        return true;
+    }
+}
