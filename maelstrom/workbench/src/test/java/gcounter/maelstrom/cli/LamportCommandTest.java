@@ -59,6 +59,15 @@ class LamportCommandTest {
     }
 
     @Test
+    void namesThePictureOfATestOfTheRealMaelstrom() throws Exception {
+        Files.delete(store.resolve("messages.jsonl"));
+        Files.writeString(store.resolve("results.edn"), "{:valid? true}");
+
+        refuses("'" + store + "' is a test of Jepsen's Maelstrom");
+        assertThat(err.toString()).contains(store.resolve("messages.svg").toString());
+    }
+
+    @Test
     void refusesADamagedHistory() throws Exception {
         Files.write(store.resolve("history.jsonl"), new byte[] {'{', (byte) 0xff, '}'});
         refuses("'" + store.resolve("history.jsonl") + "' is damaged: ", "--operation", "0");
