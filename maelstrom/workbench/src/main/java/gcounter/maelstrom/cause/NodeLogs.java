@@ -28,9 +28,8 @@ final class NodeLogs {
     private static final int FRAMES = 3;
     private static final int WIDTH = 160;
     private static final Pattern ERROR = Pattern.compile("(?i)error|exception|failed|panic|fatal");
-    private static final Pattern WORD_WITH_DIGIT = Pattern.compile("\\b(?=\\w*\\d)\\w+");
 
-    /** How often each error occurs, by its {@link #shape}. */
+    /** How often each error occurs, by its {@linkplain Text#kind kind}. */
     private final Multiset<String> counts = LinkedHashMultiset.create();
     /** The first occurrence of each, with the nearest frames of its stack trace. */
     private final Map<String, List<String>> excerpts = new HashMap<>();
@@ -72,9 +71,9 @@ final class NodeLogs {
             excerpt = new ArrayList<>(frames);
             frames.clear();
             if (ERROR.matcher(withoutMessage(line)).find()) {
-                String shape = shape(line);
-                counts.add(shape);
-                excerpts.putIfAbsent(shape, excerpt);
+                String kind = Text.kind(line, WIDTH);
+                counts.add(kind);
+                excerpts.putIfAbsent(kind, excerpt);
             }
         }
         if (excerpt.size() <= FRAMES) {
@@ -93,14 +92,9 @@ final class NodeLogs {
         return "  " + Text.shorten(line.replaceAll("\\e\\[[0-9;]*m", ""), WIDTH).replaceAll("\\p{Cc}", " ");
     }
 
-    /** Errors that differ only in numbers, times and ids have one shape. */
-    private static String shape(String line) {
-        return WORD_WITH_DIGIT.matcher(Text.shorten(line, WIDTH)).replaceAll("");
-    }
-
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        List<String> inEnd = end.stream().map(NodeLogs::shape).toList();
+        List<String> inEnd = end.stream().map(line -> Text.kind(line, WIDTH)).toList();
         counts.elementSet().stream().filter(error -> !inEnd.contains(error))
                 .sorted(Comparator.comparingInt(counts::count)).limit(MOST_ERRORS)
                 .flatMap(error -> excerpts.get(error).stream()).forEach(line -> lines.add(printable(line)));

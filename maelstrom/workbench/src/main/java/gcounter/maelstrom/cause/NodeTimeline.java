@@ -182,9 +182,16 @@ final class NodeTimeline {
             if (gap.size() == 1) {
                 steps.add(Steps.of(gap.get(0)));
             } else if (!gap.isEmpty()) {
-                steps.add(Steps.event(gap.get(0).time(), "", Text.count(gap.size(), "more message")));
+                steps.add(Steps.event(gap.get(0).time(), "", describe(gap)));
             }
         });
         return steps;
+    }
+
+    /** Counts the stale answers too, because they may be the only sign of a missing barrier. */
+    private static String describe(List<Delivery> gap) {
+        String all = Text.count(gap.size(), "more message");
+        long stale = gap.stream().map(Delivery::packet).filter(Packet::isStale).count();
+        return stale == 0 ? all : all + ", with " + Text.count(stale, "stale answer");
     }
 }

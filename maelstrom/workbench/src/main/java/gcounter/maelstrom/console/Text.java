@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Wraps and shortens text for a terminal. Stateless. */
+/** Wraps, shortens and groups text for a terminal. Stateless. */
 public final class Text {
+    /** Hyphens belong to a word, because a part of a UUID may have no digit. */
+    private static final Pattern WORD_WITH_DIGIT = Pattern.compile("(?<![\\w-])(?=[\\w-]*\\d)[\\w-]+");
+
     private Text() {
     }
 
@@ -33,6 +36,14 @@ public final class Text {
                 return lines;
             }
         }
+    }
+
+    /**
+     * Returns a key that texts of one kind share: those that differ only in numbers, times and ids. It drops the words
+     * with digits before it {@linkplain #shorten shortens} the text, because their lengths would move the cut.
+     */
+    public static String kind(String text, int longest) {
+        return shorten(WORD_WITH_DIGIT.matcher(text).replaceAll(""), longest);
     }
 
     /** Replaces the middle of a long text with an ellipsis. The end stays, because it often has the conclusion. */

@@ -7,18 +7,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Counts the errors that clients received, by code and text. Texts that differ only in their numbers count as one.
+ * Counts the errors that clients received, by their code and the {@linkplain Text#kind kind} of their text.
  * Conductor's thread, then any one thread.
  */
 public final class ErrorReplies {
     /** Bounds the memory: further texts are counted by their code alone. */
     private static final int MOST_TEXTS = 1000;
     private static final int LONGEST = 300;
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     private final Map<String, Kind> kinds = new HashMap<>();
 
@@ -55,9 +53,8 @@ public final class ErrorReplies {
     }
 
     public void add(int node, long code, String text) {
-        String shown = Text.shorten(text, LONGEST);
-        String key = code + " " + (kinds.size() < MOST_TEXTS ? NUMBER.matcher(shown).replaceAll("0") : "");
-        Kind kind = kinds.computeIfAbsent(key, added -> new Kind(code, shown));
+        String key = code + " " + (kinds.size() < MOST_TEXTS ? Text.kind(text, LONGEST) : "");
+        Kind kind = kinds.computeIfAbsent(key, added -> new Kind(code, Text.shorten(text, LONGEST)));
         kind.nodes.set(node);
         kind.count++;
     }

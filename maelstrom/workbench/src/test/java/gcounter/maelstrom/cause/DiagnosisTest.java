@@ -3,6 +3,7 @@ package gcounter.maelstrom.cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DiagnosisTest {
     static final int MAX_LINES = 36;
 
+    private static final Pattern STALE_COUNT = Pattern.compile("more messages, with (\\d+) stale answer");
     private static final Pattern NAMED_READ = Pattern.compile("Read \\d+ at n\\d ");
     private static final int FAILURES = Seeds.times(10);
 
@@ -168,6 +170,32 @@ class DiagnosisTest {
                 .isNotEmpty().doesNotContain(Iterables.getLast(lost));
         assertThat(String.join(" ", facts.lines()))
                 .contains(lost.size() + " messages lost by --nemesis partition: " + lost.size() + " plus.");
+    }
+
+    /** The node's stale answers between the first and the last line are either shown or counted. */
+    @Test
+    void theFactsCountTheStaleAnswersThatTheyLeaveOut() throws IOException {
+        long counted = 0;
+        for (int seed = 0; seed < 16; seed++) {
+            Simulation simulation = new Simulation(Setup.of(seed, Mistake.SUM_WITHOUT_BARRIER));
+            Symptom symptom = Symptom.of(simulation.run(), simulation.trace()).orElse(null);
+            if (symptom != null) {
+                List<Step> steps = NodeTimeline.of(simulation.trace(), symptom);
+                long leftOut = steps.stream().flatMap(step -> STALE_COUNT.matcher(step.what()).results())
+                        .mapToLong(count -> Long.parseLong(count.group(1))).sum();
+                assertThat(leftOut).as("seed %d", seed).isEqualTo(staleInGaps(simulation.trace(), symptom, steps));
+                counted += leftOut;
+            }
+        }
+        assertThat(counted).isPositive();
+    }
+
+    private static long staleInGaps(Trace trace, Symptom symptom, List<Step> steps) {
+        List<Long> shown = steps.stream().map(Step::message).toList();
+        return trace.messagesAt(symptom.node(), symptom.end().time()).stream().map(Delivery::packet)
+                .dropWhile(packet -> !shown.contains(packet.id()))
+                .takeWhile(packet -> !Long.valueOf(packet.id()).equals(symptom.end().message()))
+                .filter(packet -> packet.isStale() && !shown.contains(packet.id())).count();
     }
 
     @Test

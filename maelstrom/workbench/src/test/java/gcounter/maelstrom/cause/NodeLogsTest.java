@@ -75,6 +75,14 @@ class NodeLogsTest {
     }
 
     @Test
+    void showsALongErrorWithARunningNumberOnce() {
+        String rest = " failed on its way from the dispatcher to a worker".repeat(5) + ": QuotaError\n";
+
+        assertThat(lines("job 9" + rest + "job 10" + rest, "job 100" + rest, null)).hasSize(2).last().asString()
+                .startsWith("  n0: job 9 failed").endsWith("QuotaError");
+    }
+
+    @Test
     void showsTheEndOfAStoppedNodeAndItsErrorOnce() {
         assertThat(lines(TRACEBACK, ROUTINE + TRACEBACK, "n1"))
                 .startsWith("The last lines of node-logs/n1.log when the test ended:")
