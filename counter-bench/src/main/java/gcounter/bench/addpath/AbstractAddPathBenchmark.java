@@ -2,6 +2,8 @@ package gcounter.bench.addpath;
 
 import gcounter.bench.AbstractBenchmark;
 import gcounter.bench.BadParameterException;
+import gcounter.bench.Processors;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,9 @@ import org.openjdk.jmh.infra.ThreadParams;
  * <p>The warm-up is longer than in other benchmarks. The handlers take both cores from the compiler, which replaces the
  * first code of this path only after one to two seconds, and later with 16 handlers. The rate then rises by half or
  * doubles.
+ *
+ * <p>A single handler is pinned to the last processor, and the flusher to the others. Each core has its own speed, and
+ * a busy thread stays on its core, so otherwise each fork would measure the core that it happened to get.
  */
 @Warmup(iterations = 2, time = 1)
 @Measurement(iterations = 10, time = 100, timeUnit = TimeUnit.MILLISECONDS)
@@ -50,13 +55,17 @@ public abstract class AbstractAddPathBenchmark extends AbstractBenchmark {
     abstract String pathName();
 
     @Setup
-    public void startFlusher(BenchmarkParams params) {
+    public void startFlusher(BenchmarkParams params) throws IOException {
         if (burst < 1) {
             throw new BadParameterException("-p burst takes a number of adds from 1 on, not " + burst);
         }
         addPath = AddPath.named(pathName(), params.getThreads(), capacityPerHandler(), queue);
         flusher = new FlusherThread(addPath, AddSink.named(sink));
-        flusher.start();
+        if (params.getThreads() == 1) {
+            Processors.startApart(flusher); // JMH runs this set-up on the only handler's thread
+        } else {
+            flusher.start();
+        }
     }
 
     private int capacityPerHandler() {

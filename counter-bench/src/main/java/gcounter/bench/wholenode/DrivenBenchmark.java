@@ -2,6 +2,7 @@ package gcounter.bench.wholenode;
 
 import gcounter.bench.AbstractBenchmark;
 import gcounter.bench.BadParameterException;
+import gcounter.bench.Processors;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package gcounter.bench.wholenode;
 
 import gcounter.bench.BadParameterException;
 import gcounter.bench.Mix;
+import gcounter.bench.Processors;
 import gcounter.bench.RequestBlock;
 import gcounter.lab.program.CpuClock;
 import gcounter.lab.program.NodeJvm;

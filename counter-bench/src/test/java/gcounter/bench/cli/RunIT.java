@@ -2,6 +2,7 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.bench.Processors;
 import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
 import gcounter.lab.run.Environment;
@@ -87,6 +88,19 @@ class RunIT {
                 "-wi", "0", "-i", "1", "-r", "10ms", "--out", directory.toString())).as(err::toString).isZero();
         assertThat(Results.read(directory).scores()).hasSize(4)
                 .allMatch(score -> score.values(score.decisive()).forks() == 1);
+    }
+
+    @Test
+    @Thorough
+    void recordsWhatWasPinned() throws Exception {
+        Needs.that(Processors.canConfine(), "Linux, taskset and two processors");
+
+        assertThat(bench("run", "ContentionBenchmark.handlers[12]$", "ParserBenchmark", "-p", "path=lock,node", "-p",
+                "burst=1", "-p", "parser=shapes,scanner", "-f", "1", "-wi", "1", "-w", "10ms", "-i", "1", "-r", "10ms",
+                "--out", directory.toString())).as(err::toString).isZero();
+
+        assertThat(directory.resolve("report.txt")).content().contains(
+                "In ParserBenchmark.lines, each fork was pinned", "In ContentionBenchmark.handlers1, the handler was");
     }
 
     @Test

@@ -55,11 +55,6 @@ public final class Catalog {
         return find(benchmark).orElse(isWholeNode ? OTHER_NODE : FOREIGN);
     }
 
-    /** Returns whether a benchmark is known to start no thread beside JMH's, such as a flusher. */
-    public static boolean hasOneThread(String benchmark) {
-        return describe(benchmark).equals(PARSER);
-    }
-
     /** Returns a benchmark's name of today, because ours have moved between packages. */
     public static String currentName(String benchmark) {
         return find(benchmark).map(ours -> ours.packageName() + "." + ResultKey.withoutPackage(benchmark))

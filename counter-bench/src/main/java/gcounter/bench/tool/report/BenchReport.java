@@ -70,7 +70,7 @@ public final class BenchReport {
         rows = new SummaryRows(parts, room);
         variants = ComparisonReport.of(ofVariants, rows, explanations);
         scores = new ScoreSection(compared, charts);
-        method = new MethodSection(compared);
+        method = new MethodSection(compared, !overview.isEmpty());
 
         opening();
         charts.forEach(this::question);
@@ -135,7 +135,7 @@ public final class BenchReport {
         method.busyMachine().ifPresent(brief::add);
         List<String> notes = new ArrayList<>(findings().remarks().stream().limit(room).toList());
         notes.add(findings().all().isEmpty() ? ScoreSection.CAPTION : MethodSection.INTERVALS);
-        method.pinning().ifPresent(notes::add);
+        notes.addAll(method.pinning());
         notes.addAll(method.variants());
         notes.addAll(method.origin());
         brief.add(new Block.Footnote(String.join(" ", notes)));

@@ -1,20 +1,27 @@
 package gcounter.bench.tool.report;
 
+import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.results.ComparedResults;
 import gcounter.bench.tool.results.JmhConditions;
 import gcounter.bench.tool.results.Results;
-import gcounter.lab.comparison.Finding;
+import gcounter.bench.tool.results.Score;
+import gcounter.lab.program.Conditions;
 import gcounter.lab.report.Block;
 import gcounter.lab.run.Environment;
 import gcounter.services.shell.Launcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says how results came about: the statistics, the machine, the variants and the command. Immutable. */
-record MethodSection(ComparedResults compared) {
+/**
+ * Says how results came about: the statistics, the machine, the variants and the command. Immutable.
+ *
+ * @param hasBaselines whether the report has ratios against baselines
+ */
+record MethodSection(ComparedResults compared, boolean hasBaselines) {
     static final String INTERVALS =
             "The ratio of a against b is a's figure divided by b's. In parentheses is the 95 % confidence interval.";
 
@@ -22,19 +29,20 @@ record MethodSection(ComparedResults compared) {
     private static final String PAIRED =
             "It comes from the winsorized ratios of the rounds, in each of which both sides had a fork.";
     private static final String UNPAIRED = "It comes from Welch's test on the winsorized logarithms of the forks.";
-    private static final String VERDICTS = "Equal means within 5 %. Verdicts on variants have Holm's correction for"
-            + " their number, so an interval can miss 1 and still not decide.";
-    private static final String PINNING = "the nodes were pinned to half of the processors (one core of two), if the"
-            + " system was Linux with taskset. A node's start and the figures \"while cold\" are never pinned.";
+    private static final String EQUAL = "Equal means within 5 %.";
+    private static final String CORRECTED = "Verdicts on variants have Holm's correction for their number, so an"
+            + " interval can miss 1 and still not decide.";
+    private static final String UNCORRECTED = "Ratios against baselines have no correction for their number. Between"
+            + " equal sides, about one in twenty shows a difference by chance.";
+    private static final String PINNED_NODES = "the nodes were pinned to half of the processors (one core of two), if"
+            + " the system was Linux with taskset. A node's start and the figures \"while cold\" are never pinned";
 
     List<Block> blocks() {
         List<String> lines = new ArrayList<>();
-        List<Finding> findings = compared.findings().all();
-        if (!findings.isEmpty()) {
-            boolean hasRounds = findings.stream().anyMatch(finding -> finding.comparison().samples().isPaired());
-            lines.add(INTERVALS + " " + (hasRounds ? PAIRED : UNPAIRED) + " " + VERDICTS);
+        if (!compared.findings().all().isEmpty()) {
+            lines.add(statistics());
         }
-        pinning().ifPresent(lines::add);
+        lines.addAll(pinning());
         compared.runs().forEach((name, run) -> {
             if (compared.hasTwoRuns()) {
                 lines.add("The " + name + " run" + (run.file() == null ? "." : ": " + run.file()));
@@ -49,12 +57,38 @@ record MethodSection(ComparedResults compared) {
         return blocks;
     }
 
-    /** Names the benchmarks whose nodes were pinned. */
-    Optional<String> pinning() {
-        String benchmarks = compared.runs().values().stream().flatMap(run -> run.scores().stream())
-                .filter(score -> JmhConditions.isPinned(score.conditions()))
-                .map(score -> score.key().name()).distinct().collect(Collectors.joining(", "));
-        return benchmarks.isEmpty() ? Optional.empty() : Optional.of("In " + benchmarks + ", " + PINNING);
+    private String statistics() {
+        boolean hasRounds = compared.findings().all().stream().anyMatch(one -> one.comparison().samples().isPaired());
+        List<String> sentences = new ArrayList<>(List.of(INTERVALS, hasRounds ? PAIRED : UNPAIRED, EQUAL));
+        if (compared.hasVariants()) {
+            sentences.add(CORRECTED);
+        }
+        if (hasBaselines) {
+            sentences.add(UNCORRECTED);
+        }
+        return String.join(" ", sentences);
+    }
+
+    /** Returns a line for each way of pinning, with the benchmarks that had it. */
+    List<String> pinning() {
+        List<String> lines = new ArrayList<>();
+        where(JmhConditions::isPinned, PINNED_NODES).ifPresent(lines::add);
+        for (Pinning way : Pinning.values()) {
+            where(conditions -> conditions.get(Pinning.FIELD).equals(way.label()), way.clause()).ifPresent(lines::add);
+        }
+        return lines;
+    }
+
+    /** Of two runs, it names the one that a clause holds for, unless it holds for both. */
+    private Optional<String> where(Predicate<Conditions> holds, String clause) {
+        List<Score> scores = compared.scores().stream().filter(score -> holds.test(score.conditions())).toList();
+        if (scores.isEmpty()) {
+            return Optional.empty();
+        }
+        String benchmarks = scores.stream().map(one -> one.key().name()).distinct().collect(Collectors.joining(", "));
+        boolean isOfOneRun = compared.hasTwoRuns() && scores.stream().map(Score::run).distinct().count() == 1;
+        String run = isOfOneRun ? " of the " + scores.get(0).run() + " run" : "";
+        return Optional.of("In " + benchmarks + run + ", " + clause + ".");
     }
 
     /** Returns the record of a single run. That of one of two runs says nothing about their comparison. */

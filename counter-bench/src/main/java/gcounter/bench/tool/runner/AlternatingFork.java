@@ -3,14 +3,15 @@ package gcounter.bench.tool.runner;
 import com.google.common.base.Throwables;
 import com.google.common.io.FileBackedOutputStream;
 import com.google.common.util.concurrent.Uninterruptibles;
-import gcounter.bench.tool.catalog.Catalog;
-import gcounter.bench.wholenode.Processors;
+import gcounter.bench.Processors;
+import gcounter.bench.tool.catalog.Pinning;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
@@ -35,7 +36,6 @@ final class AlternatingFork implements Closeable {
 
     private final Trial trial;
     private final JmhLog log;
-    /** Each core has its own speed, and a single thread stays on its core. So such forks have to share one. */
     private final boolean needsOneCore;
     /** JMH's output enters the log in one piece, when the fork has ended. */
     private final FileBackedOutputStream output = new FileBackedOutputStream(MAX_OUTPUT_IN_MEMORY);
@@ -52,7 +52,7 @@ final class AlternatingFork implements Closeable {
         this.log = log;
         ProfilerConfig baton = new ProfilerConfig(Baton.class.getName(), Integer.toString(listener.getLocalPort()));
         Options options = withFirst.apply(List.of(baton, OwnSession.PROFILER));
-        needsOneCore = Catalog.hasOneThread(trial.benchmark()) && options.getThreads().orElse(1) == 1;
+        needsOneCore = trial.pinning(options.getThreads().orElse(1), true).equals(Optional.of(Pinning.FORK));
         Runner runner = new Runner(options, log.formatFor(output));
         results = new FutureTask<>(() -> {
             try (listener) {

@@ -99,7 +99,7 @@ record Forks(Options jmh, List<Trial> alternating, JmhLog log, ResultsFile resul
     }
 
     private void store(Map<Trial, RunResult> measured, int round) throws IOException {
-        results.add(measured);
+        results.add(measured, alternating.containsAll(measured.keySet()));
         List<String> lines = measured.keySet().stream().map(one -> describe(one, round)).toList();
         progress.advance(lines, scores().stream().mapToInt(Score::rounds).sum()).forEach(err::println);
     }

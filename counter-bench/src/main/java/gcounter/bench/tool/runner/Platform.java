@@ -1,8 +1,8 @@
 package gcounter.bench.tool.runner;
 
+import gcounter.bench.Processors;
 import gcounter.bench.tool.catalog.Catalog;
 import gcounter.bench.tool.catalog.Description;
-import gcounter.bench.wholenode.Processors;
 import gcounter.lab.program.CpuClock;
 import java.io.IOException;
 import java.util.List;

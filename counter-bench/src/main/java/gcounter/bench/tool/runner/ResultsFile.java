@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterables;
+import gcounter.bench.Processors;
+import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.bench.tool.results.Axes;
 import gcounter.bench.tool.results.Criteria;
@@ -24,6 +26,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
@@ -74,9 +77,9 @@ final class ResultsFile {
     }
 
     /** Adds the results of a fork, or of forks that alternated, and writes the file. */
-    void add(Map<Trial, RunResult> fork) throws IOException {
+    void add(Map<Trial, RunResult> fork, boolean alternated) throws IOException {
         for (Map.Entry<Trial, RunResult> result : fork.entrySet()) {
-            append(entry(result.getKey(), result.getValue()));
+            append(entry(result.getKey(), result.getValue(), alternated));
         }
         if (scores.isEmpty()) {
             preparation.run();
@@ -117,8 +120,8 @@ final class ResultsFile {
         later.path(data).forEach(fork -> forks.add(fork.<JsonNode>deepCopy()));
     }
 
-    /** Returns JMH's JSON without the paths of this machine, and with the name of the rounds that the trial ran in. */
-    private JsonNode entry(Trial one, RunResult result) throws IOException {
+    /** Returns JMH's JSON without the paths of this machine, and with the name of its rounds and what was pinned. */
+    private JsonNode entry(Trial one, RunResult result, boolean alternated) throws IOException {
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(json, false, StandardCharsets.UTF_8)) {
             ResultFormatFactory.getInstance(ResultFormatType.JSON, out).writeOut(List.of(result));
@@ -126,6 +129,10 @@ final class ResultsFile {
         int group = Iterables.indexOf(groups, each -> each.measurements().stream().anyMatch(one::isOf));
         ObjectNode entry = ((ObjectNode) JSON.readTree(json.toByteArray()).get(0)).put("jvm", "java")
                 .put("forks", result.getBenchmarkResults().size()).put(ROUNDS, runId + "/" + group);
+        Optional<Pinning> pinning = one.pinning(result.getParams().getThreads(), alternated);
+        if (pinning.isPresent() && Processors.canConfine()) {
+            entry.put(Pinning.FIELD, pinning.get().label());
+        }
         if (!one.variant().name().isEmpty()) {
             entry.withObject("/params").put(one.variantParam(), one.variant().name());
         }

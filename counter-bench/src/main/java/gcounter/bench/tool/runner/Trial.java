@@ -1,6 +1,7 @@
 package gcounter.bench.tool.runner;
 
 import gcounter.bench.tool.catalog.Catalog;
+import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.bench.tool.results.Score;
 import gcounter.bench.wholenode.NodeSettings;
@@ -12,6 +13,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -81,6 +83,11 @@ record Trial(String benchmark, Mode mode, Map<String, String> params, BuiltVaria
     /** Whether it measures a node in a process of its own, and not the node's classes in the fork. */
     boolean isWholeNode() {
         return Catalog.describe(benchmark).isWholeNode();
+    }
+
+    /** Returns what is pinned in its fork, if the system allows it. */
+    Optional<Pinning> pinning(int threads, boolean alternates) {
+        return Pinning.of(Catalog.describe(benchmark), threads, alternates);
     }
 
     /** Whether trials can share a fork. The fork's own parameters must then be the same for all. */

@@ -199,6 +199,30 @@ class BenchReportTest {
     }
 
     @Test
+    void namesEachWayOfPinningWithItsBenchmarks() throws Exception {
+        List<JmhJson> entries = List.of(
+                new JmhJson("a.Parser.lines", JmhJson.forks(1)).field("pinning", "fork"),
+                new JmhJson("a.Path.handlers1", JmhJson.forks(1)).field("pinning", "handler and flusher"),
+                new JmhJson("a.Path.handlers2", JmhJson.forks(1)));
+        BenchReport.write(Results.read(Files.writeString(file(), entries.toString())), Criteria.USUAL, directory);
+
+        for (String name : List.of("report.txt", "report.md", "report.html")) {
+            assertThat(directory.resolve(name)).content().contains("In Parser.lines, each fork was pinned",
+                    "In Path.handlers1, the handler was pinned to the last processor");
+        }
+    }
+
+    @Test
+    void mentionsHolmsCorrectionOnlyForVariants() throws Exception {
+        String uncorrected = "Ratios against baselines have no correction";
+
+        assertThat(report(new Sample(1, 0.02).addPath("node", 1, 40).addPath("lock", 1, 30)))
+                .contains(uncorrected).doesNotContain("Holm");
+        assertThat(report(new Sample(1, 0.02).variant("", 40).variant("--slots 1", 30)))
+                .contains("Verdicts on variants have Holm's correction").doesNotContain(uncorrected);
+    }
+
+    @Test
     void theOverviewShowsALossInTheTailAlone() throws Exception {
         report(new Sample(1, 0).oneAdd("counter", 10, 10, 10, 10, 90).oneAdd("mutex", 10, 10, 10, 10, 30));
         assertThat(directory.resolve("plots/overview.svg")).content().containsSubsequence("p99", "3.00×", "worse");

@@ -166,6 +166,21 @@ class TwoRunsTest {
     }
 
     @Test
+    void comparesPinnedThreadsWithOthersAndRemarksOnIt() throws Exception {
+        Path old = directory.resolve("old.json");
+        Results before = new Sample(1, 0.01).addPath("lock", 1, 40).results(old);
+        String pinned = Files.readString(old).replace("\"jvm\":", "\"pinning\":\"handler and flusher\",\"jvm\":");
+        Results now = Results.read(Files.writeString(directory.resolve("new.json"), pinned));
+        BenchReport report = new BenchReport(ComparedResults.of(before, now, THRESHOLD), List.of(), false);
+        report.writeComparison(directory);
+
+        assertThat(report.findings().outcome()).isEqualTo(OverallVerdict.NOT_SLOWER);
+        assertThat(report.answer()).contains("Different pinning: unknown for old, handler and flusher for new.");
+        assertThat(directory.resolve("comparison.md")).content()
+                .contains("In AddPathBenchmark.handlers1 of the new run, the handler was pinned");
+    }
+
+    @Test
     void showsUnderWhichConditionsTheRunsDiffered() throws Exception {
         Files.writeString(directory.resolve("old.environment.json"), "{\"date\": \"2026-01-01\"}");
         Sample.environment(0).write(directory.resolve("new.environment.json"));

@@ -2,7 +2,7 @@ package gcounter.bench.tool.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.bench.wholenode.Processors;
+import gcounter.bench.Processors;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.program.NodeJvm;
 import gcounter.lab.run.RunDirectory;

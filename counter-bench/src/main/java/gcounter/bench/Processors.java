@@ -1,4 +1,4 @@
-package gcounter.bench.wholenode;
+package gcounter.bench;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,32 +10,37 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Gives one half of the processors to the nodes, and the other to their driver. Left to itself, the scheduler moves
- * them about, and the CPU time of a request depends on where they are. Only for Linux; elsewhere nothing happens.
- * Stateless.
+ * Pins processes and threads to processors. Left to itself, the scheduler moves them about, and their speed depends on
+ * where they are. Without Linux, {@code taskset} or a second processor, nothing happens. Stateless.
  */
 public final class Processors {
-    private static final Path STATUS = Path.of("/proc/self/status");
+    static final Path THIS_THREAD = Path.of("/proc/thread-self");
+
+    private static final Path THIS_PROCESS = Path.of("/proc/self");
     private static final String ALLOWED = "Cpus_allowed_list:";
 
     private Processors() {}
 
-    /** @param nodes their process ids; the driver is this process */
-    static void separate(List<Long> nodes) throws IOException {
+    /**
+     * Gives one half of the processors to the nodes, and the other to their driver.
+     *
+     * @param nodes their process ids; the driver is this process
+     */
+    public static void separate(List<Long> nodes) throws IOException {
         int[] all = allowed();
         if (all.length > 1) {
             divide(nodes, all, all.length / 2); // if it fails, the figures are right, but scatter more
         }
     }
 
-    /** Returns whether {@code cores=one} can run. It tries taskset with the processors that this process has. */
+    /** Returns whether anything can be pinned. It tries taskset with the processors that this process has. */
     public static boolean canConfine() throws IOException {
         int[] all = allowed();
         return all.length > 1 && move(ProcessHandle.current().pid(), all);
     }
 
     /** Gives one processor to the nodes, and the others to their driver. */
-    static void confineToOne(List<Long> nodes) throws IOException {
+    public static void confineToOne(List<Long> nodes) throws IOException {
         int[] all = allowed();
         if (all.length < 2 || !divide(nodes, all, 1)) {
             throw new IOException("cores=one needs Linux, taskset and at least two processors; use -p cores=all");
@@ -50,6 +55,18 @@ public final class Processors {
         }
     }
 
+    /** Starts a thread on all processors but the last, and moves the calling thread to the last. */
+    public static void startApart(Thread other) throws IOException {
+        int[] all = allowed();
+        if (all.length < 2) {
+            other.start();
+            return;
+        }
+        moveThisThread(Arrays.copyOf(all, all.length - 1));
+        other.start(); // it inherits those processors
+        moveThisThread(all[all.length - 1]);
+    }
+
     /** Returns whether all nodes have moved. */
     private static boolean divide(List<Long> nodes, int[] all, int forNodes) {
         boolean moved = true;
@@ -61,10 +78,15 @@ public final class Processors {
     }
 
     private static int[] allowed() throws IOException {
-        if (!Files.exists(STATUS)) {
+        return allowed(THIS_PROCESS);
+    }
+
+    /** @param task the directory of a process or a thread in {@code /proc} */
+    static int[] allowed(Path task) throws IOException {
+        if (!Files.exists(task)) {
             return new int[0];
         }
-        try (Stream<String> lines = Files.lines(STATUS)) {
+        try (Stream<String> lines = Files.lines(task.resolve("status"))) {
             return lines.filter(line -> line.startsWith(ALLOWED))
                     .flatMap(line -> Arrays.stream(line.substring(ALLOWED.length()).strip().split(",")))
                     .flatMapToInt(Processors::range).toArray();
@@ -78,9 +100,20 @@ public final class Processors {
     }
 
     private static boolean move(long process, int... processors) {
+        return taskset("-acp", Long.toString(process), processors);
+    }
+
+    private static void moveThisThread(int... processors) throws IOException {
+        if (Files.exists(THIS_THREAD)) { // some sandboxes lack it
+            taskset("-cp", Files.readSymbolicLink(THIS_THREAD).getFileName().toString(), processors);
+        }
+    }
+
+    /** @param flags {@code -cp} moves the thread with this id, and {@code -acp} all threads of its process */
+    private static boolean taskset(String flags, String id, int... processors) {
         String list = Arrays.stream(processors).mapToObj(Integer::toString).collect(Collectors.joining(","));
         try {
-            return new ProcessBuilder("taskset", "--all-tasks", "--cpu-list", "--pid", list, Long.toString(process))
+            return new ProcessBuilder("taskset", flags, list, id)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start().waitFor() == 0;
         } catch (IOException e) {

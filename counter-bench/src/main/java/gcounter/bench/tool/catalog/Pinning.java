@@ -1,0 +1,48 @@
+package gcounter.bench.tool.catalog;
+
+import java.util.Optional;
+
+/**
+ * How a benchmark inside one JVM is pinned, if the system allows it. Each core has its own speed, and a single busy
+ * thread stays on its core. So all forks have to put that thread on the same one.
+ */
+public enum Pinning {
+    /** The runner pins an alternating fork that has no thread beside JMH's one. */
+    FORK("fork", "each fork was pinned to the last processor after its warm-up"),
+    /** The benchmark pins its only handler, and its flusher. */
+    THREADS("handler and flusher", "the handler was pinned to the last processor, and the flusher to the others");
+
+    /** Our own field in JMH's results, which has the {@link #label}. It is absent if nothing was pinned. */
+    public static final String FIELD = "pinning";
+
+    private final String label;
+    private final String clause;
+
+    Pinning(String label, String clause) {
+        this.label = label;
+        this.clause = clause;
+    }
+
+    /**
+     * @param threads    the number of JMH's threads
+     * @param alternates whether the benchmark's forks alternate
+     */
+    public static Optional<Pinning> of(Description benchmark, int threads, boolean alternates) {
+        if (threads != 1) {
+            return Optional.empty();
+        }
+        if (benchmark.equals(Catalog.CONTENTION) || benchmark.equals(Catalog.ADD_PATH)) {
+            return Optional.of(THREADS);
+        }
+        return alternates && benchmark.equals(Catalog.PARSER) ? Optional.of(FORK) : Optional.empty();
+    }
+
+    public String label() {
+        return label;
+    }
+
+    /** Says in a report what was pinned. */
+    public String clause() {
+        return clause;
+    }
+}
