@@ -1,6 +1,8 @@
 package gcounter.bench.addpath;
 
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.Threads;
@@ -11,8 +13,12 @@ import org.openjdk.jmh.infra.ThreadParams;
  * with the node's parser for small reads. That takes longer than the flusher's work for the add, so the handlers run at
  * the same time. The node's parser for floods is faster, as {@code ParserBenchmark} shows.
  *
+ * <p>The iterations are short, so that alternating forks meet the same machine. That is sound here, because the
+ * handlers are the limit: the buffers stay nearly empty, and an iteration leaves little work undone.
+ *
  * <p>Run with {@code counter-bench/bench run ContentionBenchmark}.
  */
+@Measurement(iterations = 50, time = 20, timeUnit = TimeUnit.MILLISECONDS)
 public class ContentionBenchmark extends AbstractAddPathBenchmark {
     /** Which path: see {@link AddPath#named}. */
     @Param({"node", "lock", "synchronized", "adder+queue", "disruptor", "striped", "disruptor-rings"})
