@@ -125,10 +125,13 @@ class ResumedSessionIT {
         assertThat(send(Request.HTTP, 0, client)).as("the resumed session").isEqualTo(second);
     }
 
-    /** A load balancer checks a port in that way. The log has one line on failed connections in ten seconds. */
+    /**
+     * A load balancer resets its checks of a port, and a client may leave in the middle of a request. The log has one
+     * line on failed connections in ten seconds.
+     */
     @ParameterizedTest
     @EnumSource(names = {"HTTP", "LINE"})
-    void connectionsThatAreResetDoNotHideARefusal(Request request) throws Exception {
+    void clientsThatLeaveDoNotHideARefusal(Request request) throws Exception {
         start(true);
         SslContext expired = resuming(authority.issue("test", -1));
         for (int i = 0; i < 20; i++) {
@@ -136,7 +139,11 @@ class ResumedSessionIT {
                 probe.setSoLinger(true, 0);
             }
         }
-        send(request, 0, resuming(authority.issue("other")));
+        SslContext valid = resuming(authority.issue("other"));
+        try (Talker impatient = new Talker(connect(address(request), valid), "n0")) {
+            impatient.send(request.format.substring(0, request.format.indexOf("%d")));
+        }
+        send(request, 0, valid);
 
         assertThatThrownBy(() -> send(request, 0, expired)).isInstanceOf(IOException.class);
 

@@ -3,6 +3,7 @@ package gcounter.daemon.server;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.PrematureChannelClosureException;
 import java.io.IOException;
 import java.util.List;
 import javax.net.ssl.SSLException;
@@ -61,9 +62,10 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         }
     }
 
-    /** A reset has no type of its own, and the system translates its text. So any error of the socket counts. */
     private static boolean hasLeft(Throwable cause) {
-        return cause instanceof IOException && !(cause instanceof SSLException);
+        // A reset has no type of its own, and the system translates its text. So any error of the socket counts.
+        boolean isOfSocket = cause instanceof IOException && !(cause instanceof SSLException);
+        return isOfSocket || cause instanceof PrematureChannelClosureException;
     }
 
     /** Logs the fields or parameters of a request that mean nothing to the daemon, if there are any. */

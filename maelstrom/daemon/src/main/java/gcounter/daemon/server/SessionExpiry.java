@@ -41,7 +41,8 @@ public final class SessionExpiry extends ChannelInboundHandlerAdapter {
         Instant begin = Instant.ofEpochMilli(session.getCreationTime());
         for (Certificate shown : session.getPeerCertificates()) {
             Instant expiry = ((X509Certificate) shown).getNotAfter().toInstant();
-            if (!expiry.isBefore(begin)) { // otherwise the first handshake did without this certificate
+            // A chain may have a spare certificate that had already expired. The client was accepted without it.
+            if (!expiry.isBefore(begin)) {
                 tls.endSessionsAt(expiry);
             }
         }
