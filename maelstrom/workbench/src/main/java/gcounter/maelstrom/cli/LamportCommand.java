@@ -147,8 +147,10 @@ final class LamportCommand implements Callable<Integer> {
             throw new OptionRules.InvalidOptionException("'" + file
                     + "' is damaged: it has a line that is not JSON in UTF-8.");
         } catch (NoSuchFileException e) {
-            OptionRules.require(!StoredResults.isForeign(store), "'" + store + "' is a test of Jepsen's Maelstrom, and"
-                    + " lamport draws only ours. Maelstrom draws its messages in " + store.resolve("messages.svg"));
+            // Maelstrom creates test.jepsen when a test starts, and we never do.
+            OptionRules.require(!Files.exists(store.resolve("test.jepsen")), "'" + store + "' is a test of Jepsen's"
+                    + " Maelstrom, and lamport draws only ours. At the end of a test, Maelstrom draws its messages in "
+                    + store.resolve("messages.svg"));
             throw new OptionRules.InvalidOptionException("There is no " + file + ": either '" + store
                     + "' is not a test's directory, or the test was too fast or too long to store this file, "
                     + "or made no report.");

@@ -6,8 +6,9 @@ import java.util.regex.Pattern;
 
 /** Wraps, shortens and groups text for a terminal. Stateless. */
 public final class Text {
-    /** Hyphens belong to a word, because a part of a UUID may have no digit. */
-    private static final Pattern WORD_WITH_DIGIT = Pattern.compile("(?<![\\w-])(?=[\\w-]*\\d)[\\w-]+");
+    /** Its parts are words, and one of them may have no digit. */
+    private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern WORD_WITH_DIGIT = Pattern.compile("\\b(?=\\w*\\d)\\w+");
 
     private Text() {
     }
@@ -43,7 +44,8 @@ public final class Text {
      * with digits before it {@linkplain #shorten shortens} the text, because their lengths would move the cut.
      */
     public static String kind(String text, int longest) {
-        return shorten(WORD_WITH_DIGIT.matcher(text).replaceAll(""), longest);
+        String withoutUuids = UUID.matcher(text).replaceAll("0");
+        return shorten(WORD_WITH_DIGIT.matcher(withoutUuids).replaceAll(""), longest);
     }
 
     /** Replaces the middle of a long text with an ellipsis. The end stays, because it often has the conclusion. */

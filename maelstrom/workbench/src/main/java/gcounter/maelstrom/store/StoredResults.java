@@ -37,7 +37,6 @@ public record StoredResults(TestResults results, Map<String, String> options, Ma
     public static final StoredResults NONE = new StoredResults(TestResults.NONE, Map.of(), Map.of());
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String OWN_NAME = "results.json";
     private static final String VERDICT = "valid?";
     private static final String WORKLOAD = "workload";
     private static final String OPTIONS = "test";
@@ -51,12 +50,9 @@ public record StoredResults(TestResults results, Map<String, String> options, Ma
 
     /** The file with a test's results. Maelstrom's own tests have only {@code results.edn}. */
     public static Path file(Path directory) {
-        return directory.resolve(isForeign(directory) ? MaelstromResults.NAME : OWN_NAME);
-    }
-
-    /** Whether a directory holds a test of Jepsen's Maelstrom. */
-    public static boolean isForeign(Path directory) {
-        return !Files.exists(directory.resolve(OWN_NAME)) && Files.exists(directory.resolve(MaelstromResults.NAME));
+        Path own = directory.resolve("results.json");
+        Path edn = directory.resolve(MaelstromResults.NAME);
+        return Files.exists(own) || !Files.exists(edn) ? own : edn;
     }
 
     /**

@@ -61,7 +61,7 @@ class LamportCommandTest {
     @Test
     void namesThePictureOfATestOfTheRealMaelstrom() throws Exception {
         Files.delete(store.resolve("messages.jsonl"));
-        Files.writeString(store.resolve("results.edn"), "{:valid? true}");
+        Files.createFile(store.resolve("test.jepsen"));
 
         refuses("'" + store + "' is a test of Jepsen's Maelstrom");
         assertThat(err.toString()).contains(store.resolve("messages.svg").toString());

@@ -22,6 +22,15 @@ class ErrorRepliesTest {
     }
 
     @Test
+    void wordsThatHyphensJoinToANumberStillCount() {
+        replies.add(0, 11, "cas-failed-on-n2");
+        replies.add(0, 11, "queue-full-30");
+        replies.add(0, 11, "queue-full-31");
+
+        assertThat(replies.kinds()).extracting(Kind::text).containsExactly("queue-full-30", "cas-failed-on-n2");
+    }
+
+    @Test
     void theLengthOfANumberDoesNotSplitALongText() {
         String rest = " has failed on its way to a worker,".repeat(20);
         replies.add(0, 13, "job 9" + rest);
