@@ -115,10 +115,11 @@ class AlternatingForksIT {
         assertThat(iterationsInTheLog()).isEqualTo("1234" + "1234");
     }
 
+    /** JMH writes the numbers with the locale's digits. */
     private String iterationsInTheLog() throws IOException {
         return Files.readAllLines(directory.resolve("out/jmh.log")).stream()
                 .filter(line -> line.startsWith("Iteration ")).map(line -> line.replaceAll("Iteration +|:.*", ""))
-                .collect(Collectors.joining());
+                .map(Integer::valueOf).map(String::valueOf).collect(Collectors.joining());
     }
 
     @Test
