@@ -13,8 +13,9 @@ import org.openjdk.jmh.infra.ThreadParams;
  * with the node's parser for small reads. That takes longer than the flusher's work for the add, so the handlers run at
  * the same time. The node's parser for floods is faster, as {@code ParserBenchmark} shows.
  *
- * <p>The iterations are short, so that alternating forks meet the same machine. That is sound here, because the
- * handlers are the limit: the buffers stay nearly empty, and an iteration leaves little work undone.
+ * <p>The iterations are short, so that the machine's speed changes little between the turns of alternating forks. That
+ * is sound here, because the handlers are the limit. The buffers are mostly near empty, also with bursts, so few of the
+ * adds that an iteration counts are still waiting at its end.
  *
  * <p>Run with {@code counter-bench/bench run ContentionBenchmark}.
  */

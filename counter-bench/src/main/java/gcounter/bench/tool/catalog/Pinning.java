@@ -8,9 +8,10 @@ import java.util.Optional;
  */
 public enum Pinning {
     /** The runner pins an alternating fork that has no thread beside JMH's one. */
-    FORK("fork", "each fork was pinned to the last processor after its warm-up"),
+    FORK("each fork on one core", "each fork was pinned to the last processor after its warm-up"),
     /** The benchmark pins its only handler, and its flusher. */
-    THREADS("handler and flusher", "the handler was pinned to the last processor, and the flusher to the others");
+    THREADS("handler and flusher apart",
+            "the handler was pinned to the last processor, and the flusher to the others");
 
     /** Our own field in JMH's results, which has the {@link #label}. It is absent if nothing was pinned. */
     public static final String FIELD = "pinning";

@@ -79,7 +79,7 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
         return lines;
     }
 
-    /** Of two runs, it names the one that a clause holds for, unless it holds for both. */
+    /** Returns a sentence such as "In A, B of the new run, CLAUSE." It names a run if only one of two has any. */
     private Optional<String> where(Predicate<Conditions> holds, String clause) {
         List<Score> scores = compared.scores().stream().filter(score -> holds.test(score.conditions())).toList();
         if (scores.isEmpty()) {

@@ -201,8 +201,8 @@ class BenchReportTest {
     @Test
     void namesEachWayOfPinningWithItsBenchmarks() throws Exception {
         List<JmhJson> entries = List.of(
-                new JmhJson("a.Parser.lines", JmhJson.forks(1)).field("pinning", "fork"),
-                new JmhJson("a.Path.handlers1", JmhJson.forks(1)).field("pinning", "handler and flusher"),
+                new JmhJson("a.Parser.lines", JmhJson.forks(1)).field("pinning", "each fork on one core"),
+                new JmhJson("a.Path.handlers1", JmhJson.forks(1)).field("pinning", "handler and flusher apart"),
                 new JmhJson("a.Path.handlers2", JmhJson.forks(1)));
         BenchReport.write(Results.read(Files.writeString(file(), entries.toString())), Criteria.USUAL, directory);
 

@@ -169,13 +169,14 @@ class TwoRunsTest {
     void comparesPinnedThreadsWithOthersAndRemarksOnIt() throws Exception {
         Path old = directory.resolve("old.json");
         Results before = new Sample(1, 0.01).addPath("lock", 1, 40).results(old);
-        String pinned = Files.readString(old).replace("\"jvm\":", "\"pinning\":\"handler and flusher\",\"jvm\":");
+        String pinned = Files.readString(old)
+                .replace("\"jvm\":", "\"pinning\":\"handler and flusher apart\",\"jvm\":");
         Results now = Results.read(Files.writeString(directory.resolve("new.json"), pinned));
         BenchReport report = new BenchReport(ComparedResults.of(before, now, THRESHOLD), List.of(), false);
         report.writeComparison(directory);
 
         assertThat(report.findings().outcome()).isEqualTo(OverallVerdict.NOT_SLOWER);
-        assertThat(report.answer()).contains("Different pinning: unknown for old, handler and flusher for new.");
+        assertThat(report.answer()).contains("Different pinning: unknown for old, handler and flusher apart for new.");
         assertThat(directory.resolve("comparison.md")).content()
                 .contains("In AddPathBenchmark.handlers1 of the new run, the handler was pinned");
     }
