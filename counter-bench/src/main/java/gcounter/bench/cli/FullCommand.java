@@ -24,14 +24,14 @@ import picocli.CommandLine.Option;
  *
  * <ol>
  * <li>one round of everything;
- * <li>seven rounds for the rows of the pictures, and twenty for the README's table of several handlers;
+ * <li>seven rounds for the rows of the pictures, and twelve for the README's table of several handlers;
  * <li>six rounds for everything else;
  * <li>more rounds for the headlines, which compare our node with the best baselines, until they are decided;
  * <li>more rounds for the other comparisons, until they are decided.
  * </ol>
  */
 @Command(name = "full", mixinStandardHelpOptions = true, sortOptions = false,
-        description = {"Every question, the workbench and the daemon: two hours on two cores.",
+        description = {"Every question, the workbench and the daemon: nearly two hours on two cores.",
             "Then writes the tables of the manual, and counter-bench/results."})
 final class FullCommand implements Callable<Integer> {
     /** The files of a run that are committed. */
@@ -42,10 +42,10 @@ final class FullCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
     private Path wanted;
 
-    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "105m", converter = TimeSpan.class,
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "95m", converter = TimeSpan.class,
             description = "How long the benchmarks may take; the workbench and the daemon take 15m more. The rows of"
-                + " the pictures get their seven rounds first, and the README's table of several handlers twenty. Then"
-                + " all others get six. Default: 105m")
+                + " the pictures get their seven rounds first, and the README's table of several handlers twelve. Then"
+                + " all others get six. Default: 95m")
     private Duration budget;
 
     @Mixin

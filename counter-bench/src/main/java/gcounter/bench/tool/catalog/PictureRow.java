@@ -23,7 +23,7 @@ public record PictureRow(Step step, String label, Question question, String figu
             "striped", "a lock for each handler",
             "disruptor-rings", "a Disruptor for each handler");
     /** Some rivals are about as fast as our path, and only a narrow interval can show that. */
-    private static final int RIVAL_ROUNDS = 20;
+    private static final int RIVAL_ROUNDS = 12;
 
     private static final Step NO_READ =
             new Step("No read before the CAS: no-groups-node against the usual solution", "no_groups", "cas_per_add");

@@ -228,7 +228,7 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
     }
 
     @Test
-    void onlyTheRivalsInTheReadmeGetTwentyRounds() throws Exception {
+    void onlyTheRivalsInTheReadmeGetTwelveRounds() throws Exception {
         Trial ours = contention("node", "1");
         Trial rival = contention("disruptor-rings", "1");
         Trial other = contention("adder+queue", "1");
@@ -237,8 +237,8 @@ class BenchmarkGroupTest implements BenchmarkGroup.Instrument {
         run(0, StoppingRule.forMany(Duration.ofHours(1)),
                 Map.of(ours, 0.0, rival, 0.0, other, 0.0, contention("node", "64"), 0.0, rivalInBursts, 0.0));
 
-        assertThat(forks.get(ours)).hasSize(20);
-        assertThat(forks.get(rival)).hasSize(20);
+        assertThat(forks.get(ours)).hasSize(12);
+        assertThat(forks.get(rival)).hasSize(12);
         assertThat(forks.get(other)).hasSize(6);
         assertThat(forks.get(rivalInBursts)).hasSize(6);
     }
