@@ -43,7 +43,8 @@
  * <li><b>Timers.</b> A handler's turn writes {@code Deadlines.nextTurn} and then reads {@code DutyCycle.sleepsUntil}.
  *     The flusher's thread writes the second and then reads the first. Both are volatile, so again one sees the other.
  * <li><b>Limits.</b> The flusher writes the {@code Gate} before it releases a lane. A handler reads its lane first and
- *     then the gate, so it may count a waiting add twice, but misses none.
+ *     then the gate, so it may count a waiting add twice. It can miss only a deferred add, within the turn
+ *     that decides on it: see {@code Gate.waiting}.
  * <li><b>The end.</b> Any thread sets the volatile flags of {@code Shutdown} and {@code Stdin}, and reads how many
  *     replies the {@code StreamOutbox} has written.
  * </ul>

@@ -38,12 +38,16 @@ public final class Intake extends HandOver {
      * single adds, and gains a tenth with one handler: see {@code counter-bench/doc/experiments.md}.
      */
     private final LongAdder localDelta;
-    /** JCTools' variant without {@code Unsafe}, because newer JDKs warn of that. */
+    /**
+     * Carries two kinds of {@link Event}: a lane that has requests, and a single rare message such as {@code init}.
+     * It is JCTools' variant without {@code Unsafe}, because newer JDKs warn of that.
+     */
     private final MessagePassingQueue<Event> queue = new MpscAtomicArrayQueue<>(EVENTS);
     private final Lane[] lanes;
-    /** The lanes that the flusher holds, in the first {@code holds} places. Flusher. */
-    private final Lane[] held;
-    private volatile int holds;
+    /** The lanes that the flusher has taken from the queue, and has not let go of yet. Flusher. */
+    private final Lane[] heldLanes;
+    /** How many places of {@link #heldLanes} are in use. Other threads read it in {@link #isEmpty}. */
+    private volatile int heldCount;
 
     /**
      * @param handlers how many handlers there are
@@ -57,7 +61,7 @@ public final class Intake extends HandOver {
     Intake(int handlers, int capacity, LongAdder localDelta) {
         this.localDelta = localDelta;
         this.lanes = new Lane[handlers];
-        this.held = new Lane[handlers];
+        this.heldLanes = new Lane[handlers];
         for (int i = 0; i < handlers; i++) {
             lanes[i] = new Lane(Pow2.roundToPowerOfTwo(capacity), this);
         }
@@ -89,40 +93,41 @@ public final class Intake extends HandOver {
     @Override
     public int drain(MessagePassingQueue.Consumer<Event> onEvent, Lane.Sink onRequest, int atMost) {
         int drained = poll(onEvent, atMost);
-        for (int i = 0; i < holds; i++) {
-            drained += held[i].drain(onRequest, atMost);
+        for (int i = 0; i < heldCount; i++) {
+            drained += heldLanes[i].drain(onRequest, atMost);
         }
         return drained;
     }
 
+    /** Polls the queue. It holds each lane, passes each other event on, and returns the number of those others. */
     private int poll(MessagePassingQueue.Consumer<Event> onEvent, int atMost) {
         int events = 0;
-        int lanesHeld = holds;
+        int nextPlace = heldCount;
         Event event;
         int limit = Math.min(atMost, EVENTS); // all that the queue held, even if handlers keep filling it
         while (events < limit && (event = queue.relaxedPoll()) != null) {
             if (event instanceof Lane lane) {
-                held[lanesHeld++] = lane;
+                heldLanes[nextPlace++] = lane;
             } else {
                 onEvent.accept(event);
                 events++;
             }
         }
-        holds = lanesHeld;
+        heldCount = nextPlace;
         return events;
     }
 
     /** {@inheritDoc} It also lets go of the lanes that have no further requests. */
     @Override
     public void release() {
-        int lanesHeld = 0;
-        for (int i = 0; i < holds; i++) {
-            Lane lane = held[i];
+        int kept = 0;
+        for (int i = 0; i < heldCount; i++) {
+            Lane lane = heldLanes[i];
             if (!lane.release()) {
-                held[lanesHeld++] = lane;
+                heldLanes[kept++] = lane;
             }
         }
-        holds = lanesHeld;
+        heldCount = kept;
     }
 
     @Override
@@ -132,6 +137,6 @@ public final class Intake extends HandOver {
 
     @Override
     public boolean isEmpty() {
-        return holds == 0 && queue.isEmpty();
+        return heldCount == 0 && queue.isEmpty();
     }
 }
