@@ -8,6 +8,16 @@ import gcounter.node.wire.Client;
  * {@link Lane}, so that a comparison shows the cost of the lock alone.
  *
  * <p>One writer puts requests, and the flusher drains them. They share a lock for {@link #publish} and {@link #take}.
+ *
+ * <p><b>Positions</b> count requests from 0, and never wrap. They divide the ring like this:
+ *
+ * <pre>
+ *    released        taken       published        tail
+ * free  | in this turn |   waiting   |  the batch   |  free
+ * </pre>
+ *
+ * <p>A request that is not an add has a negative kind, such as {@link Lane#READ}, in place of a delta. Each end counts
+ * those requests, because only adds count against the limit on waiting adds.
  */
 final class Ring {
     private static final int SIGN_BIT = Long.SIZE - 1;
@@ -22,13 +32,15 @@ final class Ring {
     @SuppressWarnings("unused") // the padding is never read
     private static final class WriterCursor {
         private long a1, a2, a3, a4, a5, a6, a7, a8;
-        long position;
+        long tail;
         /** The position at which the writer has to check for room again. */
-        long bound;
+        long limit;
+        /** The sum of the deltas before {@code tail}. */
         long sum;
-        /** How many requests were not adds. */
+        /** How many requests before {@code tail} are not adds. */
         long others;
         long published;
+        /** The sum of the deltas before {@code published}. */
         long publishedSum;
         private long z1, z2, z3, z4, z5, z6, z7, z8;
     }
@@ -37,11 +49,13 @@ final class Ring {
     @SuppressWarnings("unused") // the padding is never read
     private static final class ReaderCursor {
         private long a1, a2, a3, a4, a5, a6, a7, a8;
-        /** The position up to which the flusher drains in this turn. */
         long taken;
+        /** The published sum at the start of this turn. */
         long sum;
+        /** How many adds the flusher has drained, including those of this turn. */
         long drainedAdds;
         volatile long released;
+        /** How many requests before {@code released} are adds. */
         volatile long releasedAdds;
         private long z1, z2, z3, z4, z5, z6, z7, z8;
     }
@@ -50,27 +64,27 @@ final class Ring {
     Ring(int capacity) {
         clients = new Client[capacity];
         columns = new long[3 * capacity];
-        writer.bound = capacity;
+        writer.limit = capacity;
     }
 
     /** Returns whether less than an eighth is free, so that a batch should wait before it starts. Writer. */
     boolean isNearlyFull() {
         int reserve = clients.length / 8;
-        if (writer.bound - writer.position < reserve) {
-            writer.bound = reader.released + clients.length;
+        if (writer.limit - writer.tail < reserve) {
+            writer.limit = reader.released + clients.length;
         }
-        return writer.bound - writer.position < reserve;
+        return writer.limit - writer.tail < reserve;
     }
 
     /** Returns whether the writer has to {@link #findRoom} before the next request. */
     boolean isFull() {
-        return writer.position == writer.bound;
+        return writer.tail == writer.limit;
     }
 
     /** Returns whether half of the ring is free, so that a waiting writer may go on. */
     boolean findRoom() {
-        writer.bound = reader.released + clients.length;
-        return writer.bound - writer.position >= clients.length / 2;
+        writer.limit = reader.released + clients.length;
+        return writer.limit - writer.tail >= clients.length / 2;
     }
 
     void add(Client client, long messageId, long readAt, long delta) {
@@ -84,34 +98,34 @@ final class Ring {
         writer.others++;
     }
 
-    private void store(Client client, long messageId, long readAt, long delta) {
+    private void store(Client client, long messageId, long readAt, long deltaOrKind) {
         int capacity = clients.length;
-        int place = (int) writer.position & (capacity - 1);
+        int place = (int) writer.tail & (capacity - 1);
         if (clients[place] != client) {
             clients[place] = client;
         }
         columns[place] = messageId;
         columns[capacity + place] = readAt;
-        columns[2 * capacity + place] = delta;
-        writer.position++;
+        columns[2 * capacity + place] = deltaOrKind;
+        writer.tail++;
     }
 
     boolean hasUnpublished() {
-        return writer.position != writer.published;
+        return writer.tail != writer.published;
     }
 
     /** Shows the flusher all that was put. Writer, with the lock. */
     void publish() {
-        writer.published = writer.position;
+        writer.published = writer.tail;
         writer.publishedSum = writer.sum;
     }
 
     long onTheWay() {
-        return writer.position - reader.released;
+        return writer.tail - reader.released;
     }
 
     long addsOnTheWay() {
-        return writer.position - writer.others - reader.releasedAdds;
+        return writer.tail - writer.others - reader.releasedAdds;
     }
 
     /** Takes requests for the next drain. Flusher, with the lock. */
@@ -149,9 +163,9 @@ final class Ring {
         int capacity = senders.length;
         long others = 0;
         for (int place = from; place < to; place++) {
-            long delta = values[2 * capacity + place];
-            others += delta >>> SIGN_BIT;
-            sink.onRequest(senders[place], values[place], values[capacity + place], delta);
+            long deltaOrKind = values[2 * capacity + place];
+            others += deltaOrKind >>> SIGN_BIT; // 1 for a kind and 0 for a delta, without a branch
+            sink.onRequest(senders[place], values[place], values[capacity + place], deltaOrKind);
         }
         reader.drainedAdds += to - from - others;
     }

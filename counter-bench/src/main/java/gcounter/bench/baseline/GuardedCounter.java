@@ -10,11 +10,13 @@ import java.util.Random;
 
 /** The part of a {@link MutexNode} that its lock guards. The caller holds the lock. All times are nanoseconds. */
 abstract class GuardedCounter implements RequestLines.Receiver {
+    /** Gives {@link #now} to the node's own classes. */
     final TurnClock clock = new TurnClock();
     final Outbox outbox;
     final Replies replies;
     final Random random = new Random(CounterNode.seed());
     final SeqKv kv;
+    /** The time of the current batch or timer. */
     long now;
 
     GuardedCounter(Outbox outbox) {

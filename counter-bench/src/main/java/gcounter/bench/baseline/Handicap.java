@@ -55,18 +55,30 @@ public final class Handicap implements ClassFileTransformer {
         instrumentation.addTransformer(new Handicap());
     }
 
-    /** Wastes the time that is due. Handler's thread only. */
+    /**
+     * Wastes CPU time until all waste is the chosen share of the useful time. Say that the share is 0.05, and that the
+     * process has used 1,040 ms, of which 40 ms were waste. Then 1,000 ms were useful, 50 ms of waste are due, and this
+     * call wastes 10 ms. Handler's thread only.
+     */
     public static void beforeRead() {
         if (System.nanoTime() - lastCall >= intervalNanos) {
             lastCall = System.nanoTime();
-            long useful = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos() - wastedNanos;
-            // The thread's CPU time without earlier waste. All that the loop adds to it is waste too.
-            long usefulInThread = THREADS.getCurrentThreadCpuTime() - wastedNanos;
-            while (wastedNanos < share * useful) {
-                waste();
-                wastedNanos = THREADS.getCurrentThreadCpuTime() - usefulInThread;
-            }
+            long processNanos = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+            long usefulNanos = processNanos - wastedNanos;
+            double dueNanos = share * usefulNanos - wastedNanos;
+            wastedNanos += spend(dueNanos);
         }
+    }
+
+    /** Spends at least this much of the thread's CPU time, and returns how much it was. */
+    private static long spend(double nanos) {
+        long start = THREADS.getCurrentThreadCpuTime();
+        long spent = 0;
+        while (spent < nanos) {
+            waste();
+            spent = THREADS.getCurrentThreadCpuTime() - start;
+        }
+        return spent;
     }
 
     private static void waste() {

@@ -19,11 +19,25 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
-/** Group commit under a mutex: the node's protocol and timers, with one slot and plain fields. */
+/**
+ * Group commit under a mutex: the node's protocol and timers, with one slot and plain fields. The caller holds the
+ * lock. An add raises {@link #total} and waits in {@link #pending}. The next turn that finds the slot idle commits that
+ * total, and {@link #onCommitted} acknowledges the adds that it covers.
+ *
+ * <p>{@link GuardedCounter} has what every node under a mutex needs: {@code outbox} and {@code replies} for clients,
+ * {@code kv} for the store, {@code random}, and the time in {@code now} and {@code clock}.
+ */
 final class MutexCounter extends GuardedCounter implements Slot.Listener {
     private static final long GOSSIP_INTERVAL = TimeUnit.MILLISECONDS.toNanos(300);
     private static final long LOOKUP_INTERVAL = TimeUnit.SECONDS.toNanos(1);
     private static final int MAX_WAITING = 1 << 20;
+    private static final int MAIN_SLOT = 0;
+    private static final int MAX_SLOTS = 1;
+    private static final boolean STORE_LISTS_KEYS = false;
+    /** The slot announces no extra slots. */
+    private static final int NONE_ANNOUNCED = 0;
+    /** This node does not record whether a turn had work, so it plans the next turn as if each had. */
+    private static final boolean HAD_WORK = true;
 
     private final WaitingRequests pending = new WaitingRequests(replies, ErrorCode.TIMED_OUT,
             "seq-kv has not confirmed the add for 4 s; it may still be counted");
@@ -31,15 +45,18 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
     private final boolean hasGroups;
     /** Without groups, each add waits here for its own commit. */
     private final Queue<Commit> ungrouped = new ArrayDeque<>();
+    // These are null until init.
     private String self;
     private Owner owner;
     private GCounter counter;
     private Gossip gossip;
     private Survey survey;
     private Slot slot;
+
     private boolean ready;
     /** The total that covers every accepted add. */
     private long total;
+    /** The total that the store has confirmed. */
     private long committed;
 
     private record Commit(long total, long ticket) {}
@@ -57,16 +74,16 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
             commit();
         }
         deadlines.runDue();
-        deadlines.planNextTurn(true);
+        deadlines.planNextTurn(HAD_WORK);
         outbox.flush();
     }
 
     private void commit() {
         if (!ungrouped.isEmpty()) {
             Commit next = ungrouped.remove();
-            slot.commit(new SlotValue(next.total, 0), next.ticket);
+            slot.commit(new SlotValue(next.total, NONE_ANNOUNCED), next.ticket);
         } else if (total != committed) {
-            slot.commit(new SlotValue(total, 0), pending.ticket());
+            slot.commit(new SlotValue(total, NONE_ANNOUNCED), pending.ticket());
         } else {
             pending.acknowledge(pending.ticket()); // only adds of 0
         }
@@ -93,7 +110,7 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
         if (!ready) {
             outbox.error(client, messageId, ErrorCode.TEMPORARILY_UNAVAILABLE,
                     "this node has only just started; nothing was added");
-        } else if (delta > Long.MAX_VALUE - GCounter.saturatedSum(counter.value() - counter.total(self), total)) {
+        } else if (wouldOverflow(delta)) {
             outbox.error(client, messageId, ErrorCode.MALFORMED_REQUEST,
                     "adding " + delta + " would take the counter past " + Long.MAX_VALUE + "; nothing was added");
         } else if (Math.max(pending.size(), ungrouped.size()) >= MAX_WAITING) {
@@ -106,6 +123,11 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
                 ungrouped.add(new Commit(total, pending.ticket()));
             }
         }
+    }
+
+    private boolean wouldOverflow(long delta) {
+        long ofOtherNodes = counter.value() - counter.total(self);
+        return delta > Long.MAX_VALUE - GCounter.saturatedSum(ofOtherNodes, total);
     }
 
     @Override
@@ -138,11 +160,12 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
             owner = new Owner(kv, self, random);
             counter = new GCounter(init.nodeIds());
             gossip = new Gossip(counter, self, outbox, random, GOSSIP_INTERVAL, now);
-            slot = new Slot(owner, 0, this);
+            slot = new Slot(owner, MAIN_SLOT, this);
             survey = new Survey(owner, counter, slot, random);
-            FurtherSlots none = new FurtherSlots(owner, slot, this, 1, false, now);
-            deadlines.watch(gossip, new Lookups(survey, gossip, LOOKUP_INTERVAL, clock), none);
-            slot.claim(0, this::onClaimed);
+            Lookups lookups = new Lookups(survey, gossip, LOOKUP_INTERVAL, clock);
+            FurtherSlots noExtraSlots = new FurtherSlots(owner, slot, this, MAX_SLOTS, STORE_LISTS_KEYS, now);
+            deadlines.watch(gossip, lookups, noExtraSlots);
+            slot.claim(NONE_ANNOUNCED, this::onClaimed);
         }
     }
 

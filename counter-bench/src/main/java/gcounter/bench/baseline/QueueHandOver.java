@@ -13,12 +13,20 @@ import org.jctools.queues.MpscArrayQueue;
 /**
  * Hands one handler's requests to the flusher with a {@code LongAdder}, and one element of a JCTools queue for each.
  * Like the node, it publishes a whole batch at once: with one update of the adder, and one claim of places.
+ *
+ * <p>The handler counts the requests that it has put, and the flusher those that it has released. The difference is on
+ * its way. Both also count the adds among them, because only adds count against the limit on waiting adds.
  */
 final class QueueHandOver extends HandOver {
     /** More requests than one read of a pipe returns. */
     private static final int MAX_BATCH = Lane.CAPACITY / 8;
 
-    private record Request(Client client, long messageId, long readAt, long delta) {}
+    /** @param deltaOrKind the delta of an add, or a negative kind such as {@link Lane#READ} */
+    private record Request(Client client, long messageId, long readAt, long deltaOrKind) {
+        boolean isAdd() {
+            return deltaOrKind >= 0;
+        }
+    }
 
     private final LongAdder localDelta = new LongAdder();
     /** Holds requests and events. The variant without {@code Unsafe} would cost type checks for each request. */
@@ -31,19 +39,24 @@ final class QueueHandOver extends HandOver {
         }
     };
     final Writer writer = new BatchWriter();
-    private long drained;
+    /** The flusher's counts since the start. */
+    private long drainedRequests;
     private long drainedAdds;
-    private volatile long released;
+    /** The same counts at the end of the last turn, for the handler to read. */
+    private volatile long releasedRequests;
     private volatile long releasedAdds;
 
     /** The handler's end. */
     private final class BatchWriter implements Writer, MessagePassingQueue.Supplier<Object> {
         private final Request[] batch = new Request[MAX_BATCH];
-        private int length;
-        private int queued;
+        private int batchLength;
         private long batchSum;
-        private long published;
-        private long adds;
+        /** The index of the batch's next request to enter the queue. */
+        private int nextToQueue;
+        /** How many requests the earlier batches had. */
+        private long publishedRequests;
+        /** How many adds all batches have had, including this one. */
+        private long putAdds;
 
         @Override
         public void startBatch() {
@@ -54,15 +67,15 @@ final class QueueHandOver extends HandOver {
         public void add(Client client, long messageId, long readAt, long delta) {
             put(client, messageId, readAt, delta);
             batchSum += delta;
-            adds++;
+            putAdds++;
         }
 
         @Override
         public void put(Client client, long messageId, long readAt, long kind) {
-            if (length == MAX_BATCH) {
+            if (batchLength == MAX_BATCH) {
                 publish();
             }
-            batch[length++] = new Request(client, messageId, readAt, kind);
+            batch[batchLength++] = new Request(client, messageId, readAt, kind);
         }
 
         @Override
@@ -71,29 +84,30 @@ final class QueueHandOver extends HandOver {
                 localDelta.add(batchSum); // before the requests, so that the sum covers every drained add
                 batchSum = 0;
             }
-            while (queued < length) {
-                if (queue.fill(this, length - queued) == 0) {
+            while (nextToQueue < batchLength) {
+                if (queue.fill(this, batchLength - nextToQueue) == 0) {
                     awaitRoom();
                 }
             }
-            published += length;
-            length = 0;
-            queued = 0;
+            publishedRequests += batchLength;
+            batchLength = 0;
+            nextToQueue = 0;
         }
 
+        /** Gives {@code queue.fill} the next request. */
         @Override
         public Object get() {
-            return batch[queued++];
+            return batch[nextToQueue++];
         }
 
         @Override
         public long onTheWay() {
-            return published + length - released;
+            return publishedRequests + batchLength - releasedRequests;
         }
 
         @Override
         public long addsOnTheWay() {
-            return adds - releasedAdds;
+            return putAdds - releasedAdds;
         }
     }
 
@@ -120,15 +134,15 @@ final class QueueHandOver extends HandOver {
         Object element;
         while (events + requests < limit && (element = elements.relaxedPoll()) != null) {
             if (element instanceof Request request) {
-                onRequest.onRequest(request.client, request.messageId, request.readAt, request.delta);
+                onRequest.onRequest(request.client, request.messageId, request.readAt, request.deltaOrKind);
                 requests++;
-                adds += request.delta >= 0 ? 1 : 0;
+                adds += request.isAdd() ? 1 : 0;
             } else {
                 onEvent.accept((Event) element);
                 events++;
             }
         }
-        drained += requests;
+        drainedRequests += requests;
         drainedAdds += adds;
         return events + requests;
     }
@@ -146,7 +160,7 @@ final class QueueHandOver extends HandOver {
     @Override
     public void release() {
         releasedAdds = drainedAdds;
-        released = drained;
+        releasedRequests = drainedRequests;
         if (hasRoom.getAsBoolean()) {
             room.ring();
         }
