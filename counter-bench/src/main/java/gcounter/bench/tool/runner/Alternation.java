@@ -37,12 +37,13 @@ public enum Alternation {
         if (jmh.getForkCount().orElse(1) == 0) {
             return List.of();
         }
+        boolean watchesProcess = !ProfilerFactory.getSupportedExternal(jmh.getProfilers()).isEmpty();
         List<Trial> alternating = new ArrayList<>();
         Set<String> obstacles = new LinkedHashSet<>();
         for (Case<Score> plan : Axes.cases(Trial.unmeasured(trials), criteria)) {
             List<Trial> group = Trial.of(plan, trials);
             if (group.size() > 1 && group.stream().allMatch(this::covers)) {
-                obstacle(group, jmh).ifPresentOrElse(obstacles::add, () -> alternating.addAll(group));
+                obstacle(group, jmh, watchesProcess).ifPresentOrElse(obstacles::add, () -> alternating.addAll(group));
             }
         }
         obstacles.forEach(reason -> console.accept("forks run one after the other " + reason));
@@ -55,8 +56,9 @@ public enum Alternation {
         return this != NONE && !benchmark.isWholeNode() && (this == ALL || !benchmark.isForeign());
     }
 
-    private Optional<String> obstacle(List<Trial> group, Options jmh) {
-        if (!ProfilerFactory.getSupportedExternal(jmh.getProfilers()).isEmpty()) {
+    /** @param watchesProcess whether one of JMH's profilers watches the whole process */
+    private Optional<String> obstacle(List<Trial> group, Options jmh, boolean watchesProcess) {
+        if (watchesProcess) {
             return Optional.of("with a profiler that watches the whole process");
         }
         if (group.size() > MAX_FORKS) {

@@ -1,11 +1,9 @@
 package gcounter.bench.tool.runner;
 
+import gcounter.lab.program.SearchPath;
 import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.profile.ExternalProfiler;
 import org.openjdk.jmh.results.BenchmarkResult;
@@ -23,8 +21,7 @@ public final class OwnSession implements ExternalProfiler {
 
     /** Returns the words that go before a command. There are none if {@code setsid} is not on the path. */
     static List<String> prefix() {
-        String[] directories = System.getenv().getOrDefault("PATH", "").split(File.pathSeparator);
-        boolean isInstalled = Stream.of(directories).map(one -> Path.of(one, "setsid")).anyMatch(Files::isExecutable);
+        boolean isInstalled = SearchPath.find("setsid", System.getenv()).isPresent();
         return isInstalled ? List.of("setsid") : List.of();
     }
 

@@ -47,6 +47,7 @@ final class ResultsFile {
     private final Map<ResultKey, JsonNode> entries = new LinkedHashMap<>();
     /** Sets this run's rounds apart from those of other runs, in case their files are joined. */
     private final String runId;
+    private final boolean canPin = Processors.canConfine();
     private List<Score> scores = List.of();
     private boolean hasGrown;
 
@@ -130,7 +131,7 @@ final class ResultsFile {
         ObjectNode entry = ((ObjectNode) JSON.readTree(json.toByteArray()).get(0)).put("jvm", "java")
                 .put("forks", result.getBenchmarkResults().size()).put(ROUNDS, runId + "/" + group);
         Optional<Pinning> pinning = one.pinning(result.getParams().getThreads(), alternated);
-        if (pinning.isPresent() && Processors.canConfine()) {
+        if (pinning.isPresent() && canPin) {
             entry.put(Pinning.FIELD, pinning.get().label());
         }
         if (!one.variant().name().isEmpty()) {

@@ -1,13 +1,11 @@
 package gcounter.lab.program;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads the version of a JDK without starting it. Stateless. */
 public final class Jdk {
@@ -37,9 +35,7 @@ public final class Jdk {
         if (!home.isEmpty()) {
             return Optional.of(Path.of(home));
         }
-        return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
-                .filter(part -> !part.isEmpty()).map(part -> Path.of(part, "java")).filter(Files::isExecutable)
-                .findFirst().flatMap(Jdk::homeOf);
+        return SearchPath.find("java", environment).flatMap(Jdk::homeOf);
     }
 
     private static Optional<Path> homeOf(Path java) {
