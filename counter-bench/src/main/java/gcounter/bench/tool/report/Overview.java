@@ -114,11 +114,15 @@ public final class Overview {
             blocks.add(new Block.Heading(topic.heading()));
             if (topic != Topic.BOUNDS && rows.size() > 1) {
                 String verdicts = RatioLabel.tally(rows.stream().map(Row::ratio));
-                String selection = shown.size() < rows.size() ? " The extremes follow." : "";
+                String selection = shown.size() < rows.size() ? " A selection follows." : "";
                 blocks.add(new Block.Lead("Of " + rows.size() + " figures: " + verdicts + "." + selection));
             }
             blocks.addAll(form.apply(shown));
         });
+        if (!isEmpty() && chosen.leftOut().isPresent()) {
+            // The report goes on with a count for all topics, which must not seem to belong to the last one.
+            blocks.add(new Block.Heading("What does this summary leave out?"));
+        }
         return blocks;
     }
 
