@@ -8,6 +8,12 @@ on:
 permissions:
   contents: read
 
+env:
+  TEST_REPORTS: |
+    **/target/surefire-reports/
+    **/target/failsafe-reports/
+    counter-node/target/simulation-*.log
+
 jobs:
   verify:
     # Debian has etcd and Chromium as ordinary packages, which .ci/run installs.
@@ -22,10 +28,21 @@ jobs:
           apt-get update -q
           apt-get install -q -y --no-install-recommends ca-certificates git maven openjdk-17-jdk-headless
       - uses: actions/checkout@v5
+      - uses: actions/cache@v5
+        with:
+          path: /root/.m2/repository # in a container, ~ is not the home that Java uses
+          key: maven-${{ github.job }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-${{ github.job }}-
       - name: Build and test
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           .ci/run
+      - name: Keep the reports of the tests
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports-${{ github.job }}
+          path: ${{ env.TEST_REPORTS }}
 
   arm:
     # ARM reorders more than x86 does, so a missing fence may show only here.
@@ -37,12 +54,19 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
+          cache: maven
       - name: Test the node
         run: mvn --batch-mode --no-transfer-progress -Dthorough -pl counter-node verify
       - name: Run the stress tests
         run: |
           mvn --batch-mode --no-transfer-progress -DskipTests package
           .ci/jcstress
+      - name: Keep the reports of the tests
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports-${{ github.job }}
+          path: ${{ env.TEST_REPORTS }}
 
   newest-jdk:
     runs-on: ubuntu-latest
@@ -53,8 +77,15 @@ jobs:
         with:
           distribution: temurin
           java-version: 25 # the newest with long-term support
+          cache: maven
       - name: Build and test
         run: mvn --batch-mode --no-transfer-progress verify
+      - name: Keep the reports of the tests
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports-${{ github.job }}
+          path: ${{ env.TEST_REPORTS }}
 
   debian-13:
     # Has only what the README names, and so not even git.
@@ -69,11 +100,22 @@ jobs:
           apt-get update -q
           apt-get install -q -y --no-install-recommends default-jdk-headless maven
       - uses: actions/checkout@v5
+      - uses: actions/cache@v5
+        with:
+          path: /root/.m2/repository # in a container, ~ is not the home that Java uses
+          key: maven-${{ github.job }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-${{ github.job }}-
       - name: Run the README's commands
         run: |
           maelstrom/maelstrom test -w g-counter --bin maelstrom/counter \
             --node-count 3 --rate 100 --time-limit 20 --nemesis partition
           mvn --batch-mode --no-transfer-progress verify
+      - name: Keep the reports of the tests
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports-${{ github.job }}
+          path: ${{ env.TEST_REPORTS }}
 
   macos:
     runs-on: macos-latest
@@ -84,8 +126,15 @@ jobs:
         with:
           distribution: temurin
           java-version: 21
+          cache: maven
       - name: Run the README's commands
         run: |
           maelstrom/maelstrom test -w g-counter --bin maelstrom/counter \
             --node-count 3 --rate 100 --time-limit 20 --nemesis partition
           mvn --batch-mode --no-transfer-progress verify
+      - name: Keep the reports of the tests
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports-${{ github.job }}
+          path: ${{ env.TEST_REPORTS }}
