@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import gcounter.node.wire.ErrorCode;
 import gcounter.services.kv.ServiceException;
 import java.io.IOException;
 
@@ -22,12 +23,12 @@ final class CanonicalJson {
     /** The value's bytes. A fraction beyond the range of a double is rejected. */
     static byte[] bytes(JsonNode value) throws ServiceException {
         if (!isFinite(value)) {
-            throw new ServiceException(ServiceException.MALFORMED, "a number is out of range");
+            throw new ServiceException(ErrorCode.MALFORMED_REQUEST, "a number is out of range");
         }
         try {
             return JSON.writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
-            throw new ServiceException(ServiceException.MALFORMED, "this can't be stored: " + e.getOriginalMessage());
+            throw new ServiceException(ErrorCode.MALFORMED_REQUEST, "this can't be stored: " + e.getOriginalMessage());
         }
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import gcounter.node.wire.ErrorCode;
 import gcounter.services.kv.Answers;
 import gcounter.services.kv.KeyValueRequest;
 import gcounter.services.kv.ServiceException;
@@ -57,7 +58,7 @@ final class EtcdService {
         } catch (ServiceException refusal) {
             replies.accept(Answers.to(request, msgId, refusal.body()));
         } catch (IOException e) {
-            replies.accept(Answers.to(request, msgId, Answers.error(ServiceException.MALFORMED,
+            replies.accept(Answers.to(request, msgId, Answers.error(ErrorCode.MALFORMED_REQUEST,
                     "the body can't be read as JSON")));
         }
     }
@@ -100,6 +101,6 @@ final class EtcdService {
     }
 
     private static int refusalCode(Status.Code code) {
-        return code == Status.Code.INVALID_ARGUMENT ? ServiceException.MALFORMED : ServiceException.UNAVAILABLE;
+        return code == Status.Code.INVALID_ARGUMENT ? ErrorCode.MALFORMED_REQUEST : ErrorCode.TEMPORARILY_UNAVAILABLE;
     }
 }

@@ -1,6 +1,7 @@
 /**
  * Serves {@code seq-kv} and {@code lin-kv} on etcd, over gRPC with jetcd's generated messages. One thread submits and
- * drains, and Netty's threads only queue the results. It depends on the requests of package {@code kv} alone.
+ * drains, and Netty's threads only queue the results. It depends only on the requests of package {@code kv} and on
+ * the node's error codes.
  *
  * <p>The node repeats a request that gets no reply, and it decides on the pauses. This package never pauses. It handles
  * these failures:

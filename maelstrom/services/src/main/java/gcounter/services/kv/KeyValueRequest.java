@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.node.wire.ErrorCode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -21,10 +22,6 @@ import java.util.Objects;
  */
 public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode to, boolean create,
         Map<String, Long> keys) {
-    static final int NO_SUCH_KEY = 20;
-    static final int PRECONDITION_FAILED = 22;
-    static final int KEYS_KNOWN = 1000;
-
     /** The types of request. */
     public enum Kind { READ, WRITE, CAS }
 
@@ -42,7 +39,7 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
                 new KeyValueRequest(Kind.WRITE, field(body, "key"), null, field(body, "value"), false, Map.of());
             case "cas" -> new KeyValueRequest(Kind.CAS, field(body, "key"), field(body, "from"), field(body, "to"),
                     truthy(body.path("create_if_not_exists")), keys(body.path("keys")));
-            default -> throw new ServiceException(ServiceException.NOT_SUPPORTED,
+            default -> throw new ServiceException(ErrorCode.NOT_SUPPORTED,
                     "a key-value store understands read, write and cas, but not '" + type + "'");
         };
     }
@@ -77,7 +74,7 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
     }
 
     static ObjectNode mismatch(JsonNode current, String expected) {
-        return Answers.error(PRECONDITION_FAILED,
+        return Answers.error(ErrorCode.PRECONDITION_FAILED,
                 "current value " + ClojureText.readable(current) + " is not " + expected);
     }
 
@@ -87,12 +84,12 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
      * @param known these keys, with the deltas that they were used with
      */
     public ObjectNode keysKnown(ObjectNode known) {
-        return Answers.error(KEYS_KNOWN, "of the keys, these are known: " + known).set("value", known);
+        return Answers.error(ErrorCode.KEYS_KNOWN, "of the keys, these are known: " + known).set("value", known);
     }
 
     /** The reply for a missing key. */
     public static ObjectNode missing() {
-        return Answers.error(NO_SUCH_KEY, "key does not exist");
+        return Answers.error(ErrorCode.KEY_DOES_NOT_EXIST, "key does not exist");
     }
 
     /** A missing field is null, as in Maelstrom. Go's {@code omitempty} leaves out a 0, for example. */
@@ -105,13 +102,13 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
             return Map.of();
         }
         if (!keys.isObject()) {
-            throw new ServiceException(ServiceException.MALFORMED, "keys must be an object, not " + keys);
+            throw new ServiceException(ErrorCode.MALFORMED_REQUEST, "keys must be an object, not " + keys);
         }
         Map<String, Long> deltas = new HashMap<>();
         for (Map.Entry<String, JsonNode> entry : keys.properties()) {
             JsonNode delta = entry.getValue();
             if (!delta.isIntegralNumber() || !delta.canConvertToLong()) {
-                throw new ServiceException(ServiceException.MALFORMED,
+                throw new ServiceException(ErrorCode.MALFORMED_REQUEST,
                         "the key \"" + entry.getKey() + "\" needs a whole number, not " + delta);
             }
             deltas.put(entry.getKey(), delta.longValue());

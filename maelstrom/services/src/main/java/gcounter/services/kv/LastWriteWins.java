@@ -2,6 +2,7 @@ package gcounter.services.kv;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.node.wire.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ final class LastWriteWins implements Service {
     public ObjectNode handle(String client, ObjectNode body) throws ServiceException {
         KeyValueRequest request = KeyValueRequest.of(body.without("create_if_not_exists"));
         if (!request.keys().isEmpty()) {
-            throw new ServiceException(ServiceException.NOT_SUPPORTED,
+            throw new ServiceException(ErrorCode.NOT_SUPPORTED,
                     "lww-kv can't keep keys of adds: its replicas would not agree on which are known");
         }
         Replica source = any();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ticker;
+import gcounter.node.wire.ErrorCode;
 import gcounter.services.message.Message;
 import gcounter.services.message.Staleness;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public final class MemoryServices extends ImmediateBackend {
         } catch (ServiceException refusal) {
             answer = refusal.body();
         } catch (IOException e) {
-            answer = Answers.error(ServiceException.MALFORMED, "the body can't be read as JSON");
+            answer = Answers.error(ErrorCode.MALFORMED_REQUEST, "the body can't be read as JSON");
         }
         Message reply = Answers.to(request, msgId, answer);
         return staleness == null ? reply : reply.markedStale(staleness);

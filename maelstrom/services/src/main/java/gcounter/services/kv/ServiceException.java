@@ -1,13 +1,10 @@
 package gcounter.services.kv;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.node.wire.ErrorCode;
 
-/** Thrown when a service rejects a request. It carries the error code, and no stack trace. */
+/** Thrown when a service rejects a request. It carries an {@link ErrorCode}, and no stack trace. */
 public final class ServiceException extends Exception {
-    public static final int NOT_SUPPORTED = 10;
-    public static final int UNAVAILABLE = 11;
-    public static final int MALFORMED = 12;
-
     private static final long serialVersionUID = 1;
 
     private final int code;

@@ -1,6 +1,7 @@
 package gcounter.services.kv;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.node.wire.ErrorCode;
 
 /** {@code lin-tso}: answers each {@code ts} with the next whole number, from 0 on. */
 final class TimestampOracle implements Service {
@@ -10,7 +11,7 @@ final class TimestampOracle implements Service {
     public ObjectNode handle(String client, ObjectNode body) throws ServiceException {
         String type = body.path("type").asText();
         if (!type.equals("ts")) {
-            throw new ServiceException(ServiceException.NOT_SUPPORTED,
+            throw new ServiceException(ErrorCode.NOT_SUPPORTED,
                     "lin-tso understands ts, but not '" + type + "'");
         }
         return Answers.of("ts_ok").put("ts", next++);

@@ -3,7 +3,10 @@ package gcounter.maelstrom.workload;
 import java.util.Map;
 import java.util.Set;
 
-/** Maelstrom's error codes. Stateless. */
+/**
+ * All of Maelstrom's error codes, because the workbench judges any node. Our node's {@code ErrorCode} has only those
+ * that it uses. Stateless.
+ */
 public final class ErrorCodes {
     private static final int TEMPORARILY_UNAVAILABLE = 11;
     private static final int ABORT = 14;
