@@ -17,7 +17,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Evidence that a write destroyed a part of the counter in the store. */
+/**
+ * Evidence that a write destroyed a part of the counter in the store.
+ *
+ * <p>In the examples, a key holds 5, and two nodes read it. Then n0 adds 3 and writes 8, while n1 adds 1 and writes 6.
+ * The key should end at 9. There are three kinds of evidence:
+ *
+ * <ul>
+ * <li>A write undid what a read had seen. The key goes 5, 8, 6, and a node answers a read with 8 and a later one with
+ *     6. The evidence is the write of 6.
+ * <li>A write lowered a key for good. The key goes 5, 8, 6, and a final read returns 6. The evidence is the write of 6
+ *     again, although no read saw the 8.
+ * <li>An update was lost, although no write lowered the key. The key goes 5, 6, 8, and a final read returns 8. The
+ *     evidence is the write of 8: it is the 5 that n0 read plus n0's delta, but it raised the key by only 2.
+ * </ul>
+ *
+ * <p>A read that is lower than an earlier one at its node needs the first kind. For other low reads, the second kind is
+ * tried before the third.
+ */
 final class Overwrite {
     private Overwrite() {
     }
@@ -28,16 +45,29 @@ final class Overwrite {
         if (trace.store().amountAt(read.call().end()) >= read.call().value() + read.minError()) {
             return Optional.empty(); // the store had all that the read lacks
         }
-        if (read.hasFallen()) { // only a write that undid what the earlier read saw makes a read fall
-            long seen = read.contradicted().value();
-            return Lists.reverse(writes).stream().filter(write -> write.growth() < 0)
-                    .filter(write -> trace.store().amountAt(write.answer().sent() - 1) >= seen)
-                    .findFirst().flatMap(write -> lowered(trace, write, read));
+        if (read.hasFallen()) {
+            return undoingWrite(trace.store(), writes, read).flatMap(write -> explainLowering(trace, write, read));
         }
-        return lastingLowering(writes).flatMap(write -> lowered(trace, write, read)).or(() -> lostUpdate(trace, read));
+        return lastingLowering(writes)
+                .flatMap(write -> explainLowering(trace, write, read))
+                .or(() -> lostUpdate(trace, read));
     }
 
-    /** The first write that lowered a key. A node's late write does not count if the node's next one repairs it. */
+    /** The last write that lowered a key while the store held at least the value that the earlier read returned. */
+    private static Optional<StoreLog.Write> undoingWrite(StoreLog store, List<StoreLog.Write> writes, WrongRead read) {
+        long seen = read.contradicted().value();
+        return Lists.reverse(writes).stream()
+                .filter(write -> write.growth() < 0)
+                .filter(write -> store.amountAt(write.answer().sent() - 1) >= seen)
+                .findFirst();
+    }
+
+    /**
+     * The first write that lowered a key and was not late. If there is none, the first late one that was not repaired.
+     *
+     * <p>A write is late if a newer write of the same node overtook it. For example, n0 sends 6 and then 8, and the
+     * store applies 8 and then 6. If n0 writes 9 next, it repairs the key, and the write of 6 is not evidence.
+     */
     private static Optional<StoreLog.Write> lastingLowering(List<StoreLog.Write> writes) {
         Map<StoreLog.Key, StoreLog.Write> newest = new HashMap<>();
         Map<StoreLog.Key, StoreLog.Write> unrepaired = new LinkedHashMap<>();
@@ -57,21 +87,44 @@ final class Overwrite {
         return unrepaired.values().stream().findFirst();
     }
 
-    private static Optional<Cause> lowered(Trace trace, StoreLog.Write write, WrongRead read) {
+    /** Blames a restart if that explains the write, or else an overwrite. Empty if the write may be an overflow. */
+    private static Optional<Cause> explainLowering(Trace trace, StoreLog.Write write, WrongRead read) {
         List<Step> steps = steps(trace, write, read);
         return Restart.ofWrite(trace, write, steps)
                 .or(() -> isNoOverflow(trace, write) ? Optional.of(cause(write, steps)) : Optional.empty());
     }
 
-    /** Whether the key had more than 32 bits, or the new value is an earlier one plus at most one delta. */
+    /**
+     * Whether an overflow can be ruled out as the reason why a write lowered its key.
+     *
+     * <p>A node that counts in 32 bits lowers a key even with a correct CAS: 2,000,000,000 plus 500,000,000 wraps to
+     * -1,794,967,296. It has overwritten nothing, so the advice to use a CAS would be wrong. Each of these facts rules
+     * that out:
+     *
+     * <ul>
+     * <li>The old value needs more than 32 bits, as 5,000,000,000 does. Such a node could not have stored it.
+     * <li>The key returns to an earlier value, as in 5, 8, 5.
+     * <li>The new value is an earlier one plus a delta of the writer, as in 5, 8, 6 with a delta of 1.
+     * </ul>
+     *
+     * <p>The last two are what a node writes after a stale read. A wrapped sum would match them only by chance.
+     */
     private static boolean isNoOverflow(Trace trace, StoreLog.Write write) {
-        Set<Long> earlier = trace.store().writes().stream().takeWhile(other -> !other.equals(write))
-                .filter(other -> other.key().equals(write.key())).map(StoreLog.Write::before).collect(toSet());
-        return write.before() >= 1L << Integer.SIZE || earlier.contains(write.after())
-                || trace.addsAt(write.node()).stream().anyMatch(add -> earlier.contains(write.after() - add.value()));
+        if (write.before() >= 1L << Integer.SIZE) {
+            return true;
+        }
+        Set<Long> earlierValues = trace.store().writes().stream()
+                .takeWhile(other -> !other.equals(write))
+                .filter(other -> other.key().equals(write.key()))
+                .map(StoreLog.Write::before)
+                .collect(toSet());
+        if (earlierValues.contains(write.after())) {
+            return true;
+        }
+        return trace.addsAt(write.node()).stream().anyMatch(add -> earlierValues.contains(write.after() - add.value()));
     }
 
-    /** Finds a write that adds a delta to a value that the key no longer had. */
+    /** Finds a plain write, not a CAS, that adds a delta to a value that the key no longer had. */
     private static Optional<Cause> lostUpdate(Trace trace, WrongRead read) {
         StoreLog store = trace.store();
         if (store.writes().stream().noneMatch(write -> write.request().type().equals("write"))) {
@@ -84,7 +137,7 @@ final class Overwrite {
             List<Packet> sent = trace.sentDuring(add);
             List<StoreLog.Write> writes = store.writesOf(sent);
             if (writes.stream().anyMatch(write -> write.growth() >= add.value())) {
-                continue;
+                continue; // the key grew by the whole delta
             }
             for (StoreLog.Write write : writes) {
                 Optional<Packet> basis = sent.stream().flatMap(request -> request.replies().stream())
