@@ -10,23 +10,34 @@ import org.HdrHistogram.Histogram;
 /**
  * Measures the recent rate and latency, and publishes a snapshot every tenth of a second for the progress thread.
  * Conductor's thread only, except for {@link #latest}.
+ *
+ * <p>Rate and latency are measured over a window of half a second, so several snapshots in a row show the same pace.
+ * Times are nanoseconds.
  */
 public final class ProgressMeter {
-    private static final long INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long SNAPSHOT_INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long WINDOW = TimeUnit.MILLISECONDS.toNanos(500);
     private static final double NANOS_PER_MILLI = 1e6;
     /** The sample size. A larger sample would delay the conductor. */
     private static final int SAMPLE_SIZE = 2000;
 
     private final Histogram latencies = new Histogram(TimeUnit.MINUTES.toNanos(10), 2);
+    /** By node, as in {@link ProgressSnapshot.Pace#lags}. */
     private final Long[] lags;
     private volatile ProgressSnapshot latest = ProgressSnapshot.initial();
     private ProgressSnapshot.Pace pace = ProgressSnapshot.Pace.NONE;
-    private long next;
-    private long windowStart;
-    private long windowCount;
-    private int windowEnded;
-    private long windowAcknowledged;
+    private long nextSnapshotAt;
+    private Totals atWindowStart = new Totals(0, 0, 0, 0);
+
+    /**
+     * The history's totals at one moment.
+     *
+     * @param okOperations    how many operations had succeeded
+     * @param endedOperations how many had ended, with any outcome
+     * @param acknowledgedSum the sum of the acknowledged adds
+     */
+    private record Totals(long time, long okOperations, int endedOperations, long acknowledgedSum) {
+    }
 
     public ProgressMeter(int nodes) {
         lags = new Long[nodes];
@@ -34,56 +45,69 @@ public final class ProgressMeter {
 
     /** Takes a snapshot if it is time for one. */
     public void update(long now, Supplier<ProgressSnapshot> snapshot) {
-        if (now >= next) {
+        if (now >= nextSnapshotAt) {
             latest = snapshot.get();
-            next = now + INTERVAL;
+            nextSnapshotAt = now + SNAPSHOT_INTERVAL;
         }
     }
 
     /**
      * The rate and latency in the last complete half second.
      *
-     * @param start the origin of the history's times
+     * @param origin the time from which the history counts its times, on the clock of {@code now}
      */
-    public ProgressSnapshot.Pace pace(History history, long start, long now) {
-        if (now - windowStart >= WINDOW) {
-            long ok = history.count(Outcome.OK);
-            double rate = (ok - windowCount) * (double) TimeUnit.SECONDS.toNanos(1) / (now - windowStart);
-            sample(history, windowStart - start);
-            boolean none = latencies.getTotalCount() == 0;
-            pace = new ProgressSnapshot.Pace(rate,
-                    none ? Double.NaN : latencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
-                    none ? Double.NaN : latencies.getValueAtPercentile(99) / NANOS_PER_MILLI,
+    public ProgressSnapshot.Pace pace(History history, long origin, long now) {
+        long elapsed = now - atWindowStart.time();
+        if (elapsed >= WINDOW) {
+            long okOperations = history.count(Outcome.OK);
+            long okInWindow = okOperations - atWindowStart.okOperations();
+            double rate = okInWindow * (double) TimeUnit.SECONDS.toNanos(1) / elapsed;
+            sample(history, origin);
+            pace = new ProgressSnapshot.Pace(rate, latencyMillis(50), latencyMillis(99),
                     Collections.unmodifiableList(Arrays.asList(lags.clone())));
-            windowStart = now;
-            windowCount = ok;
-            windowEnded = history.ended();
-            windowAcknowledged = history.acknowledged();
+            atWindowStart = new Totals(now, okOperations, history.ended(), history.acknowledged());
         }
         return pace;
     }
 
-    /** Samples the latencies and the staleness of the operations that ended in the last half second. */
-    private void sample(History history, long begin) {
+    /** Samples the latencies and the staleness of the operations that ended in the window. */
+    private void sample(History history, long origin) {
         latencies.reset();
         Arrays.fill(lags, null);
-        int step = 1 + (history.ended() - windowEnded) / SAMPLE_SIZE;
-        for (int place = windowEnded; place < history.ended(); place += step) {
+        int first = atWindowStart.endedOperations();
+        int step = 1 + (history.ended() - first) / SAMPLE_SIZE;
+        for (int place = first; place < history.ended(); place += step) {
             int row = history.endedIn(place);
             if (history.outcome(row) == Outcome.OK) {
-                long taken = Math.max(0, history.completed(row) - history.intended(row));
-                latencies.recordValue(Math.min(taken, latencies.getHighestTrackableValue()));
-                if (history.operation(row) != Operation.ADD && history.invoked(row) >= begin) {
-                    long lag = Math.max(0, windowAcknowledged - history.value(row));
-                    lags[history.node(row)] = Math.max(lag, lags[history.node(row)] == null ? 0
-                            : lags[history.node(row)]);
+                recordLatency(history.completed(row) - history.intended(row));
+                boolean beganInWindow = history.invoked(row) >= atWindowStart.time() - origin;
+                if (history.operation(row) != Operation.ADD && beganInWindow) {
+                    recordLag(history.node(row), atWindowStart.acknowledgedSum() - history.value(row));
                 }
             }
         }
     }
 
+    private void recordLatency(long nanos) {
+        latencies.recordValue(Math.min(Math.max(0, nanos), latencies.getHighestTrackableValue()));
+    }
+
+    /** Keeps the node's largest lag. A read that is ahead has a lag of 0. */
+    private void recordLag(int node, long lag) {
+        long largest = lags[node] == null ? 0 : lags[node];
+        lags[node] = Math.max(largest, lag);
+    }
+
+    /** Returns NaN if the sample is empty. */
+    private double latencyMillis(double percentile) {
+        if (latencies.getTotalCount() == 0) {
+            return Double.NaN;
+        }
+        return latencies.getValueAtPercentile(percentile) / NANOS_PER_MILLI;
+    }
+
     public long nextDue() {
-        return next;
+        return nextSnapshotAt;
     }
 
     public ProgressSnapshot latest() {
