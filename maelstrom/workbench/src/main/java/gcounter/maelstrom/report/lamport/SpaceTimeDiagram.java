@@ -2,18 +2,17 @@ package gcounter.maelstrom.report.lamport;
 
 import gcounter.lab.document.plot.Svg;
 import gcounter.lab.document.text.Html;
+import gcounter.maelstrom.report.lamport.DiagramRows.End;
+import gcounter.maelstrom.report.lamport.DiagramRows.Row;
 import gcounter.maelstrom.store.TimedMessage;
 import gcounter.services.message.Names;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
  * Draws messages as a space-time diagram, with a vertical line for each participant and an arrow for each message. Time
- * runs downwards. It is not to scale, so the rows have their times at the left.
+ * runs downwards. It is not to scale, so the rows have their times at the left. {@link DiagramRows} lays them out.
  */
 public final class SpaceTimeDiagram {
     private static final int TIME_WIDTH = 92;
@@ -33,21 +32,14 @@ public final class SpaceTimeDiagram {
             """;
 
     private final Excerpt excerpt;
+    private final DiagramRows rows;
     private final int column;
     private final int notesWidth;
     private final List<Html> drawn = new ArrayList<>();
 
-    /** One end of an arrow, or an event, which has no message. Ends at the same time are drawn in the enum's order. */
-    private record End(long time, TimedMessage message, What what) {
-        enum What { SENT, RECEIVED, DROPPED, EVENT }
-
-        long id() {
-            return what == What.EVENT ? Excerpt.Note.EVENT : message.id();
-        }
-    }
-
     private SpaceTimeDiagram(Excerpt excerpt) {
         this.excerpt = excerpt;
+        rows = new DiagramRows(excerpt);
         int participants = Math.max(1, excerpt.participants().size());
         int longestNote = excerpt.notes().stream().mapToInt(note -> notesAt(note.time(), note.message()).length())
                 .max().orElse(0);
@@ -61,7 +53,8 @@ public final class SpaceTimeDiagram {
     }
 
     private Html draw() {
-        int bottom = arrows() + ROW;
+        rows.all().forEach(this::drawRow);
+        int bottom = y(rows.all().size());
         List<Html> lifelines = excerpt.participants().stream().map(name -> Html.of("%s%s",
                 text("head middle", x(name), TOP - 16, name), line("", x(name), TOP - 8, x(name), bottom))).toList();
         return Svg.of(excerpt.title(), Math.max(PAGE / 2, notesX() + notesWidth),
@@ -70,56 +63,31 @@ public final class SpaceTimeDiagram {
                         drawn));
     }
 
-    private List<End> ends() {
-        List<End> ends = new ArrayList<>();
-        for (TimedMessage message : excerpt.messages()) {
-            ends.add(new End(message.sent(), message, End.What.SENT));
-            message.received().forEach(time -> ends.add(new End(time, message, End.What.RECEIVED)));
-            message.dropped().forEach(time -> ends.add(new End(time, message, End.What.DROPPED)));
-        }
-        for (Excerpt.Note note : excerpt.notes()) {
-            if (note.message() == Excerpt.Note.EVENT) {
-                ends.add(new End(note.time(), null, End.What.EVENT));
-            }
-        }
-        ends.sort(Comparator.comparingLong(End::time).thenComparing(End::id).thenComparing(End::what));
-        return ends;
-    }
-
-    /** Draws the arrows, and returns the last row's y. Each end gets a new row, unless its message took no time. */
-    private int arrows() {
-        Map<Long, Integer> sent = new HashMap<>();
-        int y = TOP - ROW / 2;
-        End before = null;
-        for (End end : ends()) {
-            TimedMessage message = end.message();
-            boolean sameTime = before != null && before.time() == end.time();
-            if (!sameTime || before.id() != end.id()) {
-                y += ROW;
-                drawNotes(end, y);
-            }
-            if (!sameTime) {
-                drawn.add(text("quiet", 8, y + 4, Excerpt.seconds(end.time())));
-            }
-            before = end;
-            if (end.what() == End.What.EVENT) {
-                drawn.add(line("", TIME_WIDTH, y, notesX() - 8, y));
-            } else if (end.what() != End.What.SENT) {
-                arrow(end.what() == End.What.DROPPED ? "red" : color(message), message, sent.get(message.id()),
-                        x(message.dest()), y);
-            } else if (message.lost()) {
-                arrow("red", message, y, (x(message.src()) + x(message.dest())) / 2, y + ROW / 2);
-            } else {
-                sent.put(message.id(), y);
-            }
-        }
-        return y;
-    }
-
-    private void drawNotes(End end, int y) {
-        String notes = notesAt(end.time(), end.id());
+    private void drawRow(Row row) {
+        int y = y(row.index());
+        String notes = notesAt(row.time(), row.id());
         if (!notes.isEmpty()) {
             drawn.add(text("note", notesX(), y + 4, notes));
+        }
+        if (row.isNewTime()) {
+            drawn.add(text("quiet", 8, y + 4, Excerpt.seconds(row.time())));
+        }
+        row.ends().forEach(end -> drawEnd(end, y));
+    }
+
+    /** An arrow is drawn with its arrival. A lost message has none, so its arrow is drawn when it is sent. */
+    private void drawEnd(End end, int y) {
+        TimedMessage message = end.message();
+        switch (end.what()) {
+            case SENT -> {
+                if (message.lost()) {
+                    int halfway = (x(message.src()) + x(message.dest())) / 2;
+                    drawArrow("red", message, halfway, y + ROW / 2);
+                }
+            }
+            case RECEIVED -> drawArrow(color(message), message, x(message.dest()), y);
+            case DROPPED -> drawArrow("red", message, x(message.dest()), y);
+            case EVENT -> drawn.add(line("", TIME_WIDTH, y, notesX() - 8, y));
         }
     }
 
@@ -136,14 +104,19 @@ public final class SpaceTimeDiagram {
         return TIME_WIDTH + excerpt.participants().indexOf(name) * column + column / 2;
     }
 
+    private static int y(int rowIndex) {
+        return TOP + ROW / 2 + rowIndex * ROW;
+    }
+
     private static String color(TimedMessage message) {
         return message.involvesClient() ? "blue"
                 : Names.isService(message.src()) || Names.isService(message.dest()) ? "teal" : "purple";
     }
 
     /** Draws an arrow from the sender. A red one ends in a cross, where the message was lost or dropped. */
-    private void arrow(String color, TimedMessage message, int fromY, int toX, int toY) {
+    private void drawArrow(String color, TimedMessage message, int toX, int toY) {
         int fromX = x(message.src());
+        int fromY = y(rows.sendingRowOf(message).index());
         drawn.add(line(color, fromX, fromY, toX, toY));
         drawn.add(text("over middle", (fromX + toX) / 2, (fromY + toY) / 2 + 4, MessageLabels.of(message.body())));
     }
