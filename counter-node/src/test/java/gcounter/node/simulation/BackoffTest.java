@@ -17,6 +17,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that gets its turns only when it asks for them, and a store that loses nothing but fails every CAS. */
 class BackoffTest {
+    /**
+     * The pauses of {@code Backoff}, in milliseconds. The first eight failures cause none. The ninth causes 8 ms, and
+     * each further one doubles the pause, up to 512 ms.
+     */
+    private static final Long[] SINGLE_PAUSES = {8L, 16L, 32L, 64L, 128L, 256L, 512L, 512L};
+    /**
+     * The same pauses, added in pairs. If the key is missing, the read after a failed CAS fails too. So two pauses lie
+     * between one CAS and the next: one before the read, and one after it.
+     */
+    private static final Long[] PAIRED_PAUSES = {8L + 16L, 32L + 64L, 128L + 256L, 512L + 512L};
+
     private final LoneNode lone =
             new LoneNode(1, clock -> new NodeRig(clock, clock, 1, NodeRig.DURABLE, new KeyedAdds()));
     /** The milliseconds from one failed CAS to the next, unless that followed at once. */
@@ -53,7 +64,7 @@ class BackoffTest {
         add(2, false);
         lone.pass(2_000);
 
-        assertThat(pauses).as("the read between them fails too").startsWith(8L + 16, 32L + 64, 128L + 256, 512L + 512);
+        assertThat(pauses).as("the read between them fails too").startsWith(PAIRED_PAUSES);
     }
 
     @Test
@@ -64,7 +75,7 @@ class BackoffTest {
         add(2, true);
         lone.pass(2_000);
 
-        assertThat(pauses).startsWith(8L, 16L, 32L, 64L, 128L, 256L, 512L, 512L);
+        assertThat(pauses).startsWith(SINGLE_PAUSES);
     }
 
     @Test
@@ -73,7 +84,7 @@ class BackoffTest {
         lone.start();
         lone.pass(1_000);
 
-        assertThat(pauses).as("the read between them fails too").startsWith(8L + 16, 32L + 64, 128L + 256, 512L + 512);
+        assertThat(pauses).as("the read between them fails too").startsWith(PAIRED_PAUSES);
     }
 
     @ParameterizedTest(name = "with a key: {0}")
@@ -87,7 +98,7 @@ class BackoffTest {
             add(messageId, hasKey);
             lone.pass(2_000);
 
-            assertThat(pauses).startsWith(8L, 16L, 32L, 64L, 128L, 256L, 512L, 512L);
+            assertThat(pauses).startsWith(SINGLE_PAUSES);
             assertThat(lone.node.flusher().store().stuck()).isGreaterThan(1_000 * LoneNode.MILLI);
 
             lone.service = LoneNode.SOUND;
