@@ -47,6 +47,18 @@
         <include>maelstrom/*/doc/*</include>
         <include>counter-bench/results/report.*</include>
         <include>counter-bench/results/plots/*</include>
+        <!-- The pages link these sources for their javadoc. -->
+        <include>counter-node/src/main/java/gcounter/node/store/Pacing.java</include>
+        <include>counter-node/src/main/java/gcounter/node/store/RoundTripTimer.java</include>
+        <include>maelstrom/daemon/src/main/java/gcounter/daemon/http/IdempotencyKey.java</include>
+        <include>maelstrom/lab/src/main/java/gcounter/lab/report/SummaryRows.java</include>
+        <include>maelstrom/lab/src/main/java/gcounter/lab/stats/Samples.java</include>
+        <include>maelstrom/lab/src/main/java/gcounter/lab/stats/Winsorized.java</include>
+        <include>maelstrom/services/src/main/java/gcounter/services/etcd/CanonicalJson.java</include>
+        <include>maelstrom/services/src/main/java/gcounter/services/etcd/Login.java</include>
+        <include>maelstrom/services/src/main/java/gcounter/services/etcd/Members.java</include>
+        <include>maelstrom/services/src/main/java/gcounter/services/etcd/Patience.java</include>
+        <include>maelstrom/services/src/main/java/gcounter/services/etcd/StoreChoice.java</include>
       </includes>
       <fileMode>0644</fileMode>
     </fileSet>
