@@ -151,8 +151,11 @@ public final class Comparison {
         return gain.hasInterval() && gain.high() * standard.limit() < 1 && !isBelowResolution();
     }
 
-    /** Returns the variant's cost divided by that of its reference. The cost of a rate is the time per operation. */
-    private Ratio cost() {
+    /**
+     * Returns the variant's cost divided by that of its reference. The cost of a rate is the time per operation. Unlike
+     * in {@link #ratio}, the interval of one fork is the range of its iterations.
+     */
+    public Ratio cost() {
         return cost(estimate.ratio());
     }
 

@@ -16,9 +16,14 @@ public record Standard(OptionalDouble threshold, double level) {
 
     private static final double PERCENT = 100;
 
-    /** Returns the loss that an interval has to rule out: 0.05 is 5 %. */
+    /** Returns the loss that an interval has to rule out: the threshold, or 5 if there is none. */
+    public double toleranceInPercent() {
+        return threshold.orElse(Ratio.MARGIN * PERCENT);
+    }
+
+    /** Returns the same loss as a fraction: 0.05 is 5 %. */
     private double tolerance() {
-        return threshold.isPresent() ? threshold.getAsDouble() / PERCENT : Ratio.MARGIN;
+        return toleranceInPercent() / PERCENT;
     }
 
     /** Returns the largest ratio of the costs that is within the threshold. */
