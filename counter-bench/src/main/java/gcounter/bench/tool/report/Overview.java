@@ -119,10 +119,6 @@ public final class Overview {
             }
             blocks.addAll(form.apply(shown));
         });
-        if (!isEmpty() && chosen.leftOut().isPresent()) {
-            // The report goes on with a count for all topics, which must not seem to belong to the last one.
-            blocks.add(new Block.Heading("What does this summary leave out?"));
-        }
         return blocks;
     }
 

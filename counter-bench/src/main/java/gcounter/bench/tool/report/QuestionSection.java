@@ -73,7 +73,7 @@ record QuestionSection(ChartData data) {
                     comparison.map(ForkPlots::sharedMeans).orElse("")));
         });
         // A leading # makes DataTable align a column as numbers. It is not printed.
-        return new DataTable(List.of("case", "contender", data.subject() + " against it: " + noun(),
+        return new DataTable(List.of("case", "side", data.subject() + " against it: " + noun(),
                 "#mean " + data.unit(), "#range", "#forks", "#bytes/op", ForkPlots.SHARED_MEANS), rows)
                 .withoutEmptyColumns();
     }

@@ -109,6 +109,19 @@ class SummaryRowsTest {
     }
 
     @Test
+    void theCountOfSeveralTopicsSaysThatItCoversThemAll() {
+        Side side = new Side("same", new ForkValues(0.999, 1, 1.001), false);
+        RatioLabel equal = new RatioLabel(new Comparison(TwoSides.CPU, "us", Phase.UNNAMED, side, side).atLevel(LEVEL));
+        List<Row> first = List.of(new Row("a", equal, "lock", false), new Row("b", equal, "lock", false));
+        List<Row> second = List.of(new Row("c", equal, "queue", false));
+
+        assertThat(new SummaryRows(List.of(first), 1).leftOut())
+                .contains(new Block.Paragraph("Left out: 1 equal; --all lists them."));
+        assertThat(new SummaryRows(List.of(first, second), 1).leftOut())
+                .contains(new Block.Paragraph("Left out of all sections above: 1 equal; --all lists them."));
+    }
+
+    @Test
     void aLaterPartTakesNoRowFromAnEarlierOne() {
         forEachSeed(random -> {
             List<Row> first = variants(random);
