@@ -13,11 +13,11 @@ import gcounter.node.wire.Client;
  *
  * <pre>
  *    released        taken       published        tail
- * free  | in this turn |   waiting   |  the batch   |  free
+ * free  | in this turn |  not taken  |  the batch   |  free
  * </pre>
  *
- * <p>A request that is not an add has a negative kind, such as {@link Lane#READ}, in place of a delta. Each end counts
- * those requests, because only adds count against the limit on waiting adds.
+ * <p>A request that is not an add has a negative kind, such as {@link Lane#READ}, in place of a delta. The cursors
+ * count adds and other requests apart, because {@link #addsOnTheWay} must leave out the others.
  */
 final class Ring {
     private static final int SIGN_BIT = Long.SIZE - 1;

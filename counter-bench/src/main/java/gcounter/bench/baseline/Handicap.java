@@ -57,8 +57,8 @@ public final class Handicap implements ClassFileTransformer {
 
     /**
      * Wastes CPU time until all waste is the chosen share of the useful time. Say that the share is 0.05, and that the
-     * process has used 1,040 ms, of which 40 ms were waste. Then 1,000 ms were useful, 50 ms of waste are due, and this
-     * call wastes 10 ms. Handler's thread only.
+     * process has used 1,040 ms, of which 40 ms were waste. Then 1,000 ms were useful, so the waste should be 50 ms,
+     * and 10 ms are due. Handler's thread only.
      */
     public static void beforeRead() {
         if (System.nanoTime() - lastCall >= intervalNanos) {

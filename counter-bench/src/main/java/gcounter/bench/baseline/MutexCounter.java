@@ -33,11 +33,12 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
     private static final int MAX_WAITING = 1 << 20;
     private static final int MAIN_SLOT = 0;
     private static final int MAX_SLOTS = 1;
+    /** Only etcd lists its keys, and this node runs on seq-kv. */
     private static final boolean STORE_LISTS_KEYS = false;
     /** The slot announces no extra slots. */
     private static final int NONE_ANNOUNCED = 0;
     /** This node does not record whether a turn had work, so it plans the next turn as if each had. */
-    private static final boolean HAD_WORK = true;
+    private static final boolean ASSUME_BUSY = true;
 
     private final WaitingRequests pending = new WaitingRequests(replies, ErrorCode.TIMED_OUT,
             "seq-kv has not confirmed the add for 4 s; it may still be counted");
@@ -74,7 +75,7 @@ final class MutexCounter extends GuardedCounter implements Slot.Listener {
             commit();
         }
         deadlines.runDue();
-        deadlines.planNextTurn(HAD_WORK);
+        deadlines.planNextTurn(ASSUME_BUSY);
         outbox.flush();
     }
 

@@ -14,8 +14,8 @@ import org.jctools.queues.MpscArrayQueue;
  * Hands one handler's requests to the flusher with a {@code LongAdder}, and one element of a JCTools queue for each.
  * Like the node, it publishes a whole batch at once: with one update of the adder, and one claim of places.
  *
- * <p>The handler counts the requests that it has put, and the flusher those that it has released. The difference is on
- * its way. Both also count the adds among them, because only adds count against the limit on waiting adds.
+ * <p>The handler counts the requests that it has put, and the flusher those that it has released. {@code onTheWay}
+ * returns the difference. Both also count the adds among them, for {@code addsOnTheWay}.
  */
 final class QueueHandOver extends HandOver {
     /** More requests than one read of a pipe returns. */

@@ -39,8 +39,8 @@ public final class Intake extends HandOver {
      */
     private final LongAdder localDelta;
     /**
-     * Carries two kinds of {@link Event}: a lane that has requests, and a single rare message such as {@code init}.
-     * It is JCTools' variant without {@code Unsafe}, because newer JDKs warn of that.
+     * Carries each {@link Event}: a lane that has requests, or a single message such as {@code init} or an add with a
+     * key. It is JCTools' variant without {@code Unsafe}, because newer JDKs warn of that.
      */
     private final MessagePassingQueue<Event> queue = new MpscAtomicArrayQueue<>(EVENTS);
     private final Lane[] lanes;
@@ -99,7 +99,7 @@ public final class Intake extends HandOver {
         return drained;
     }
 
-    /** Polls the queue. It holds each lane, passes each other event on, and returns the number of those others. */
+    /** Moves lanes from the queue to {@link #heldLanes}. Gives single messages to the consumer, and counts them. */
     private int poll(MessagePassingQueue.Consumer<Event> onEvent, int atMost) {
         int events = 0;
         int nextPlace = heldCount;

@@ -153,7 +153,7 @@ public final class Comparison {
 
     /**
      * Returns the variant's cost divided by that of its reference. The cost of a rate is the time per operation. Unlike
-     * in {@link #ratio}, the interval of one fork is the range of its iterations.
+     * {@link #ratio}, it has an interval for the allocation of one fork: the range of its iterations.
      */
     public Ratio cost() {
         return cost(estimate.ratio());

@@ -8,6 +8,10 @@ import gcounter.lab.comparison.OverallVerdict;
  * and the answer is a table and a <em>tally</em>, which counts the verdicts. A gate also has a <em>headline</em>. It
  * names the finding that decides the exit status, or the largest change if the gate passes and there is one.
  *
+ * <p>Each main figure has a sentence, whatever its verdict: a benchmark's score, or a node's cost while cold or warm.
+ * With more than 20 of them, {@link ComparisonReport#of} writes no sentences at all. So 60 benchmarks get
+ * {@link #TALLY}, or {@link #PASSED_WITH_FEW} if they pass a gate.
+ *
  * <table class="striped">
  * <caption>What each layout shows, from top to bottom</caption>
  * <tr><th>layout                      <th>{@link TerminalOutput}      <th>{@link PageOutput}
@@ -30,11 +34,11 @@ import gcounter.lab.comparison.OverallVerdict;
  *                                     <td>verdict, tally, headline, table
  * </table>
  *
- * <p>"Other figures" is the table without the figures that have a sentence. The class of each output adds the parts
- * that all layouts share, such as the remarks.
+ * <p>"Other figures" is the table without the figures that have a sentence. The class of each output adds further
+ * parts, such as the line that counts the rows that are left out.
  */
 enum Layout {
-    /** No threshold, and one or two sentences. A report without findings also has this layout. */
+    /** No threshold, and one or two sentences, or no findings at all. */
     FEW_SENTENCES,
     /** No threshold, and three or four sentences. */
     SOME_SENTENCES,

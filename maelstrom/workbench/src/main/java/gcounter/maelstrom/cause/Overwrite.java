@@ -26,7 +26,7 @@ import java.util.Set;
  * <ul>
  * <li>A write undid what a read had seen. The key goes 5, 8, 6, and a node answers a read with 8 and a later one with
  *     6. The evidence is the write of 6.
- * <li>A write lowered a key for good. The key goes 5, 8, 6, and a final read returns 6. The evidence is the write of 6
+ * <li>A write lowered a key. The key goes 5, 8, 6, and a final read returns 6. The evidence is the write of 6
  *     again, although no read saw the 8.
  * <li>An update was lost, although no write lowered the key. The key goes 5, 6, 8, and a final read returns 8. The
  *     evidence is the write of 8: it is the 5 that n0 read plus n0's delta, but it raised the key by only 2.
@@ -69,8 +69,8 @@ final class Overwrite {
      * store applies 8 and then 6. If n0 writes 9 next, it repairs the key, and the write of 6 is not evidence.
      */
     private static Optional<StoreLog.Write> lastingLowering(List<StoreLog.Write> writes) {
-        Map<StoreLog.Key, StoreLog.Write> newest = new HashMap<>();
-        Map<StoreLog.Key, StoreLog.Write> unrepaired = new LinkedHashMap<>();
+        Map<StoreLog.Key, StoreLog.Write> newest = new HashMap<>(); // each key's last write that was not late
+        Map<StoreLog.Key, StoreLog.Write> unrepaired = new LinkedHashMap<>(); // a late lowering after that one
         for (StoreLog.Write write : writes) {
             StoreLog.Write previous = newest.getOrDefault(write.key(), write);
             boolean isLate = previous.node().equals(write.node()) && previous.request().id() > write.request().id();
