@@ -7,10 +7,10 @@ updates:
       interval: monthly
     groups:
       plugins:
-        patterns: ["*-plugin"]
+        patterns: ["*-plugin", "org.pitest:*"]
       libraries:
         patterns: ["*"]
-        exclude-patterns: ["*-plugin"]
+        exclude-patterns: ["*-plugin", "org.pitest:*"]
     # pom.xml holds these back, and says why.
     ignore:
       # Jackson 2

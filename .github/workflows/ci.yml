@@ -13,6 +13,7 @@ env:
     **/target/surefire-reports/
     **/target/failsafe-reports/
     counter-node/target/simulation-*.log
+    counter-bench/target/results/
 
 jobs:
   verify:
@@ -38,7 +39,7 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           .ci/run
       - name: Keep the reports of the tests
-        if: failure()
+        if: failure() || cancelled() # a timeout cancels the job
         uses: actions/upload-artifact@v6
         with:
           name: test-reports-${{ github.job }}
@@ -62,7 +63,7 @@ jobs:
           mvn --batch-mode --no-transfer-progress -DskipTests package
           .ci/jcstress
       - name: Keep the reports of the tests
-        if: failure()
+        if: failure() || cancelled() # a timeout cancels the job
         uses: actions/upload-artifact@v6
         with:
           name: test-reports-${{ github.job }}
@@ -81,7 +82,7 @@ jobs:
       - name: Build and test
         run: mvn --batch-mode --no-transfer-progress verify
       - name: Keep the reports of the tests
-        if: failure()
+        if: failure() || cancelled() # a timeout cancels the job
         uses: actions/upload-artifact@v6
         with:
           name: test-reports-${{ github.job }}
@@ -111,7 +112,7 @@ jobs:
             --node-count 3 --rate 100 --time-limit 20 --nemesis partition
           mvn --batch-mode --no-transfer-progress verify
       - name: Keep the reports of the tests
-        if: failure()
+        if: failure() || cancelled() # a timeout cancels the job
         uses: actions/upload-artifact@v6
         with:
           name: test-reports-${{ github.job }}
@@ -133,7 +134,7 @@ jobs:
             --node-count 3 --rate 100 --time-limit 20 --nemesis partition
           mvn --batch-mode --no-transfer-progress verify
       - name: Keep the reports of the tests
-        if: failure()
+        if: failure() || cancelled() # a timeout cancels the job
         uses: actions/upload-artifact@v6
         with:
           name: test-reports-${{ github.job }}
