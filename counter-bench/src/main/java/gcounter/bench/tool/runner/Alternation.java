@@ -34,7 +34,7 @@ public enum Alternation {
      * @param console takes the reason if forks that were chosen can't alternate
      */
     List<Trial> select(List<Trial> trials, Criteria criteria, Options jmh, Consumer<String> console) {
-        if (jmh.getForkCount().orElse(1) == 0) {
+        if (this == NONE || jmh.getForkCount().orElse(1) == 0) {
             return List.of();
         }
         boolean watchesProcess = !ProfilerFactory.getSupportedExternal(jmh.getProfilers()).isEmpty();
@@ -53,7 +53,7 @@ public enum Alternation {
     /** Whole nodes take turns within one fork. */
     private boolean covers(Trial one) {
         Description benchmark = one.resultKey().description();
-        return this != NONE && !benchmark.isWholeNode() && (this == ALL || !benchmark.isForeign());
+        return !benchmark.isWholeNode() && (this == ALL || !benchmark.isForeign());
     }
 
     /** @param watchesProcess whether one of JMH's profilers watches the whole process */

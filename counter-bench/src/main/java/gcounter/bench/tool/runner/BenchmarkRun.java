@@ -58,13 +58,14 @@ public final class BenchmarkRun {
      */
     public BenchReport measure(Duration extraBudget) throws IOException, InterruptedException {
         List<String> skipped = new ArrayList<>();
-        List<Trial> trials = trials(line -> skipped.add("bench: " + line));
+        Platform platform = Platform.current();
+        List<Trial> trials = trials(platform, line -> skipped.add("bench: " + line));
         skipped.forEach(err::println);
         alternating = experiment.alternation().select(trials, experiment.criteria(), experiment.jmh(),
                 line -> err.println("bench: " + line));
         requireSameProgram();
         ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), directory.isResumed(),
-                this::replaceEarlierRun);
+                platform.confinesNodes(), this::replaceEarlierRun);
         MachineLock lock = new MachineLock();
         try (lock; JmhLog log = new JmhLog(experiment.jmh(), directory);
                 Interruption interruption = new Interruption(BenchmarkRun::stopForks, () -> sayHowToGoOn(results))) {
@@ -95,11 +96,11 @@ public final class BenchmarkRun {
     }
 
     /** A gate skips nothing, because it must not pass for lack of a benchmark. */
-    private List<Trial> trials(Consumer<String> skipped) throws IOException {
+    private List<Trial> trials(Platform platform, Consumer<String> skipped) {
         if (experiment.criteria().gate().hasThreshold()) {
             return experiment.trials();
         }
-        return Platform.current().measurable(experiment.trials(), skipped);
+        return platform.measurable(experiment.trials(), skipped);
     }
 
     private void requireSameProgram() throws ExperimentException {

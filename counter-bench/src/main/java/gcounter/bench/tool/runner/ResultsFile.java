@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterables;
-import gcounter.bench.Processors;
 import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.bench.tool.results.Axes;
@@ -47,7 +46,7 @@ final class ResultsFile {
     private final Map<ResultKey, JsonNode> entries = new LinkedHashMap<>();
     /** Sets this run's rounds apart from those of other runs, in case their files are joined. */
     private final String runId;
-    private final boolean canPin = Processors.canConfine();
+    private final boolean canPin;
     private List<Score> scores = List.of();
     private boolean hasGrown;
 
@@ -60,12 +59,14 @@ final class ResultsFile {
      * @param order    the order of the trials in the file, which decides their references
      * @param criteria decides which trials share their rounds
      * @param keep     whether to keep the results that are in the file
+     * @param canPin   whether this system pins the forks that ask for it
      */
-    ResultsFile(Path file, List<Trial> order, Criteria criteria, boolean keep, Preparation preparation)
+    ResultsFile(Path file, List<Trial> order, Criteria criteria, boolean keep, boolean canPin, Preparation preparation)
             throws IOException {
         this.file = file;
         this.order = order;
         this.groups = Axes.cases(Trial.unmeasured(order), criteria);
+        this.canPin = canPin;
         this.preparation = preparation;
         if (keep && Files.exists(file)) {
             scores = Results.read(file).scores();
