@@ -8,13 +8,6 @@ on:
 permissions:
   contents: read
 
-env:
-  TEST_REPORTS: |
-    **/target/surefire-reports/
-    **/target/failsafe-reports/
-    counter-node/target/simulation-*.log
-    counter-bench/target/results/
-
 jobs:
   verify:
     # Debian has etcd and Chromium as ordinary packages, which .ci/run installs.
@@ -29,7 +22,8 @@ jobs:
           apt-get update -q
           apt-get install -q -y --no-install-recommends ca-certificates git maven openjdk-17-jdk-headless
       - uses: actions/checkout@v5
-      - uses: actions/cache@v5
+      - &cache-maven
+        uses: actions/cache@v5
         with:
           path: /root/.m2/repository # in a container, ~ is not the home that Java uses
           key: maven-${{ github.job }}-${{ hashFiles('**/pom.xml') }}
@@ -38,12 +32,17 @@ jobs:
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           .ci/run
-      - name: Keep the reports of the tests
+      - &keep-reports
+        name: Keep the reports of the tests
         if: failure() || cancelled() # a timeout cancels the job
         uses: actions/upload-artifact@v6
         with:
           name: test-reports-${{ github.job }}
-          path: ${{ env.TEST_REPORTS }}
+          path: |
+            **/target/surefire-reports/
+            **/target/failsafe-reports/
+            counter-node/target/simulation-*.log
+            counter-bench/target/results/
 
   arm:
     # ARM reorders more than x86 does, so a missing fence may show only here.
@@ -62,12 +61,7 @@ jobs:
         run: |
           mvn --batch-mode --no-transfer-progress -DskipTests package
           .ci/jcstress
-      - name: Keep the reports of the tests
-        if: failure() || cancelled() # a timeout cancels the job
-        uses: actions/upload-artifact@v6
-        with:
-          name: test-reports-${{ github.job }}
-          path: ${{ env.TEST_REPORTS }}
+      - *keep-reports
 
   newest-jdk:
     runs-on: ubuntu-latest
@@ -81,12 +75,7 @@ jobs:
           cache: maven
       - name: Build and test
         run: mvn --batch-mode --no-transfer-progress verify
-      - name: Keep the reports of the tests
-        if: failure() || cancelled() # a timeout cancels the job
-        uses: actions/upload-artifact@v6
-        with:
-          name: test-reports-${{ github.job }}
-          path: ${{ env.TEST_REPORTS }}
+      - *keep-reports
 
   debian-13:
     # Has only what the README names, and so not even git.
@@ -101,22 +90,13 @@ jobs:
           apt-get update -q
           apt-get install -q -y --no-install-recommends default-jdk-headless maven
       - uses: actions/checkout@v5
-      - uses: actions/cache@v5
-        with:
-          path: /root/.m2/repository # in a container, ~ is not the home that Java uses
-          key: maven-${{ github.job }}-${{ hashFiles('**/pom.xml') }}
-          restore-keys: maven-${{ github.job }}-
+      - *cache-maven
       - name: Run the README's commands
         run: |
           maelstrom/maelstrom test -w g-counter --bin maelstrom/counter \
             --node-count 3 --rate 100 --time-limit 20 --nemesis partition
           mvn --batch-mode --no-transfer-progress verify
-      - name: Keep the reports of the tests
-        if: failure() || cancelled() # a timeout cancels the job
-        uses: actions/upload-artifact@v6
-        with:
-          name: test-reports-${{ github.job }}
-          path: ${{ env.TEST_REPORTS }}
+      - *keep-reports
 
   macos:
     runs-on: macos-latest
@@ -133,9 +113,4 @@ jobs:
           maelstrom/maelstrom test -w g-counter --bin maelstrom/counter \
             --node-count 3 --rate 100 --time-limit 20 --nemesis partition
           mvn --batch-mode --no-transfer-progress verify
-      - name: Keep the reports of the tests
-        if: failure() || cancelled() # a timeout cancels the job
-        uses: actions/upload-artifact@v6
-        with:
-          name: test-reports-${{ github.job }}
-          path: ${{ env.TEST_REPORTS }}
+      - *keep-reports
