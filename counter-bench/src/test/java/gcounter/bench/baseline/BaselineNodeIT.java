@@ -3,6 +3,7 @@ package gcounter.bench.baseline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.testkit.Await;
+import gcounter.testkit.Jvm;
 import gcounter.testkit.Programs;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
@@ -58,9 +59,9 @@ class BaselineNodeIT {
     }
 
     private void assertValid(String node, String... flags) throws Exception {
-        List<String> command = new ArrayList<>(List.of(java(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+        List<String> command = Jvm.command("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                 "-jar", WORKBENCH.toString(), "test", "--bin", HOME.resolve("counter-bench/" + node).toString(),
-                "--rate", "200", "--concurrency", "2n", "--deltas", "large", "--seed", SEED));
+                "--rate", "200", "--concurrency", "2n", "--deltas", "large", "--seed", SEED);
         command.addAll(List.of(flags));
         Path log = directory.resolve("log");
         ProcessBuilder test = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
@@ -104,9 +105,9 @@ class BaselineNodeIT {
     @Test
     void aSweepRepeatsThatWarning() throws Exception {
         Path log = directory.resolve("log");
-        ProcessBuilder sweep = new ProcessBuilder(java(), "-jar", WORKBENCH.toString(), "sweep", "--name", "s", "--bin",
-                HOME.resolve("counter-bench/floor-node").toString(), "--node-count", "1", "--rate", "200",
-                "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0", "--repeat", "1", "--", "--slots", "1");
+        ProcessBuilder sweep = new ProcessBuilder(Jvm.command("-jar", WORKBENCH.toString(), "sweep", "--name", "s",
+                "--bin", HOME.resolve("counter-bench/floor-node").toString(), "--node-count", "1", "--rate", "200",
+                "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0", "--repeat", "1", "--", "--slots", "1"));
         sweep.directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
 
         Await.exit(sweep.start());
@@ -125,10 +126,6 @@ class BaselineNodeIT {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(Await.exit(process)).isZero();
         return output;
-    }
-
-    private static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     private static String read(Path file) {

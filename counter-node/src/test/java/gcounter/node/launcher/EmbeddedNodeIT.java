@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.CounterNode;
 import gcounter.testkit.Await;
+import gcounter.testkit.Jvm;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -30,10 +31,10 @@ class EmbeddedNodeIT {
 
     @Test
     void printsItsWarningsBeforeItReturnsAndLeavesSystemErrAlone() throws Exception {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        Path embedder = Jvm.script(dir.resolve("embedder"), "-cp", System.getProperty("java.class.path"),
+                Embedder.class.getName());
         List<String> rows = IntStream.range(0, ROWS).mapToObj(row -> "row " + row).toList();
-        try (LaunchedNode node = new LaunchedNode(LaunchedNode.command(dir, java,
-                "-cp", System.getProperty("java.class.path"), Embedder.class.getName()))) {
+        try (LaunchedNode node = new LaunchedNode(LaunchedNode.command(dir, embedder))) {
             node.send("nonsense");
             node.closeStdin();
 

@@ -9,6 +9,7 @@ import gcounter.node.intake.Event;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Lane;
 import gcounter.testkit.Await;
+import gcounter.testkit.Jvm;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,9 +39,9 @@ class FailedRehearsalIT {
     @ParameterizedTest
     @ValueSource(strings = {"handler", "flusher"})
     void servesAfterAnExceptionInThePrivate(String part) throws Exception {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        try (LaunchedNode node = new LaunchedNode(LaunchedNode.command(dir, java,
-                "-cp", System.getProperty("java.class.path"), BrokenNode.class.getName(), part))) {
+        Path broken = Jvm.script(dir.resolve("broken"), "-cp", System.getProperty("java.class.path"),
+                BrokenNode.class.getName());
+        try (LaunchedNode node = new LaunchedNode(LaunchedNode.command(dir, broken, part))) {
             node.send(INIT);
             node.next("init_ok");
             node.confirmCas();

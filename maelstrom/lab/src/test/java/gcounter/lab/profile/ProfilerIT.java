@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import gcounter.testkit.Await;
+import gcounter.testkit.Jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,9 +64,9 @@ class ProfilerIT {
     private static long weight(Profile profile, String method) throws Exception {
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
             Path stacks = scratch.path().resolve("stacks.collapsed");
-            Process process = new ProcessBuilder(System.getProperty("java.home") + "/bin/java",
+            Process process = new ProcessBuilder(Jvm.command(
                     Profiler.unpack(profile, scratch.path()).option("known", stacks),
-                    "-cp", "target/test-classes", Known.class.getName()).start();
+                    "-cp", "target/test-classes", Known.class.getName())).start();
             assertThat(process.getInputStream()).isEmpty();
             assertThat(Await.exit(process)).isZero();
             return Files.readAllLines(stacks).stream().filter(line -> line.contains(method))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.daemon.cli.Counterd;
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Await;
+import gcounter.testkit.Jvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,6 @@ final class OperatorShell implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder("sh", "-e").directory(directory.toFile())
                 .redirectErrorStream(true).redirectOutput(transcript.toFile());
         builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy|ETCD.*"));
-        builder.environment().put("JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString());
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         shell = builder.start();
         // A shell that has failed waits for its programs, so that close() still finds them.
@@ -42,9 +42,7 @@ final class OperatorShell implements AutoCloseable {
 
     private static void writeLauncher(Path directory, String name, Class<?> main) throws IOException {
         Path launcher = Files.createDirectories(directory.resolve("maelstrom")).resolve(name);
-        Files.writeString(launcher, "#!/bin/sh\nexec \"$JAVA\" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m "
-                + main.getName() + " \"$@\"\n");
-        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+        Jvm.script(launcher, "-Xmx256m", main.getName());
     }
 
     /** Returns what the commands have printed. */

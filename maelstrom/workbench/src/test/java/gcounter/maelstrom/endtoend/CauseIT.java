@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.cause.Mistake;
 import gcounter.maelstrom.cause.ModelNode;
-import gcounter.services.shell.CommandText;
-import gcounter.testkit.Programs;
+import gcounter.testkit.Jvm;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -23,11 +21,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class CauseIT extends WorkbenchTest {
     private int run(Mistake mistake, String... flags) throws IOException {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        String command = Stream.of(java.toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
-                System.getProperty("java.class.path"), ModelNode.class.getName(), mistake.name())
-                .map(CommandText::quoted).collect(Collectors.joining(" "));
-        Path node = Programs.write(directory.resolve("node"), "#!/bin/sh\nexec " + command + "\n");
+        Path node = Jvm.script(directory.resolve("node"), "-cp", System.getProperty("java.class.path"),
+                ModelNode.class.getName(), mistake.name());
         List<String> args = new ArrayList<>(List.of("test", "--bin", node.toString(), "--node-count", "1", "--rate",
                 "100", "--time-limit", "1", "--recovery-time", "0", "--seed", "1"));
         args.addAll(List.of(flags));

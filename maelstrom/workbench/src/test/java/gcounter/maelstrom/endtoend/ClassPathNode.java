@@ -1,6 +1,6 @@
 package gcounter.maelstrom.endtoend;
 
-import gcounter.testkit.Programs;
+import gcounter.testkit.Jvm;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -10,8 +10,7 @@ public final class ClassPathNode {
     }
 
     public static Path writeTo(Path directory) throws IOException {
-        return Programs.write(directory.resolve("node"), "#!/bin/sh\nexec '" + System.getProperty("java.home")
-                + "/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '" + System.getProperty("java.class.path")
-                + "' gcounter.node.CounterNode\n");
+        return Jvm.script(directory.resolve("node"), "-cp", System.getProperty("java.class.path"),
+                "gcounter.node.CounterNode");
     }
 }

@@ -6,11 +6,13 @@ import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.testkit.Await;
+import gcounter.testkit.Jvm;
 import gcounter.testkit.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,11 +26,11 @@ class InterruptIT extends WorkbenchTest {
 
     private Process start(String... flags) throws Exception {
         temporary = Files.createDirectory(directory.resolve("temporary"));
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return new ProcessBuilder(Stream.concat(Stream.of(java, "-XX:TieredStopAtLevel=1",
-                "-Djava.io.tmpdir=" + temporary, "-cp", classPath(),
-                Main.class.getName(), "test", "--bin", workbench.bin.toString(), "--node-count", "2", "--time-limit",
-                "500", "--rate", "50"), Stream.of(flags)).toList()).directory(directory.toFile())
+        List<String> command = Jvm.command("-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + temporary,
+                "-cp", classPath(), Main.class.getName(), "test", "--bin", workbench.bin.toString(),
+                "--node-count", "2", "--time-limit", "500", "--rate", "50");
+        command.addAll(List.of(flags));
+        return new ProcessBuilder(command).directory(directory.toFile())
                 .redirectErrorStream(true).redirectOutput(directory.resolve("output").toFile()).start();
     }
 

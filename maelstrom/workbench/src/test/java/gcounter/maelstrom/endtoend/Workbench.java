@@ -3,10 +3,9 @@ package gcounter.maelstrom.endtoend;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
-import gcounter.services.flags.ExitStatus;
 import gcounter.testkit.Await;
+import gcounter.testkit.Jvm;
 import gcounter.testkit.Needs;
-import gcounter.testkit.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -45,12 +44,9 @@ final class Workbench {
 
     /** Writes a script that execs a {@link TestNode}. */
     private static Path script(Path directory, String token) throws IOException {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         Path classes = Path.of("target", "test-classes").toAbsolutePath();
-        return Programs.write(directory.resolve("test node"), "#!/bin/sh\nexec '" + java
-                + "' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto"
-                + " -Xmx64m -Dtoken=" + token + " -Dtraces='" + directory + "' -cp '" + classes
-                + "' gcounter.maelstrom.endtoend.TestNode \"$@\"\n");
+        return Jvm.script(directory.resolve("test node"), "-Xmx64m", "-Dtoken=" + token, "-Dtraces=" + directory,
+                "-cp", classes.toString(), TestNode.class.getName());
     }
 
     /**
@@ -115,12 +111,7 @@ final class Workbench {
 
     /** Runs any command, and returns the exit status. */
     int execute(String... args) {
-        int status = Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
-                .execute(args);
-        if (status == ExitStatus.COULD_NOT_RUN) {
-            System.err.print(err); // for the test's report, because an assertion on the status does not show why
-        }
-        return status;
+        return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(args);
     }
 
     Path store() {

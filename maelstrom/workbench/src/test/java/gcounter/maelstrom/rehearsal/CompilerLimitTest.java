@@ -3,6 +3,7 @@ package gcounter.maelstrom.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.testkit.Await;
+import gcounter.testkit.Jvm;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,9 +42,8 @@ class CompilerLimitTest {
 
     private List<String> probe(String option) throws Exception {
         Path temporary = Files.createDirectory(directory.resolve("with space"));
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process process = new ProcessBuilder(java, option, "-Djava.io.tmpdir=" + temporary, "-cp",
-                System.getProperty("java.class.path"), Probe.class.getName()).start();
+        Process process = new ProcessBuilder(Jvm.command(option, "-Djava.io.tmpdir=" + temporary, "-cp",
+                System.getProperty("java.class.path"), Probe.class.getName())).start();
         List<String> lines = process.inputReader().lines().toList();
         assertThat(Await.exit(process)).isZero();
         assertThat(temporary).isEmptyDirectory();

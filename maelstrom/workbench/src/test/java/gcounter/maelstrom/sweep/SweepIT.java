@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gcounter.maelstrom.cli.Main;
+import gcounter.maelstrom.endtoend.TestNode;
 import gcounter.testkit.Await;
+import gcounter.testkit.Jvm;
 import gcounter.testkit.Repository;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
@@ -36,13 +38,8 @@ class SweepIT {
     /** The workbench's test node misbehaves as its argument says. */
     @BeforeEach
     void writeLauncher() throws IOException {
-        bin = Files.writeString(directory.resolve("test node"), """
-                #!/bin/sh
-                exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx64m -Dtraces='%s' -cp '%s' \\
-                    gcounter.maelstrom.endtoend.TestNode "$@"
-                """.formatted(System.getProperty("java.home"), directory,
-                Repository.path("maelstrom/workbench/target/test-classes")));
-        assertThat(bin.toFile().setExecutable(true)).isTrue();
+        bin = Jvm.script(directory.resolve("test node"), "-Xmx64m", "-Dtraces=" + directory,
+                "-cp", Repository.path("maelstrom/workbench/target/test-classes").toString(), TestNode.class.getName());
     }
 
     /** A killed process stays listed for a moment. */
