@@ -3,6 +3,8 @@ package gcounter.maelstrom.endtoend;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The base class of tests that run a {@link Workbench}. It checks that no process is left behind. */
@@ -11,6 +13,15 @@ abstract class WorkbenchTest {
     Path directory;
 
     Workbench workbench;
+
+    /** Adds the workbench's stderr to a failure, because a wrong exit status alone does not show its reason. */
+    @RegisterExtension
+    final TestExecutionExceptionHandler showStderr = (context, failure) -> {
+        if (failure instanceof AssertionError) {
+            throw new AssertionError(failure.getMessage() + "\nThe workbench's stderr:\n" + workbench.err, failure);
+        }
+        throw failure;
+    };
 
     @BeforeEach
     void prepare() throws Exception {
