@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Starts JVMs for tests, without a launcher. Like the launchers, it turns off the file of performance counters. JVMs
- * that start together may find that file locked, and then print a warning on stdout, where a test expects a message.
+ * Starts JVMs for tests, without a launcher. They take the options of {@code node.sh} that keep a JVM's warnings off
+ * stdout, where a test expects messages. For example, JVMs that start together may warn of a locked hsperfdata file.
  */
 public final class Jvm {
     private Jvm() {
@@ -17,7 +17,8 @@ public final class Jvm {
     /** Returns a modifiable command that runs this test's {@code java} with the arguments. */
     public static List<String> command(String... arguments) {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        List<String> command = new ArrayList<>(List.of(java.toString(), "-XX:-UsePerfData"));
+        List<String> command = new ArrayList<>(List.of(java.toString(), "-XX:-UsePerfData",
+                "-Xlog:all=off:stdout", "-Xlog:jfr*=error:stderr"));
         command.addAll(List.of(arguments));
         return command;
     }
