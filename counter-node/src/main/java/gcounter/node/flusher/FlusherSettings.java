@@ -47,4 +47,12 @@ public record FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimi
         return new FlusherSettings(ackLocal, readFresh, drainLimit, maxWaitingReads, gossipNanos, lookupNanos,
                 listsSlots, count);
     }
+
+    /**
+     * Whether a few waiting adds justify extra slots. They don't with fresh reads, which ask for every slot. Nor do
+     * they in the daemon, whose store lists its keys, because each commit counts against etcd's quota.
+     */
+    boolean pipelinesEagerly() {
+        return !readFresh && !listsSlots;
+    }
 }

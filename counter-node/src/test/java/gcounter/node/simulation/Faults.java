@@ -9,4 +9,8 @@ record Faults(double loss, double duplication, boolean kills, boolean pauses, bo
                 random.nextBoolean() ? 0 : random.nextDouble() * 0.3, random.nextBoolean(), random.nextBoolean(),
                 random.nextBoolean(), random.nextInt(4) == 0);
     }
+
+    Faults withKills() {
+        return new Faults(loss, duplication, true, pauses, partitions, outages);
+    }
 }

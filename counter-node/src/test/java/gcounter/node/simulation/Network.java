@@ -16,12 +16,18 @@ final class Network {
     private boolean storeAway;
     /** The nodes on one side of the partition, one bit each. */
     private int apart;
+    private int leastMillis;
 
     Network(Agenda agenda, Random random, Faults faults, List<String> nodeIds) {
         this.agenda = agenda;
         this.random = random;
         this.faults = faults;
         this.nodeIds = nodeIds;
+    }
+
+    /** Adds so many milliseconds to the latency of every message. */
+    void delay(int millis) {
+        leastMillis = millis;
     }
 
     /** Ends all faults. */
@@ -76,7 +82,8 @@ final class Network {
 
     private double latency() {
         double millis = -Math.log(1 - random.nextDouble()) * 3;
-        return calm || random.nextInt(20) > 0 ? millis : millis * random.nextInt(200);
+        int stretch = calm || random.nextInt(20) > 0 ? 1 : random.nextInt(200);
+        return leastMillis + millis * stretch;
     }
 
     private boolean isApart(String node) {

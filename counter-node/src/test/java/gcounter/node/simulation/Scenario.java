@@ -14,7 +14,12 @@ enum Scenario {
     HASTY(NodeRig.HASTY, 20),
     HASTY_LISTING(NodeRig.HASTY.listingSlots(), 20),
     /** Only adds with keys. Most messages are duplicated and keys expire within milliseconds, so fences matter. */
-    EXPIRING_KEYS(NodeRig.DURABLE, 2);
+    EXPIRING_KEYS(NodeRig.DURABLE, 2),
+    /**
+     * Each node has eight slots and three to eight clients, and a round trip takes more than 5 ms. Once a node has
+     * used an extra slot, it is killed, and further faults follow.
+     */
+    FEW_CLIENTS(NodeRig.DURABLE, 1);
 
     final FlusherSettings settings;
     /** A build runs so many times fewer schedules of this scenario. */

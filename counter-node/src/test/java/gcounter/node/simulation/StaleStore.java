@@ -101,6 +101,12 @@ final class StaleStore {
         return slot == null ? 0 : slot.path("total").asLong(-1);
     }
 
+    /** Whether the node has committed adds to its first extra slot. A claim alone leaves a total of 0. */
+    boolean hasUsedExtraSlot(String node) {
+        JsonNode slot = snapshot().get("g-counter/" + node + "/1");
+        return slot != null && slot.path("total").longValue() > 0;
+    }
+
     /** Loses a key, which no store should do. */
     void forget(String key) {
         Map<String, JsonNode> state = new HashMap<>(snapshot());
