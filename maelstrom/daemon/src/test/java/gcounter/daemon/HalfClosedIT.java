@@ -13,17 +13,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import javax.net.SocketFactory;
+import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A client that closes its sending side gets all its answers, and then the daemon closes the connection. */
 @ParameterizedClass
-@ValueSource(booleans = {false, true})
+@EnumSource
 @Thorough
 class HalfClosedIT {
     private static final String ADD = "POST /v1/counter/add HTTP/1.1\r\nHost: x\r\nContent-Length: 11\r\n\r\n"
@@ -34,19 +34,22 @@ class HalfClosedIT {
     private static final Pattern NETCAT = Pattern.compile("echo '(.*)' \\| nc -N .*\n(.*\n)");
 
     private final Daemons daemons = new Daemons(1).idle(3600);
-    private final boolean usesTls;
-    private SocketFactory sockets = SocketFactory.getDefault();
+    private final Ending ending;
+    private SSLSocketFactory tls;
 
-    HalfClosedIT(boolean usesTls) {
-        this.usesTls = usesTls;
+    /** How the client ends its input. */
+    enum Ending { FIN_WITHOUT_TLS, CLOSE_NOTIFY, CLOSE_NOTIFY_AND_FIN }
+
+    HalfClosedIT(Ending ending) {
+        this.ending = ending;
     }
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
-        if (usesTls) {
+        if (ending != Ending.FIN_WITHOUT_TLS) {
             TestAuthority authority = new TestAuthority(directory);
             daemons.tls(authority.issue("n0"));
-            sockets = ((JdkSslContext) authority.issue("client").client().build()).context().getSocketFactory();
+            tls = ((JdkSslContext) authority.issue("client").client().build()).context().getSocketFactory();
         }
         daemons.start("n0");
     }
@@ -74,6 +77,20 @@ class HalfClosedIT {
     }
 
     @Test
+    void countsALastLineWithoutANewlineOnce() throws IOException {
+        HostAndPort lines = daemons.address("n0");
+        assertThat(exchange(lines, LINE + LINE.strip()).lines()).hasSize(2).allMatch(line -> line.contains("add_ok"));
+        assertThat(exchange(lines, LINE.replace("add", "read").strip())).contains("\"value\":2");
+    }
+
+    @Test
+    void rejectsOnlyTheLineThatIsCutOff() throws IOException {
+        HostAndPort lines = daemons.address("n0");
+        assertThat(exchange(lines, LINE + LINE.replace("}\n", ""))).hasLineCount(2).contains("add_ok", "\"code\":12");
+        assertThat(exchange(lines, LINE.replace("add", "read"))).contains("\"value\":1");
+    }
+
+    @Test
     void repliesToNetcatAsTheReadmeShows() throws IOException {
         String readme = Files.readString(Path.of("README.md"));
         MatchResult example = NETCAT.matcher(readme).results().findFirst().orElseThrow();
@@ -81,8 +98,20 @@ class HalfClosedIT {
         assertThat(exchange(daemons.address("n0"), example.group(1) + "\n")).isEqualTo(example.group(2));
     }
 
+    private Socket connect(HostAndPort address) throws IOException {
+        Socket plain = new Socket(address.getHost(), address.getPort()) {
+            @Override
+            public void shutdownOutput() throws IOException {
+                if (ending != Ending.CLOSE_NOTIFY) {
+                    super.shutdownOutput();
+                }
+            }
+        };
+        return tls == null ? plain : tls.createSocket(plain, address.getHost(), address.getPort(), true);
+    }
+
     private String exchange(HostAndPort address, String requests) throws IOException {
-        try (Socket socket = sockets.createSocket(address.getHost(), address.getPort())) {
+        try (Socket socket = connect(address)) {
             socket.setSoTimeout(120_000);
             socket.getOutputStream().write(requests.getBytes(StandardCharsets.UTF_8));
             socket.shutdownOutput();

@@ -126,8 +126,9 @@ public final class Http {
         }
 
         void useHttp2() {
-            add(Http2FrameCodecBuilder.forServer().initialSettings(Http2Settings.defaultSettings()
-                    .maxConcurrentStreams(MOST_STREAMS).maxHeaderListSize(LONGEST_HEADERS)).build(),
+            Http2FrameCodec codec = Http2FrameCodecBuilder.forServer().initialSettings(Http2Settings.defaultSettings()
+                    .maxConcurrentStreams(MOST_STREAMS).maxHeaderListSize(LONGEST_HEADERS)).build();
+            add(new Http2HalfClose(codec, this), codec,
                     new Http2MultiplexHandler(new ChannelInitializer<>() {
                         @Override
                         protected void initChannel(Channel stream) {

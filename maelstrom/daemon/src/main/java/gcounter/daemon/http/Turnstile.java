@@ -1,12 +1,12 @@
 package gcounter.daemon.http;
 
+import gcounter.daemon.server.Connection;
 import gcounter.daemon.server.MemoryAccount;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.util.ReferenceCountUtil;
@@ -59,7 +59,7 @@ final class Turnstile extends ChannelInboundHandlerAdapter {
     /** A client that closes its sending side still gets the responses to its complete requests. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof ChannelInputShutdownEvent) {
+        if (Connection.endsInput(event)) {
             closesWhenAnswered = true;
             release(context);
         }

@@ -3,9 +3,13 @@ package gcounter.daemon.server;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.PrematureChannelClosureException;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /**
@@ -13,6 +17,9 @@ import javax.net.ssl.SSLException;
  * in the pipeline closes this connection only. Runs on the connection's event loop.
  */
 public abstract class Connection extends ChannelInboundHandlerAdapter implements MemoryBudget.Holder {
+    /** The core drops a reply that would take longer than this. */
+    private static final int LAST_REPLY_SECONDS = 5;
+
     protected final LoopHandler handler;
     protected final Log log;
     protected Channel channel;
@@ -53,6 +60,17 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         logFailure(cause);
         channel.close();
+    }
+
+    /** Whether a pipeline's event is the client's FIN or its {@code close_notify}. A client may send both. */
+    public static boolean endsInput(Object event) {
+        return event instanceof ChannelInputShutdownEvent || SslCloseCompletionEvent.SUCCESS.equals(event);
+    }
+
+    /** Runs a task when no request so far can get a reply any more, unless the connection has closed by then. */
+    public void afterLastReply(Runnable task) {
+        Future<?> timer = channel.eventLoop().schedule(task, LAST_REPLY_SECONDS, TimeUnit.SECONDS);
+        channel.closeFuture().addListener(closed -> timer.cancel(false));
     }
 
     /** Logs why the connection, or one of its streams, has failed. A client that has left is not a failure. */

@@ -13,16 +13,14 @@ import gcounter.services.etcd.StoreName;
 import gcounter.services.lines.LineSplitter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.TooLongFrameException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -39,8 +37,6 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     private static final int SHOWN = 120;
     /** How many client names a connection may cache without a permit. */
     private static final int FEW_NAMES = 8;
-    /** The core drops a reply that would take longer than this. */
-    private static final int LAST_REPLY_SECONDS = 5;
 
     private final Supplier<StoreName> store;
     private final LineReplies replies = new LineReplies(this);
@@ -237,17 +233,17 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     /** A client that closes its sending side still gets its replies. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (!(event instanceof ChannelInputShutdownEvent)) {
+        if (inputClosed || !endsInput(event)) {
             return;
         }
         inputClosed = true;
+        context.pipeline().get(LineSplitter.class).endInput();
         if (requests == 0) {
             channel.close(); // a write could wait for a TLS handshake that will never end
         } else if (answered == requests) {
             closeAfterWrites();
         } else {
-            Future<?> timer = context.executor().schedule(this::closeAfterWrites, LAST_REPLY_SECONDS, TimeUnit.SECONDS);
-            channel.closeFuture().addListener(closed -> timer.cancel(false));
+            afterLastReply(this::closeAfterWrites);
         }
     }
 
@@ -282,7 +278,10 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
         String line = "{\"src\":" + Outbox.quote(handler.options().node())
                 + ",\"dest\":\"\",\"body\":{\"type\":\"error\",\"code\":" + code + ",\"text\":"
                 + Outbox.quote(why) + "}}\n";
-        channel.writeAndFlush(channel.alloc().buffer().writeBytes(line.getBytes(StandardCharsets.UTF_8)))
-                .addListener(ChannelFutureListener.CLOSE);
+        ByteBuf error = channel.alloc().buffer().writeBytes(line.getBytes(StandardCharsets.UTF_8));
+        ChannelFuture written = channel.writeAndFlush(error);
+        if (!inputClosed) { // a last line that is cut off must not cost the earlier ones their replies
+            written.addListener(ChannelFutureListener.CLOSE);
+        }
     }
 }

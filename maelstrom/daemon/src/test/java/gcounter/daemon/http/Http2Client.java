@@ -27,6 +27,7 @@ import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +71,15 @@ final class Http2Client implements AutoCloseable {
             }
         }).open().sync().getNow().writeAndFlush(request);
         return answer.orTimeout(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Sends {@code close_notify}, and waits until the other side has closed the connection. */
+    void endOutput(boolean withFin) throws InterruptedException {
+        channel.pipeline().get(SslHandler.class).closeOutbound().sync();
+        if (withFin) {
+            ((NioSocketChannel) channel).shutdownOutput().sync();
+        }
+        Await.until("a closed connection", () -> !channel.isOpen(), channel::toString);
     }
 
     /** Done once the other side has said that it takes no more requests. */

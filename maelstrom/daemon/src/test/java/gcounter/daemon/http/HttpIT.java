@@ -150,7 +150,22 @@ class HttpIT {
 
     @Test
     @Thorough
-    void aStreamThatWaitsForTheStoreGetsItsResponseBeforeTheEnd() throws Exception {
+    void answersCloseNotifyInVersionTwoWithoutFurtherData() throws Exception {
+        Credentials me = withTls();
+        try (Http2Client client = new Http2Client(address(), me)) {
+            assertThat(client.ask(HttpMethod.GET, "/v1/counter", "").get()).startsWith("200 ");
+            client.endOutput(false);
+            assertThat(client.goAway()).isNotDone();
+        }
+    }
+
+    /** Why a connection ends. */
+    enum Cause { SHUTDOWN, CLOSE_NOTIFY, CLOSE_NOTIFY_AND_FIN }
+
+    @ParameterizedTest
+    @EnumSource
+    @Thorough
+    void aStreamThatWaitsForTheStoreGetsItsResponseBeforeTheEnd(Cause cause) throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             List<URI> members = List.of(URI.create("http://127.0.0.1:" + silent.getLocalPort()));
             EtcdOptions etcd = new EtcdOptions(members, "c/", Duration.ofSeconds(1), false);
@@ -160,7 +175,11 @@ class HttpIT {
             try (Http2Client client = new Http2Client(address(), me)) {
                 CompletableFuture<String> add = client.ask(HttpMethod.POST, "/v1/counter/add", "{\"delta\":3}");
                 client.ask(HttpMethod.GET, "/readyz", "").get(); // the add has arrived before it
-                daemons.stop("n0");
+                if (cause == Cause.SHUTDOWN) {
+                    daemons.stop("n0");
+                } else {
+                    client.endOutput(cause == Cause.CLOSE_NOTIFY_AND_FIN);
+                }
                 assertThat(add.get()).startsWith("503 ");
             }
         }

@@ -57,8 +57,7 @@ public final class LineSplitter extends SimpleChannelInboundHandler<ByteBuf> {
                 }
                 incomplete.writeBytes(bytes, start, stop - start);
                 if (stop < end) {
-                    receiver.line(incomplete.array(), incomplete.arrayOffset(), incomplete.readableBytes());
-                    releaseIncomplete();
+                    passBufferedLine();
                 }
             }
             start = stop + 1;
@@ -66,6 +65,18 @@ public final class LineSplitter extends SimpleChannelInboundHandler<ByteBuf> {
                 start = receiver.lines(bytes, start, start + Math.min(end - start, maxLength));
             }
         }
+    }
+
+    /** Passes on a last line that has no newline. */
+    public void endInput() {
+        if (incomplete != null && !failed) {
+            passBufferedLine();
+        }
+    }
+
+    private void passBufferedLine() {
+        receiver.line(incomplete.array(), incomplete.arrayOffset(), incomplete.readableBytes());
+        releaseIncomplete();
     }
 
     private static int lineEnd(byte[] bytes, int start, int end) {
