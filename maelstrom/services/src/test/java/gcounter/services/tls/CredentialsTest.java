@@ -128,6 +128,33 @@ class CredentialsTest {
         assertUnusable(authority.issue("n0", -1), "has expired at ");
     }
 
+    @Test
+    void acceptsAChainInOrder() throws Exception {
+        assertUsable(withChain(good.certificate(), good.authority()));
+    }
+
+    @Test
+    void namesTheCertificateThatIsOutOfOrder() throws Exception {
+        assertUnusable(withChain(good.authority(), good.certificate()),
+                "chain.pem' has 'CN=n0' after 'CN=test', whose issuer is 'CN=test': put the key's own certificate");
+        assertUnusable(withChain(good.certificate(), authority.issue("other").certificate(), good.authority()),
+                "chain.pem' has 'CN=other' after 'CN=n0', whose issuer is 'CN=test'");
+    }
+
+    @Test
+    void namesTheCertificateThatIsThereTwice() throws Exception {
+        assertUnusable(withChain(good.certificate(), good.authority(), good.authority()),
+                "chain.pem' has 'CN=test' twice");
+    }
+
+    private Credentials withChain(Path... certificates) throws IOException {
+        StringBuilder chain = new StringBuilder();
+        for (Path certificate : certificates) {
+            chain.append(Files.readString(certificate));
+        }
+        return new Credentials(good.authority(), Files.writeString(directory.resolve("chain.pem"), chain), good.key());
+    }
+
     private static void assertUsable(Credentials credentials) throws IOException {
         assertThat(credentials.server().build().isServer()).isTrue();
         assertThat(credentials.client().build().isClient()).isTrue();

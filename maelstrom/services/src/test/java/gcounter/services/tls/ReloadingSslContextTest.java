@@ -61,6 +61,15 @@ class ReloadingSslContextTest {
         assertThat(log).singleElement().asString().contains("the old ones stay", "there is no file");
     }
 
+    @Test
+    void keepsTheOldCertificatesIfTheNewChainIsOutOfOrder() throws IOException {
+        Path chain = files.get(1);
+        Files.writeString(chain, Files.readString(chain).repeat(2));
+
+        assertThat(context.newEngine(ByteBufAllocator.DEFAULT).getNeedClientAuth()).isTrue();
+        assertThat(log).singleElement().asString().contains("the old ones stay", chain + "' has 'CN=n0' twice");
+    }
+
     private void assertReloadsOnce() {
         log.clear();
         context.newEngine(ByteBufAllocator.DEFAULT);
