@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 public final class Text {
     /** Its parts are words, and one of them may have no digit. */
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-    private static final Pattern WORD_WITH_DIGIT = Pattern.compile("\\b(?=\\w*\\d)\\w+");
+    /** A word has only ASCII letters and digits, so {@code total_n0} is two words. */
+    private static final Pattern WORD_WITH_DIGIT = Pattern.compile("(?<!\\p{Alnum})\\p{Alpha}*+\\d\\p{Alnum}*");
 
     private Text() {
     }
