@@ -29,7 +29,7 @@ public final class StatsLine implements Timer {
     public int tick(long now) {
         if (untilNext(now) <= 0) {
             err.println("counter: " + flusher.stats());
-            next += interval;
+            next = clock.getAsLong() + interval;
         }
         return 0;
     }
