@@ -99,7 +99,8 @@ public final class Survey implements SlotReader {
         /** @param known how many slots of the peer are being read already */
         private void readMain(String peer, int known) {
             read(peer, 0, value -> {
-                int slots = SlotValue.slotsOf(value);
+                boolean isSlot = SlotValue.totalOf(value) != SlotValue.NO_TOTAL;
+                int slots = isSlot ? SlotValue.slotsOf(value) : 0;
                 announced.put(peer, slots);
                 readExtraSlots(peer, known, slots);
             });
