@@ -54,6 +54,11 @@ public abstract class AbstractAddPathBenchmark extends AbstractBenchmark {
     /** Returns the parameter {@code path}. Each benchmark declares it, because their default paths differ. */
     abstract String pathName();
 
+    /** Whether a run with so many handlers pins its threads. */
+    public static boolean isPinned(int handlerCount) {
+        return handlerCount == 1;
+    }
+
     @Setup
     public void startFlusher(BenchmarkParams params) throws IOException {
         if (burst < 1) {
@@ -61,7 +66,7 @@ public abstract class AbstractAddPathBenchmark extends AbstractBenchmark {
         }
         addPath = AddPath.named(pathName(), params.getThreads(), capacityPerHandler(), queue);
         flusher = new FlusherThread(addPath, AddSink.named(sink));
-        if (params.getThreads() == 1) {
+        if (isPinned(params.getThreads())) {
             Processors.startApart(flusher); // JMH runs this set-up on the only handler's thread
         } else {
             flusher.start();

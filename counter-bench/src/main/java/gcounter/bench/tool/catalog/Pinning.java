@@ -1,5 +1,6 @@
 package gcounter.bench.tool.catalog;
 
+import gcounter.bench.addpath.AbstractAddPathBenchmark;
 import java.util.Optional;
 
 /**
@@ -29,13 +30,10 @@ public enum Pinning {
      * @param alternates whether the benchmark's forks alternate
      */
     public static Optional<Pinning> of(Description benchmark, int threads, boolean alternates) {
-        if (threads != 1) {
-            return Optional.empty();
-        }
         if (benchmark.equals(Catalog.CONTENTION) || benchmark.equals(Catalog.ADD_PATH)) {
-            return Optional.of(THREADS);
+            return AbstractAddPathBenchmark.isPinned(threads) ? Optional.of(THREADS) : Optional.empty();
         }
-        return alternates && benchmark.equals(Catalog.PARSER) ? Optional.of(FORK) : Optional.empty();
+        return threads == 1 && alternates && benchmark.equals(Catalog.PARSER) ? Optional.of(FORK) : Optional.empty();
     }
 
     public String label() {
