@@ -76,11 +76,24 @@ final class TestCommand implements Callable<Integer> {
             }
             return runAll(options, console);
         } catch (OutOfMemoryError e) {
-            console.line("The test was aborted: the workbench ran out of memory with a heap of "
-                    + Runtime.getRuntime().maxMemory() / MIB + " MiB. Ask for fewer operations, or raise the heap with "
-                    + "MAELSTROM_JAVA_OPTS=-Xmx8g.");
+            console.line("The test was aborted: " + describe(e));
             return ExitStatus.COULD_NOT_RUN;
         }
+    }
+
+    /** Says what has run out, and what to do. The JVM has one type of error for all, so only its text shows that. */
+    static String describe(OutOfMemoryError error) {
+        String reason = String.valueOf(error.getMessage());
+        if (reason.contains("native thread")) {
+            return "the system refused the workbench a new thread. Use fewer nodes, or raise the limit on processes "
+                    + "(ulimit -u, or a container's pids.max).";
+        }
+        if (reason.contains("heap space") || reason.contains("GC overhead")) {
+            return "the workbench ran out of memory with a heap of " + Runtime.getRuntime().maxMemory() / MIB
+                    + " MiB. Ask for fewer operations, or raise the heap with MAELSTROM_JAVA_OPTS=-Xmx8g.";
+        }
+        return "the workbench ran out of memory (" + reason + "). Ask for fewer operations, or raise that limit in "
+                + "MAELSTROM_JAVA_OPTS.";
     }
 
     private int runAll(TestOptions first, Console console) throws TestException, InterruptedException {

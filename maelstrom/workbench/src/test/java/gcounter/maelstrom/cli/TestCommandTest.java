@@ -9,6 +9,7 @@ import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.run.TestOptions;
 import gcounter.testkit.Needs;
+import gcounter.testkit.ThreadLimit;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.Charset;
@@ -46,6 +47,19 @@ class TestCommandTest {
     /** The options by their keys in the results. */
     private static String stored(TestOptions options) {
         return new ObjectMapper().convertValue(ResultsJson.tree(options.results()), Map.class).toString();
+    }
+
+    @Test
+    void blamesTheHeapOnlyIfItIsFull() {
+        assertThat(TestCommand.describe(new OutOfMemoryError("Java heap space"))).contains("-Xmx");
+        assertThat(TestCommand.describe(new OutOfMemoryError("Metaspace"))).contains("Metaspace")
+                .doesNotContain("heap");
+    }
+
+    @Test
+    void namesALackOfThreads() {
+        ThreadLimit.reachedDuring(() -> assertThat(run("test", "--bin", FALSE)).isEqualTo(255));
+        assertThat(err.toString()).contains("a new thread", "ulimit -u").doesNotContain("heap");
     }
 
     @Test
