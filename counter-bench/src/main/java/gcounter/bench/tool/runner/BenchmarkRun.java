@@ -11,6 +11,7 @@ import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.RunDirectory;
+import gcounter.services.flags.FileErrors;
 import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.io.PrintStream;

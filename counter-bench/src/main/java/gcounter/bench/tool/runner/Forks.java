@@ -12,6 +12,7 @@ import gcounter.lab.profile.Profiler;
 import gcounter.lab.profile.Recorder;
 import gcounter.lab.profile.ScratchDirectory;
 import gcounter.lab.run.RunDirectory;
+import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,5 +1,6 @@
 package gcounter.daemon.cli;
 
+import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,8 @@ final class PasswordFile implements Supplier<String> {
         try {
             latest = read();
         } catch (IOException e) {
-            log.accept("password", "--etcd-password-file can't be read, and the last password stays: " + e + ".");
+            log.accept("password", "--etcd-password-file can't be read, and the last password stays: "
+                    + FileErrors.describe(e) + ".");
         }
         return latest;
     }

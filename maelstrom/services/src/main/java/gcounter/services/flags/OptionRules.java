@@ -126,7 +126,8 @@ public final class OptionRules {
         } catch (NoSuchFileException e) {
             throw new InvalidOptionException(flag + " is '" + file + "', and there is no such file.");
         } catch (IOException e) {
-            throw new InvalidOptionException(flag + " is '" + file + "', which can't be read: " + e + ".");
+            throw new InvalidOptionException(flag + " is '" + file + "', which can't be read: "
+                    + FileErrors.describe(e) + ".");
         }
     }
 

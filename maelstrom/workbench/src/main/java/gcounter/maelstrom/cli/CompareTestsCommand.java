@@ -4,6 +4,7 @@ import gcounter.lab.document.text.Html;
 import gcounter.maelstrom.report.TestComparison;
 import gcounter.maelstrom.store.NotATestException;
 import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.FileErrors;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -71,7 +72,8 @@ final class CompareTestsCommand implements Callable<Integer> {
         } catch (NotATestException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         } catch (IOException e) {
-            spec.commandLine().getErr().println("The page can't be written to '" + file + "': " + e + ".");
+            spec.commandLine().getErr().println("The page can't be written to '" + file + "': "
+                    + FileErrors.describe(e) + ".");
             return ExitStatus.COULD_NOT_RUN;
         }
     }

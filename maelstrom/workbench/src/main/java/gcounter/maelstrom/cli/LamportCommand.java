@@ -12,6 +12,7 @@ import gcounter.maelstrom.store.NotATestException;
 import gcounter.maelstrom.store.StoredResults;
 import gcounter.maelstrom.store.TimedMessage;
 import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -81,6 +82,8 @@ final class LamportCommand implements Callable<Integer> {
         OptionRules.require(operation == null || operation >= 0,
                 "--operation is " + operation + ", but has to be 0 or more");
         OptionRules.require(!cause || operation == null, "--cause and --operation both select messages: give only one");
+        OptionRules.require(!Files.isRegularFile(store),
+                "'" + store + "' is a file, but lamport needs a test's directory, such as store/latest");
         Excerpt excerpt = excerpt();
         OptionRules.require(!excerpt.messages().isEmpty(),
                 "There are no messages to draw: the stored ones are from other times");
@@ -92,7 +95,8 @@ final class LamportCommand implements Callable<Integer> {
                     + ": " + file);
             return 0;
         } catch (IOException e) {
-            spec.commandLine().getErr().println("The picture can't be written to '" + file + "': " + e + ".");
+            spec.commandLine().getErr().println("The picture can't be written to '" + file + "': "
+                    + FileErrors.describe(e) + ".");
             return ExitStatus.COULD_NOT_RUN;
         }
     }
@@ -155,7 +159,7 @@ final class LamportCommand implements Callable<Integer> {
                     + "' is not a test's directory, or the test was too fast or too long to store this file, "
                     + "or made no report.");
         } catch (IOException e) {
-            throw new OptionRules.InvalidOptionException("The test can't be read: " + e + ".");
+            throw new OptionRules.InvalidOptionException("The test can't be read: " + FileErrors.describe(e) + ".");
         }
     }
 }

@@ -11,6 +11,7 @@ import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.store.TestDirectory;
 import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.NetworkFlags;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TlsFlags;
@@ -144,8 +145,8 @@ final class LoadCommand implements Callable<Integer> {
         try {
             return TestDirectory.create(directory, "load", Instant.now());
         } catch (IOException e) {
-            throw new IOException("The results can't be stored under '" + directory.toAbsolutePath() + "': " + e + ".",
-                    e);
+            throw new IOException("The results can't be stored under '" + directory.toAbsolutePath() + "': "
+                    + FileErrors.describe(e) + ".", e);
         }
     }
 

@@ -21,6 +21,7 @@ import gcounter.maelstrom.sweep.SweepReport;
 import gcounter.maelstrom.sweep.SweepTests;
 import gcounter.node.ProgramVersion;
 import gcounter.services.flags.ExitStatus;
+import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TimeSpan;
 import gcounter.services.shell.Launcher;
@@ -178,7 +179,8 @@ final class SweepCommand implements Callable<Integer> {
             console.line(e.getMessage());
             return ExitStatus.COULD_NOT_RUN;
         } catch (IOException e) {
-            console.line("The sweep can't be stored in '" + store(grid).directory() + "': " + e + ".");
+            console.line("The sweep can't be stored in '" + store(grid).directory() + "': "
+                    + FileErrors.describe(e) + ".");
             return ExitStatus.COULD_NOT_RUN;
         }
     }

@@ -3,6 +3,7 @@ package gcounter.maelstrom.report;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.NotATestException;
 import gcounter.maelstrom.store.StoredResults;
+import gcounter.services.flags.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ public record StoredTest(Path directory, StoredResults stored, Map<String, Histo
         try {
             return new StoredTest(directory.toRealPath(), results, latencies(directory.resolve("latency.hlog")));
         } catch (IOException e) {
-            throw new NotATestException("'" + directory + "' can't be read: " + e);
+            throw new NotATestException("'" + directory + "' can't be read: " + FileErrors.describe(e));
         }
     }
 

@@ -20,6 +20,7 @@ import gcounter.maelstrom.store.JepsenLog;
 import gcounter.maelstrom.store.MaelstromResults;
 import gcounter.maelstrom.store.TestDirectory;
 import gcounter.services.etcd.EtcdStore;
+import gcounter.services.flags.FileErrors;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ public final class TestRun {
             return runWithProgress();
         } catch (IOException e) {
             throw new TestException("The results can't be stored under '" + directory.toAbsolutePath() + "': "
-                    + e + ".");
+                    + FileErrors.describe(e) + ".");
         } finally {
             cluster.kill();
             over.countDown();
@@ -213,7 +214,7 @@ public final class TestRun {
         try {
             JepsenLog.writeFailure(store.directory(), options.command(), reason);
         } catch (IOException e) {
-            console.line("jepsen.log can't be written: " + e + ".");
+            console.line("jepsen.log can't be written: " + FileErrors.describe(e) + ".");
         }
     }
 
@@ -236,7 +237,7 @@ public final class TestRun {
             JepsenLog.write(store.directory(), recorded.timing().began(), options.command(), recorded.history(),
                     results, evaluation.reason());
         } catch (IOException e) {
-            console.line("Not everything could be stored: " + e + ".");
+            console.line("Not everything could be stored: " + FileErrors.describe(e) + ".");
         }
     }
 

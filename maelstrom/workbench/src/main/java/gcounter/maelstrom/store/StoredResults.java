@@ -13,6 +13,7 @@ import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.edn.EdnReader;
+import gcounter.services.flags.FileErrors;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -95,7 +96,7 @@ public record StoredResults(TestResults results, Map<String, String> options, Ma
             throw new NotATestException(name + " ends early or is not JSON, as its line " + e.getLocation().getLineNr()
                     + " shows");
         } catch (IOException e) {
-            throw new NotATestException(name + " can't be read: " + e);
+            throw new NotATestException(name + " can't be read: " + FileErrors.describe(e));
         }
     }
 
@@ -111,7 +112,7 @@ public record StoredResults(TestResults results, Map<String, String> options, Ma
         } catch (IllegalArgumentException e) {
             throw new NotATestException(name + " " + e.getMessage());
         } catch (IOException e) {
-            throw new NotATestException(name + " can't be read: " + e);
+            throw new NotATestException(name + " can't be read: " + FileErrors.describe(e));
         }
     }
 

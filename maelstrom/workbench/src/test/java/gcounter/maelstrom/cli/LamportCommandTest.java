@@ -68,6 +68,12 @@ class LamportCommandTest {
     }
 
     @Test
+    void refusesAFileInPlaceOfTheDirectory() {
+        store = store.resolve("messages.jsonl");
+        refuses("'" + store + "' is a file, but lamport needs a test's directory");
+    }
+
+    @Test
     void refusesADamagedHistory() throws Exception {
         Files.write(store.resolve("history.jsonl"), new byte[] {'{', (byte) 0xff, '}'});
         refuses("'" + store.resolve("history.jsonl") + "' is damaged: ", "--operation", "0");
@@ -86,6 +92,7 @@ class LamportCommandTest {
     void aPictureThatCannotBeWrittenIsNotAMissingTest() {
         Path file = store.resolve("none").resolve("x.svg");
         assertThat(run("-o", file.toString())).isEqualTo(255);
-        assertThat(err.toString()).startsWith("The picture can't be written to '" + file + "': ");
+        assertThat(err.toString()).startsWith("The picture can't be written to '" + file + "': ")
+                .contains("no such file or directory").doesNotContain("Exception");
     }
 }
