@@ -91,6 +91,18 @@ class HalfClosedIT {
     }
 
     @Test
+    void repliesToTheLinesBeforeABadOneAndIgnoresThoseAfterIt() throws IOException {
+        HostAndPort lines = daemons.address("n0");
+        assertThat(exchange(lines, LINE + "\n" + LINE)).hasLineCount(2).contains("add_ok", "\"code\":12");
+        assertThat(exchange(lines, LINE.replace("add", "read"))).contains("\"value\":1");
+    }
+
+    @Test
+    void ignoresWhiteSpaceAfterTheLastNewline() throws IOException {
+        assertThat(exchange(daemons.address("n0"), LINE + " \r")).hasLineCount(1).contains("add_ok");
+    }
+
+    @Test
     void repliesToNetcatAsTheReadmeShows() throws IOException {
         String readme = Files.readString(Path.of("README.md"));
         MatchResult example = NETCAT.matcher(readme).results().findFirst().orElseThrow();

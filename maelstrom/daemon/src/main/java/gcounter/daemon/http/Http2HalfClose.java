@@ -1,6 +1,7 @@
 package gcounter.daemon.http;
 
 import gcounter.daemon.server.Connection;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
@@ -33,7 +34,7 @@ final class Http2HalfClose extends ChannelInboundHandlerAdapter {
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Http2Exception {
         if (SslCloseCompletionEvent.SUCCESS.equals(event)) {
             context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true); // a FIN may follow
-            connection.afterLastReply(context::close); // flow control may hold a response back for ever
+            connection.afterReplyTimeout(() -> onTimeout(context));
             awaitResponses(context);
         }
         context.fireUserEventTriggered(event);
@@ -59,7 +60,20 @@ final class Http2HalfClose extends ChannelInboundHandlerAdapter {
 
     private void closeIfAnswered(ChannelHandlerContext context) {
         if (unanswered.isEmpty()) {
-            context.executor().execute(context::close); // after the codec has flushed
+            context.executor().execute(() -> closeAfterWrites(context)); // after the codec has flushed
         }
+    }
+
+    /** Waits for a slow reader, but not for flow control, because the client can't send a window update any more. */
+    private void onTimeout(ChannelHandlerContext context) {
+        if (context.channel().isWritable()) {
+            closeAfterWrites(context);
+        } else {
+            connection.afterReplyTimeout(() -> onTimeout(context));
+        }
+    }
+
+    private static void closeAfterWrites(ChannelHandlerContext context) {
+        context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> context.close());
     }
 }

@@ -67,8 +67,8 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         return event instanceof ChannelInputShutdownEvent || SslCloseCompletionEvent.SUCCESS.equals(event);
     }
 
-    /** Runs a task when no request so far can get a reply any more, unless the connection has closed by then. */
-    public void afterLastReply(Runnable task) {
+    /** Runs a task after the five seconds that a reply may take, unless the connection has closed by then. */
+    public void afterReplyTimeout(Runnable task) {
         Future<?> timer = channel.eventLoop().schedule(task, LAST_REPLY_SECONDS, TimeUnit.SECONDS);
         channel.closeFuture().addListener(closed -> timer.cancel(false));
     }

@@ -13,7 +13,6 @@ import gcounter.services.etcd.StoreName;
 import gcounter.services.lines.LineSplitter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
@@ -47,11 +46,11 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     /** How often the client has changed: an upper bound for the names that the scanner caches. */
     private int clientChanges;
     private boolean hasNameCachePermit;
+    /** Whether the connection takes no more lines, and closes after its last reply. */
     private boolean ending;
     /** How many requests were submitted. Each gets one reply. */
     private long requests;
     private long answered;
-    private boolean inputClosed;
 
     /** @param store as {@link StoreLink#name} */
     public LineConnection(LoopHandler handler, Supplier<StoreName> store, Log log) {
@@ -223,27 +222,33 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (cause instanceof TooLongFrameException) {
-            end(cause.getMessage());
-        } else {
+        if (!(cause instanceof TooLongFrameException)) {
             super.exceptionCaught(context, cause);
+        } else if (!ending) {
+            end(cause.getMessage());
         }
     }
 
     /** A client that closes its sending side still gets its replies. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (inputClosed || !endsInput(event)) {
+        if (endsInput(event)) {
+            context.pipeline().get(LineSplitter.class).endInput();
+            closeWhenAnswered();
+        }
+    }
+
+    private void closeWhenAnswered() {
+        if (ending) {
             return;
         }
-        inputClosed = true;
-        context.pipeline().get(LineSplitter.class).endInput();
+        ending = true;
         if (requests == 0) {
             channel.close(); // a write could wait for a TLS handshake that will never end
         } else if (answered == requests) {
             closeAfterWrites();
         } else {
-            afterLastReply(this::closeAfterWrites);
+            afterReplyTimeout(this::closeAfterWrites);
         }
     }
 
@@ -251,7 +256,7 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     void write(ByteBuf lines, int count) {
         channel.writeAndFlush(lines, channel.voidPromise());
         answered += count;
-        if (inputClosed && answered == requests) {
+        if (ending && answered == requests) {
             closeAfterWrites();
         }
     }
@@ -272,16 +277,12 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
         end(ErrorCode.MALFORMED_REQUEST, why);
     }
 
-    /** Sends an error, ignores all further lines, and closes the connection. */
+    /** Sends an error, ignores all further lines, and closes the connection when the earlier ones are answered. */
     private void end(int code, String why) {
-        ending = true;
         String line = "{\"src\":" + Outbox.quote(handler.options().node())
                 + ",\"dest\":\"\",\"body\":{\"type\":\"error\",\"code\":" + code + ",\"text\":"
                 + Outbox.quote(why) + "}}\n";
-        ByteBuf error = channel.alloc().buffer().writeBytes(line.getBytes(StandardCharsets.UTF_8));
-        ChannelFuture written = channel.writeAndFlush(error);
-        if (!inputClosed) { // a last line that is cut off must not cost the earlier ones their replies
-            written.addListener(ChannelFutureListener.CLOSE);
-        }
+        channel.writeAndFlush(channel.alloc().buffer().writeBytes(line.getBytes(StandardCharsets.UTF_8)));
+        closeWhenAnswered();
     }
 }

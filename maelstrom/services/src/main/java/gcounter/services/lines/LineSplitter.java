@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.util.ReferenceCountUtil;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Splits the input into lines, and buffers an incomplete last line. Runs on the connection's event loop.
@@ -67,9 +68,9 @@ public final class LineSplitter extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /** Passes on a last line that has no newline. */
+    /** Passes on a last line that has no newline, unless it is blank. */
     public void endInput() {
-        if (incomplete != null && !failed) {
+        if (incomplete != null && !failed && !incomplete.toString(StandardCharsets.UTF_8).isBlank()) {
             passBufferedLine();
         }
     }
