@@ -1,6 +1,7 @@
 package gcounter.services.flags;
 
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
@@ -24,6 +25,9 @@ public final class FileErrors {
         }
         if (e instanceof FileAlreadyExistsException || e instanceof NotDirectoryException) {
             return e.getMessage() + " exists, and is not a directory";
+        }
+        if (e instanceof CharacterCodingException) {
+            return "the text is not valid UTF-8";
         }
         return Objects.requireNonNullElse(e.getMessage(), e.toString());
     }

@@ -159,7 +159,8 @@ final class LamportCommand implements Callable<Integer> {
                     + "' is not a test's directory, or the test was too fast or too long to store this file, "
                     + "or made no report.");
         } catch (IOException e) {
-            throw new OptionRules.InvalidOptionException("The test can't be read: " + FileErrors.describe(e) + ".");
+            throw new OptionRules.InvalidOptionException("'" + file + "' can't be read: "
+                    + FileErrors.describe(e) + ".");
         }
     }
 }

@@ -7,6 +7,7 @@ import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.MessageFile;
 import gcounter.maelstrom.store.TestDirectory;
 import gcounter.maelstrom.store.TimedMessage;
+import gcounter.services.flags.FileErrors;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +35,8 @@ final class ReportWriter {
                     .write(store.directory());
         } catch (IOException | RuntimeException | Error e) {
             // Errors too: the verdict is already printed, and the exit status has to match it.
-            console.line("The report could not be made: " + e + ".");
+            String reason = e instanceof IOException failure ? FileErrors.describe(failure) : e.toString();
+            console.line("The report could not be made: " + reason + ".");
         }
     }
 }
