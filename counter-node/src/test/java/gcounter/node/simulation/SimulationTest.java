@@ -41,6 +41,11 @@ class SimulationTest {
     }
 
     @Test
+    void settlesInTimeAfterAPauseWithManyCallsInFlight() {
+        assertThat(SimulatedCluster.firstViolation(1072, 1, Scenario.FEW_CLIENTS)).isNull();
+    }
+
+    @Test
     void accountsForEveryRequestHoweverStdoutIsReadAndTheNodeEnds() {
         assertThat(PipedNode.firstViolation(FIRST_SEED, Math.max(1, SCHEDULES / PipedNode.RARITY))).isNull();
     }
