@@ -9,8 +9,8 @@ import java.util.Optional;
  * The report on findings, as blocks for the renderers. It is the same for two runs, for the variants of one and for the
  * series of a sweep. Immutable.
  *
- * <p>The constructor chooses a {@code Layout}, whose comment has a table of what each output shows. Then
- * {@code TerminalOutput}, {@code PageOutput} and {@code MarkdownOutput} arrange the {@code ReportParts} for it.
+ * <p>The constructor chooses a {@code Layout}. Then {@code TerminalOutput}, {@code PageOutput} and
+ * {@code MarkdownOutput} arrange the {@code ReportParts} for it.
  */
 public final class ComparisonReport {
     /** With more findings or scores, a page has one row for each, and no details. */
@@ -29,7 +29,7 @@ public final class ComparisonReport {
      */
     public ComparisonReport(Findings findings, SummaryRows rows, List<String> sentences,
             List<Explanation> explanations) {
-        Layout layout = Layout.of(findings, sentences.size());
+        Layout layout = Layout.of(findings, sentences);
         parts = new ReportParts(findings, rows, sentences, explanations);
         terminal = new TerminalOutput(layout, parts);
         page = new PageOutput(layout, parts);

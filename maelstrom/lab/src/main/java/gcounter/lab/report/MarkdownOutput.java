@@ -1,5 +1,6 @@
 package gcounter.lab.report;
 
+import static gcounter.lab.report.ReportParts.ifAtMost;
 import static gcounter.lab.report.ReportParts.join;
 
 import com.google.common.base.Ascii;
@@ -7,14 +8,16 @@ import java.util.List;
 
 /** A {@link ComparisonReport} in a pull request. The answer comes first, and the table follows. Immutable. */
 record MarkdownOutput(Layout layout, ReportParts parts) {
+    /** With more sentences, the table alone has the figures. */
+    private static final int MAX_SENTENCES = 4;
+
     List<Block> blocks(String title, List<Block> baselines) {
         List<List<Block>> answer = switch (layout) {
-            case FEW_SENTENCES, SOME_SENTENCES -> List.of(heading(title), parts.leadingSentences());
-            case MANY_SENTENCES -> List.of(heading(title));
+            case SENTENCES -> List.of(heading(title), ifAtMost(MAX_SENTENCES, parts.leadingSentences()));
             case TALLY -> List.of(heading(title), plainTally());
-            case PASSED_WITH_FEW, PASSED_WITH_SOME ->
-                    List.of(verdict(title), plainTally(), parts.headline(), parts.plainSentences());
-            case PASSED_WITH_MANY, NOT_PASSED -> List.of(verdict(title), plainTally(), parts.headline());
+            case PASSED -> List.of(verdict(title), plainTally(), parts.headline(),
+                    ifAtMost(MAX_SENTENCES, parts.plainSentences()));
+            case NOT_PASSED -> List.of(verdict(title), plainTally(), parts.headline());
         };
         return join(List.of(join(answer), parts.table(), baselines, parts.leftOut(), parts.uncountedLosses()));
     }

@@ -1,5 +1,6 @@
 package gcounter.lab.report;
 
+import static gcounter.lab.report.ReportParts.ifAtMost;
 import static gcounter.lab.report.ReportParts.join;
 import static gcounter.lab.report.ReportParts.paragraphs;
 
@@ -12,6 +13,8 @@ import java.util.Optional;
 
 /** A {@link ComparisonReport} on a page. The answer and the plot share the first screen. Immutable. */
 record PageOutput(Layout layout, ReportParts parts) {
+    /** More sentences would push the plot off the first screen. */
+    private static final int MAX_SENTENCES_ABOVE_PLOT = 2;
     /** With more sentences, a page folds them. */
     private static final int MAX_OPEN_SENTENCES = 8;
     /** A page draws so many sections, which is enough to compare two runs of {@code bench full}. */
@@ -19,15 +22,20 @@ record PageOutput(Layout layout, ReportParts parts) {
 
     List<Block> opening(List<Block> pictures, List<String> variants, List<Block> baselines) {
         List<List<Block>> answer = switch (layout) {
-            case FEW_SENTENCES -> List.of(parts.leadingSentences(), pictures);
-            case SOME_SENTENCES, MANY_SENTENCES -> List.of(pictures, openOrFoldedSentences());
+            case SENTENCES -> sentencesAnd(pictures);
             case TALLY -> List.of(parts.tally(), parts.uncountedLosses(), pictures);
-            case PASSED_WITH_FEW ->
-                    List.of(parts.headline(), parts.tally(), parts.uncountedLosses(), parts.plainSentences(), pictures);
-            case PASSED_WITH_SOME, PASSED_WITH_MANY, NOT_PASSED ->
-                    List.of(parts.headline(), parts.tally(), parts.uncountedLosses(), pictures);
+            case PASSED -> List.of(parts.headline(), parts.tally(), parts.uncountedLosses(),
+                    ifAtMost(MAX_SENTENCES_ABOVE_PLOT, parts.plainSentences()), pictures);
+            case NOT_PASSED -> List.of(parts.headline(), parts.tally(), parts.uncountedLosses(), pictures);
         };
         return join(List.of(join(answer), paragraphs(variants), baselines, parts.leftOut(), parts.remarks(), why()));
+    }
+
+    private List<List<Block>> sentencesAnd(List<Block> pictures) {
+        if (parts.sentences().size() <= MAX_SENTENCES_ABOVE_PLOT) {
+            return List.of(parts.leadingSentences(), pictures);
+        }
+        return List.of(pictures, openOrFoldedSentences());
     }
 
     private List<Block> openOrFoldedSentences() {
@@ -65,10 +73,7 @@ record PageOutput(Layout layout, ReportParts parts) {
 
     /** Returns the table that takes the place of the plot in a text file. */
     private List<Block> plotAsText() {
-        return switch (layout) {
-            case FEW_SENTENCES, SOME_SENTENCES, MANY_SENTENCES -> parts.otherFigures();
-            case TALLY, PASSED_WITH_FEW, PASSED_WITH_SOME, PASSED_WITH_MANY, NOT_PASSED -> parts.table();
-        };
+        return layout == Layout.SENTENCES ? parts.otherFigures() : parts.table();
     }
 
     private static String pairName(Row row) {

@@ -82,6 +82,11 @@ record ReportParts(Findings findings, SummaryRows rows, List<String> sentences, 
         return texts.stream().<Block>map(Block.Paragraph::new).toList();
     }
 
+    /** Returns all blocks, or none if they exceed the limit. */
+    static List<Block> ifAtMost(int limit, List<Block> blocks) {
+        return blocks.size() <= limit ? blocks : List.of();
+    }
+
     static List<Block> join(List<List<Block>> parts) {
         return parts.stream().flatMap(List::stream).toList();
     }
