@@ -6,10 +6,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.tool.catalog.Catalog;
 import gcounter.bench.tool.catalog.ResultKey;
 
-/** Converts the entries of older releases to today's form while their file is read. Stateless. */
+/**
+ * Converts the entries of older runs to today's form while their file is read. Stateless. There are three old forms:
+ *
+ * <ul>
+ * <li><b>Another package.</b> {@code gcounter.bench.cold.ColdBenchmark.requests} becomes
+ *     {@code gcounter.bench.wholenode.ColdBenchmark.requests}.
+ * <li><b>A default that is spelled out.</b> In {@code AddPathBenchmark}, the parameters
+ *     {@code path=node capacity=16384} become {@code path=node}, so that the entry matches that of a new run.
+ * <li><b>No field {@code rounds}.</b> Entries with the same value in it ran in turn, and are compared round by round.
+ *     So {@code path=node burst=1} and {@code path=lock burst=1} get one value, and {@code path=node burst=64} another.
+ * </ul>
+ */
 final class OlderEntries {
     private static final String CAPACITY = "capacity";
-    /** Older releases spelled out the default capacity of an add path. */
     private static final String DEFAULT_CAPACITY = "16384";
 
     private OlderEntries() {}
