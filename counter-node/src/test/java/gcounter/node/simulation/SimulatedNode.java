@@ -268,13 +268,18 @@ final class SimulatedNode {
         return names.stream().mapToLong(name -> simulation.store.total(name + KeyedAdds.SUFFIX)).sum();
     }
 
-    void checkTotal() {
-        for (String name : names.subList(names.size() - 1, names.size())) {
-            if (simulation.store.mainTotal(name) != simulation.store.total(name)) {
-                throw simulation.violation("unsettled", "the main slot of " + name + " holds "
-                        + simulation.store.mainTotal(name) + " of " + simulation.store.total(name));
+    /** Checks that the main slot holds the whole total by the deadline. */
+    void checkSettled(long deadline) {
+        while (simulation.store.mainTotal(name()) != simulation.store.total(name())) {
+            if (agenda.getAsLong() >= deadline) {
+                throw simulation.violation("unsettled", "the main slot of " + name() + " holds "
+                        + simulation.store.mainTotal(name()) + " of " + simulation.store.total(name()));
             }
+            agenda.pass(Agenda.SECOND);
         }
+    }
+
+    void checkTotal() {
         if (keyedTotal() != keyed) {
             throw simulation.violation("unrecorded", id + " counted " + keyed + " by keys, and holds " + keyedTotal());
         }

@@ -41,8 +41,25 @@ class SimulationTest {
     }
 
     @Test
-    void settlesInTimeAfterAPauseWithManyCallsInFlight() {
+    void settlesAfterAPauseWithManyCallsInFlight() {
         assertThat(SimulatedCluster.firstViolation(1072, 1, Scenario.FEW_CLIENTS)).isNull();
+    }
+
+    /** With only the main slot, most adds would wait for two round trips, and time out. */
+    @Test
+    void keepsItsExtraSlotsBetweenBurstsWhenARoundTripTakesSeconds() {
+        LoneNode lone = new LoneNode(1, Scenario.FEW_CLIENTS.settings, 1 << 20);
+        lone.latency = LoneNode.constant(1_250);
+        lone.start();
+        for (int burst = 0; burst < 10; burst++) {
+            lone.errors.clear();
+            lone.latencies.clear();
+            lone.add(1_000, 50);
+            lone.pass(9_000);
+        }
+
+        assertThat(lone.errors).as("the errors of the last burst").isEmpty();
+        assertThat(lone.latencies).isNotEmpty();
     }
 
     @Test
