@@ -49,6 +49,11 @@ public final class Page {
         return add("<h2>%s</h2>\n", heading);
     }
 
+    /** @param anchor the target of links to the section, unique in the page */
+    public Page section(String heading, String anchor) {
+        return add("<h2 id=\"%s\">%s</h2>\n", anchor, heading);
+    }
+
     /**
      * Adds content that is hidden until the reader clicks on a line.
      *
