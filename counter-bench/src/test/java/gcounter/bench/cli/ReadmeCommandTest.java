@@ -313,7 +313,8 @@ class ReadmeCommandTest {
         flood("counter", "mixed", "all");
         assertThat(readme("--from", results())).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("bench: the table speed lacks a figure:"
-                + " 128 adds in flight, by the store's round trip (Store 1 ms away), no_groups against cas_per_add;"
+                + " Batching: 128 adds in flight, by the store's round trip (Store 1 ms away),"
+                + " no_groups against cas_per_add;"
                 + " measure it with: counter-bench/bench readme --table speed\n");
         assertThat(file).content().isEqualTo(place("speed"));
     }

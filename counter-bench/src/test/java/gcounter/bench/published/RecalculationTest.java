@@ -37,7 +37,7 @@ class RecalculationTest {
     private static final String FIGURES = "counter-bench/doc/figures.md";
     private static final Pattern NUMBER = Pattern.compile("(\\d[\\d,]*(?:\\.\\d+)?)(M?)");
     private static final Pattern WORD = Pattern.compile("better|worse|equal|can't tell");
-    private static final String LABEL = "[\\d.,]+× \\([^)]*\\), (?:" + WORD + ")";
+    private static final String LABEL = "[\\d.,]+× \\([^)]*\\), (?:ours is )?(?:" + WORD + ")";
 
     /** The rows of the picture from the top: our side's benchmark, figure, variant and parameters, and the other. */
     private static final List<List<String>> IDEAS = rows("""

@@ -11,20 +11,20 @@ import java.util.Set;
  *
  * @param param   the parameter that selects a variant
  * @param ours    the variant that the product uses
- * @param subject what sentences call ours
+ * @param subject what headings call ours
  * @param names   the baselines that ours should beat
  */
 public record Baselines(String param, String ours, String subject, List<String> names) {
-    static final Baselines PATHS = new Baselines("path", "node", "the node's add path",
+    static final Baselines PATHS = new Baselines("path", "node", "Our add path",
             List.of("striped", "lock", "synchronized"));
-    static final Baselines CONTENDED_PATHS = new Baselines("path", "node", "the add path with parsing",
+    static final Baselines CONTENDED_PATHS = new Baselines("path", "node", "Our add path with parsing",
             List.of("lock", "synchronized", "striped"));
     static final Baselines NODES =
-            new Baselines("node", "counter", "the whole node", List.of("mutex", "locked", "cas_per_add"));
+            new Baselines("node", "counter", "Our node", List.of("mutex", "locked", "cas_per_add"));
     static final Baselines IDLE_STRATEGIES =
-            new Baselines("idle", "park", "the parked node", List.of("yield", "spin"));
+            new Baselines("idle", "park", "Our parked node", List.of("yield", "spin"));
     static final Baselines PARSERS =
-            new Baselines("parser", "shapes", "the parser for floods", List.of("databind"));
+            new Baselines("parser", "shapes", "Our parser for floods", List.of("databind"));
     static final Baselines NONE = new Baselines("", "", "", List.of());
 
     /** The variants that are the product itself, in another mode. */
@@ -33,7 +33,7 @@ public record Baselines(String param, String ours, String subject, List<String> 
             .put("mutex-node", "group commit under one lock")
             .put("locked-node", "our node with a lock in its add path")
             .put("queue-node", "our node with a queue element for each request")
-            .put("no-groups-node", "mutex-node with a commit for each add")
+            .put("no-groups-node", "no batching: mutex-node with a commit for each add")
             .put("cas-per-add-node", "the usual solution, a read and a CAS for each add")
             .put("one-slot-node", "our node with --slots 1")
             .put("own-thread-node", "our node with --flusher thread")
@@ -67,7 +67,7 @@ public record Baselines(String param, String ours, String subject, List<String> 
 
     /** Returns the heading over a picture's rows, with a few words on the baseline. */
     public static String heading(String subject, String baseline) {
-        String heading = subject.replaceFirst("^the ", "The ") + " against " + baseline;
+        String heading = subject + " against " + baseline;
         if (EXPLANATIONS.containsKey(baseline)) {
             return heading + " (" + EXPLANATIONS.get(baseline) + ")";
         }

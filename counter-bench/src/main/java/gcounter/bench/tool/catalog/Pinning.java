@@ -1,7 +1,9 @@
 package gcounter.bench.tool.catalog;
 
 import gcounter.bench.addpath.AbstractAddPathBenchmark;
+import gcounter.lab.program.Conditions;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How a benchmark inside one JVM is pinned, if the system allows it. Each core has its own speed, and a single busy
@@ -9,19 +11,21 @@ import java.util.Optional;
  */
 public enum Pinning {
     /** The runner pins an alternating fork that has no thread beside JMH's one. */
-    FORK("each fork on one core", "each fork was pinned to the last processor after its warm-up"),
+    FORK("each fork on one core", "one core", "each fork was pinned to the last processor after its warm-up"),
     /** The benchmark pins its only handler, and its flusher. */
-    THREADS("handler and flusher apart",
+    THREADS("handler and flusher apart", "threads apart",
             "the handler was pinned to the last processor, and the flusher to the others");
 
     /** Our own field in JMH's results, which has the {@link #label}. It is absent if nothing was pinned. */
     public static final String FIELD = "pinning";
 
     private final String label;
+    private final String tag;
     private final String clause;
 
-    Pinning(String label, String clause) {
+    Pinning(String label, String tag, String clause) {
         this.label = label;
+        this.tag = tag;
         this.clause = clause;
     }
 
@@ -36,8 +40,22 @@ public enum Pinning {
         return threads == 1 && alternates && benchmark.equals(Catalog.PARSER) ? Optional.of(FORK) : Optional.empty();
     }
 
+    /** Returns the way that a result has recorded. */
+    public static Optional<Pinning> in(Conditions conditions) {
+        return Stream.of(values()).filter(way -> way.isIn(conditions)).findFirst();
+    }
+
+    public boolean isIn(Conditions conditions) {
+        return conditions.get(FIELD).equals(label);
+    }
+
     public String label() {
         return label;
+    }
+
+    /** Returns the words that mark a row of a summary. */
+    public String tag() {
+        return tag;
     }
 
     /** Says in a report what was pinned. */

@@ -1,5 +1,7 @@
 package gcounter.bench.tool.catalog;
 
+import com.google.common.primitives.Doubles;
+import gcounter.lab.document.text.Numbers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,8 @@ import java.util.stream.Stream;
  * the predefined questions. Immutable.
  *
  * @param id      the file name of the section's plot
- * @param label   the question's name in the overview, without the quantity; {@code %s} stands for a case
+ * @param label   the question's name in the overview, without the quantity; {@code %s} stands for a case, and
+ *     <code>{store}</code> for the store's round trip
  * @param figures the figures to compare; if there are several, such as p50 and p99, each figure is one case
  * @param unit    the JMH unit to which the figures are converted; empty to keep the measured unit
  */
@@ -62,6 +65,11 @@ public record Question(String id, String heading, String label, Description benc
         return benchmark.baselines();
     }
 
+    /** Returns the baselines with which the section starts, whoever wins, because the README quotes them. */
+    public List<String> leadingBaselines() {
+        return benchmark.equals(Catalog.STORE) ? List.of("no_groups", "mutex") : List.of("mutex");
+    }
+
     /** Returns whether a result belongs to this question. */
     public boolean asks(ResultKey key) {
         return key.description().equals(benchmark) && key.has(cases.only);
@@ -91,7 +99,12 @@ public record Question(String id, String heading, String label, Description benc
     }
 
     /** Returns the name of a case for the overview, where the section's heading is not shown. */
-    public String label(String caseName) {
-        return label.replace("%s", caseName).strip();
+    public String label(String caseName, ResultKey key) {
+        return label.replace("{store}", roundTrip(key)).replace("%s", caseName).strip();
+    }
+
+    private static String roundTrip(ResultKey key) {
+        Double micros = Doubles.tryParse(key.param("storeMicros"));
+        return micros == null ? "unknown round trip" : Numbers.format(micros / 1000) + " ms";
     }
 }

@@ -56,11 +56,12 @@ public final class Questions {
             Catalog.FLOOD, NODE_CPU, "", FLOODS.where("compiler", "c2"));
     static final Question NODE = new Question("node", "Requests through a whole node", "Requests (%s)",
             Catalog.NODE, SCORE, "ops/s", WINDOWS);
-    static final Question STORE = new Question("group-commit", "128 adds in flight, by the store's round trip",
+    static final Question STORE = new Question("group-commit",
+            "Batching: 128 adds in flight, by the store's round trip",
             "Store at %s", Catalog.STORE, SCORE, "ops/s",
             Cases.named("{storeMicros} µs").headline(Map.of("storeMicros", "1000")));
     static final Question ARRIVAL = new Question("slow-store", "Independent clients and a slow store",
-            "Slow store", Catalog.ARRIVAL, List.of(Description.P50, Description.P99), "", Cases.ONE);
+            "Slow store ({store})", Catalog.ARRIVAL, List.of(Description.P50, Description.P99), "", Cases.ONE);
     static final Question ONE_ADD = new Question("one-add", "One add at a time", "One add",
             Catalog.ONE_ADD, TAIL, "us/op", Cases.ONE);
     static final Question COLD = cold("cold", "A cold node at 900 requests/s", AuxCounter.CPU);

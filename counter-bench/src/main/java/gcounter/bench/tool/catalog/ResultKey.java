@@ -40,6 +40,7 @@ public record ResultKey(Coordinates coordinates) {
     /** A report prints the values of these parameters alone: {@code 25}, and not {@code variant=25}. */
     private static final Set<String> PARAMS_WITH_NAMES = Set.of(VARIANT, BENCH_VARIANT, OPTIONS);
     private static final String SAMPLED = "sample";
+    private static final String SINGLE_SHOT = "ss";
 
     /** @param params an empty value counts as no parameter */
     public ResultKey(String benchmark, String mode, int threads, Map<String, String> params) {
@@ -130,6 +131,10 @@ public record ResultKey(Coordinates coordinates) {
     /** Returns whether the times of single operations were sampled, so that there are percentiles. */
     public boolean isSampled() {
         return mode().equals(SAMPLED);
+    }
+
+    public boolean isSingleShot() {
+        return mode().equals(SINGLE_SHOT);
     }
 
     /** Returns whether it measures the product, and not one of its baselines. */

@@ -99,7 +99,8 @@ record PathTable(FigureTable table, List<String> baselines, List<Score> scores) 
     private List<String> row(String label, List<PictureRow> cells) throws IOException {
         List<RatioLabel> ratios = new ArrayList<>();
         for (PictureRow cell : cells) {
-            ratios.add(Cells.ratio(cell, scores).orElseThrow(() -> table.missing(cell.describe())));
+            RatioLabel ratio = Cells.ratio(cell, scores).orElseThrow(() -> table.missing(cell.describe()));
+            ratios.add(RatioLabel.ofOurs(ratio.comparison()));
         }
         int rounds = ratios.stream().mapToInt(ratio -> ratio.comparison().ratio().rounds()).min().orElseThrow();
         return Cells.row(label, Stream.concat(ratios.stream(), Stream.of(rounds)));

@@ -71,7 +71,7 @@ final class QuestionTable {
             question += ": " + caseName;
         }
         int rounds = Math.min(comparison.variant().values().forks(), comparison.reference().values().forks());
-        String ratio = new RatioLabel(comparison).after("");
+        String ratio = RatioLabel.ofOurs(comparison).after("");
         return Cells.row(question, Stream.of(ratio, "`" + comparison.reference().name() + "`",
                 comparison.variant().values() + " " + chart.unit(), rounds));
     }

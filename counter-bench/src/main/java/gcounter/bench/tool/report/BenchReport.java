@@ -53,6 +53,7 @@ public final class BenchReport {
     private final ComparisonReport variants;
     private final ScoreSection scores;
     private final MethodSection method;
+    private final Glossary glossary = Glossary.ofAllTerms();
     private final List<Block> blocks = new ArrayList<>();
     private final Set<Block> footnotes = new HashSet<>();
     /** The pictures that also get files of their own, by name. */
@@ -136,6 +137,7 @@ public final class BenchReport {
         List<String> notes = new ArrayList<>(findings().remarks().stream().limit(room).toList());
         notes.add(findings().all().isEmpty() ? ScoreSection.CAPTION : MethodSection.INTERVALS);
         notes.addAll(method.pinning());
+        notes.addAll(method.iterations().stream().limit(room).toList());
         notes.addAll(method.variants());
         notes.addAll(method.origin());
         brief.add(new Block.Footnote(String.join(" ", notes)));
@@ -162,9 +164,8 @@ public final class BenchReport {
         method.busyMachine().ifPresent(blocks::add);
         if (!overview.isEmpty()) {
             method.origin().forEach(line -> add(new Block.Paragraph(line)));
-            overview.terms().ifPresent(this::add);
         }
-        variants.opening(pictures, method.variants(), overview.plots(rows)).forEach(this::add);
+        variants.opening(pictures, method.variants(), overview.plots(rows, glossary)).forEach(this::add);
         variants.details().forEach(this::add);
         if (compared.hasVariants()) {
             method.command(List.of()).ifPresent(blocks::add);
@@ -174,9 +175,11 @@ public final class BenchReport {
     private void question(ChartData chart) {
         QuestionSection section = new QuestionSection(chart);
         add(new Block.Heading(chart.question().heading()));
+        glossary.define(section.text()).ifPresent(this::add);
         section.sentences().forEach(sentence -> add(new Block.Paragraph(sentence)));
         plot(chart.question().id(), section.plot(), plots.isEmpty() ? ForkPlots.CAPTION : "");
         ForkPlots.withFootnote(section.table()).forEach(this::add);
+        section.allocationNote().ifPresent(blocks::add); // under each table, unlike other footnotes
         method.command(section.arguments()).ifPresent(this::add);
     }
 

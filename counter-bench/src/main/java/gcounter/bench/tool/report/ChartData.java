@@ -1,12 +1,15 @@
 package gcounter.bench.tool.report;
 
+import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.PictureRow;
+import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.Question;
 import gcounter.bench.tool.catalog.Questions;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.bench.tool.catalog.Topic;
 import gcounter.bench.tool.results.Axes;
 import gcounter.bench.tool.results.Criteria;
+import gcounter.bench.tool.results.JmhConditions;
 import gcounter.bench.tool.results.Labels;
 import gcounter.bench.tool.results.Score;
 import gcounter.lab.comparison.Case;
@@ -14,6 +17,7 @@ import gcounter.lab.comparison.Comparison;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.measurement.Quantity;
+import gcounter.lab.program.Conditions;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
 import java.util.ArrayList;
@@ -189,9 +193,27 @@ public final class ChartData {
         return variants().stream().flatMap(other -> comparison(other, caseName).stream()).toList();
     }
 
+    /** Returns the full name of a case, with what was pinned: "Slow store (20 ms), pinned". */
+    String title(String caseName) {
+        Score first = cells.get(caseName).first();
+        String label = question.label(caseName, first.key());
+        return pinning(first.conditions(), figure(caseName)).map(pinned -> label + ", " + pinned).orElse(label);
+    }
+
+    private static Optional<String> pinning(Conditions conditions, String figure) {
+        if (!JmhConditions.isPinned(conditions)) {
+            return Pinning.in(conditions).map(Pinning::tag);
+        }
+        return switch (figure) {
+            case AuxCounter.START -> Optional.empty();
+            case AuxCounter.STARTED -> Optional.of("pinned after the start");
+            default -> Optional.of("pinned");
+        };
+    }
+
     /** Returns the label of one of the comparisons. */
     RatioLabel label(Comparison comparison) {
-        return new RatioLabel(comparison, isBound(comparison.reference().name()));
+        return new RatioLabel(comparison, isBound(comparison.reference().name()), subject());
     }
 
     private boolean isBound(String variant) {

@@ -1,11 +1,14 @@
 package gcounter.bench.tool.report;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multimap;
+import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.results.ComparedResults;
 import gcounter.bench.tool.results.JmhConditions;
 import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
-import gcounter.lab.program.Conditions;
+import gcounter.lab.document.text.ShortList;
 import gcounter.lab.report.Block;
 import gcounter.lab.run.Environment;
 import gcounter.services.shell.Launcher;
@@ -34,8 +37,9 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
             + " interval can miss 1 and still not decide.";
     private static final String UNCORRECTED = "Ratios against baselines have no correction for their number. Between"
             + " equal sides, about one in twenty shows a difference by chance.";
-    private static final String PINNED_NODES = "the nodes were pinned to half of the processors (one core of two), if"
-            + " the system was Linux with taskset. A node's start and the figures \"while cold\" are never pinned";
+    private static final String PINNED_NODES = "the nodes were pinned to half of the processors (one core of two) after"
+            + " their start, if the system was Linux with taskset";
+    private static final String BEFORE_PINNING = "the figure \"while cold\" (coldCpu) was measured before that";
 
     List<Block> blocks() {
         List<String> lines = new ArrayList<>();
@@ -43,6 +47,7 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
             lines.add(statistics());
         }
         lines.addAll(pinning());
+        lines.addAll(iterations());
         compared.runs().forEach((name, run) -> {
             if (compared.hasTwoRuns()) {
                 lines.add("The " + name + " run" + (run.file() == null ? "." : ": " + run.file()));
@@ -72,16 +77,18 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
     /** Returns a line for each way of pinning, with the benchmarks that had it. */
     List<String> pinning() {
         List<String> lines = new ArrayList<>();
-        where(JmhConditions::isPinned, PINNED_NODES).ifPresent(lines::add);
+        Predicate<Score> isPinnedNode = score -> JmhConditions.isPinned(score.conditions());
+        where(isPinnedNode, PINNED_NODES).ifPresent(lines::add);
+        where(isPinnedNode.and(score -> score.has(AuxCounter.COLD_CPU)), BEFORE_PINNING).ifPresent(lines::add);
         for (Pinning way : Pinning.values()) {
-            where(conditions -> conditions.get(Pinning.FIELD).equals(way.label()), way.clause()).ifPresent(lines::add);
+            where(score -> way.isIn(score.conditions()), way.clause()).ifPresent(lines::add);
         }
         return lines;
     }
 
     /** Returns a sentence such as "In A, B of the new run, CLAUSE." It names a run if only one of two has any. */
-    private Optional<String> where(Predicate<Conditions> holds, String clause) {
-        List<Score> scores = compared.scores().stream().filter(score -> holds.test(score.conditions())).toList();
+    private Optional<String> where(Predicate<Score> holds, String clause) {
+        List<Score> scores = compared.scores().stream().filter(holds).toList();
         if (scores.isEmpty()) {
             return Optional.empty();
         }
@@ -89,6 +96,27 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
         boolean isOfOneRun = compared.hasTwoRuns() && scores.stream().map(Score::run).distinct().count() == 1;
         String run = isOfOneRun ? " of the " + scores.get(0).run() + " run" : "";
         return Optional.of("In " + benchmarks + run + ", " + clause + ".");
+    }
+
+    /** Returns a line for each number and length of iterations. If there are several, each names its benchmarks. */
+    List<String> iterations() {
+        List<Optional<String>> settings = compared.scores().stream().map(JmhConditions::iterations).distinct().toList();
+        if (settings.size() == 1) {
+            return settings.get(0).map(only -> "Iterations: " + only + ".").stream().toList();
+        }
+        return compared.runs().keySet().stream().flatMap(this::iterations).toList();
+    }
+
+    private Stream<String> iterations(String run) {
+        Multimap<String, String> benchmarks = LinkedHashMultimap.create();
+        for (Score score : compared.scores()) {
+            if (score.run().equals(run)) {
+                JmhConditions.iterations(score).ifPresent(setting -> benchmarks.put(setting, score.key().name()));
+            }
+        }
+        String opening = compared.hasTwoRuns() ? "The " + run + " run's iterations in " : "Iterations in ";
+        return benchmarks.keySet().stream()
+                .map(setting -> opening + ShortList.of(benchmarks.get(setting)) + ": " + setting + ".");
     }
 
     /** Returns the record of a single run. That of one of two runs says nothing about their comparison. */

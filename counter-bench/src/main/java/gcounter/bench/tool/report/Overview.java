@@ -1,6 +1,5 @@
 package gcounter.bench.tool.report;
 
-import com.google.common.collect.ImmutableMap;
 import gcounter.bench.tool.catalog.Baselines;
 import gcounter.bench.tool.catalog.Question;
 import gcounter.bench.tool.catalog.Topic;
@@ -12,6 +11,7 @@ import gcounter.lab.report.FindingSummary;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.SummaryRows;
 import gcounter.lab.report.SummaryRows.Row;
+import gcounter.lab.report.TextRenderer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +19,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The start of a report with baselines: it draws the chosen ratios, topic by topic. Immutable. */
 public final class Overview {
@@ -31,11 +30,6 @@ public final class Overview {
 
     /** A larger factor would squeeze the close comparisons together. */
     private static final double LIMIT = 6;
-    /** The words in the names of cases that a new reader can't guess. */
-    private static final Map<String, String> TERMS = ImmutableMap.of(
-            "Flood", "as many requests as a node takes",
-            "Cold", "a new node's first requests",
-            "C2", "the JVM's optimising compiler, which the nodes' launchers turn off");
 
     private final Map<Topic, List<Row>> topics = new EnumMap<>(Topic.class);
 
@@ -51,9 +45,10 @@ public final class Overview {
         Question question = chart.question();
         Baselines baselines = question.baselines();
         String baseline = comparison.reference().name();
-        String subject = chart.subject().equals(baselines.ours()) ? baselines.subject() : chart.subject();
+        String name = chart.subject();
+        String subject = name.equals(baselines.ours()) ? baselines.subject() + " (" + name + ")" : name;
         String heading = Baselines.heading(subject, label(baselines, baseline));
-        Row row = new Row(question.label(caseName), chart.label(comparison), heading, false);
+        Row row = new Row(chart.title(caseName), chart.label(comparison), heading, false);
         topics.computeIfAbsent(Topic.of(question, baseline), unseen -> new ArrayList<>()).add(row);
     }
 
@@ -75,20 +70,14 @@ public final class Overview {
         return topics.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Returns a line that explains the terms in the names of the cases, if they have any. */
-    Optional<Block> terms() {
-        String cases = rows().stream().map(Row::caseName).collect(Collectors.joining(" "));
-        String line = TERMS.keySet().stream().filter(cases::contains)
-                .map(term -> term + ": " + TERMS.get(term) + ".").collect(Collectors.joining(" "));
-        return line.isEmpty() ? Optional.empty() : Optional.of(new Block.Paragraph(line));
-    }
-
     /** Returns the overview for a terminal. A single topic needs no heading there. */
     List<Block> lines(SummaryRows chosen) {
+        Glossary glossary = Glossary.ofPinning();
         if (topics.size() <= 1) {
-            return lines(chosen.shownOf(rows()));
+            List<Row> shown = chosen.shownOf(rows());
+            return Stream.concat(glossary.define(text(shown)).stream(), lines(shown).stream()).toList();
         }
-        List<Block> blocks = byTopic(chosen, Overview::lines);
+        List<Block> blocks = byTopic(chosen, glossary, Overview::lines);
         blocks.add(new Block.Paragraph("")); // ends the last topic
         return blocks;
     }
@@ -97,21 +86,26 @@ public final class Overview {
         return rows.stream().<Block>map(row -> new Block.Paragraph(row.ratio().line(row.caseName()))).toList();
     }
 
+    private static String text(List<Row> rows) {
+        return TextRenderer.render(lines(rows));
+    }
+
     /** Returns the overview for Markdown. */
     List<Block> tables(SummaryRows chosen) {
-        return byTopic(chosen, FindingSummary::table);
+        return byTopic(chosen, Glossary.ofAllTerms(), FindingSummary::table);
     }
 
     /** Returns the overview for a page and for its text. */
-    List<Block> plots(SummaryRows chosen) {
-        return byTopic(chosen, rows -> List.of(new Block.Plot(plot(rows), RatioLabel.CAPTION, lines(rows))));
+    List<Block> plots(SummaryRows chosen, Glossary glossary) {
+        return byTopic(chosen, glossary, rows -> List.of(new Block.Plot(plot(rows), RatioLabel.CAPTION, lines(rows))));
     }
 
-    private List<Block> byTopic(SummaryRows chosen, Function<List<Row>, List<Block>> form) {
+    private List<Block> byTopic(SummaryRows chosen, Glossary glossary, Function<List<Row>, List<Block>> form) {
         List<Block> blocks = new ArrayList<>();
         topics.forEach((topic, rows) -> {
             List<Row> shown = chosen.shownOf(rows);
             blocks.add(new Block.Heading(topic.heading()));
+            glossary.define(topic.heading() + " " + text(shown)).ifPresent(blocks::add);
             if (topic != Topic.BOUNDS && rows.size() > 1) {
                 String verdicts = RatioLabel.tally(rows.stream().map(Row::ratio));
                 String selection = shown.size() < rows.size() ? " A selection follows." : "";

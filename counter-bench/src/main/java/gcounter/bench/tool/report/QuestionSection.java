@@ -8,26 +8,50 @@ import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.document.plot.LinePlot;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.report.Block;
 import gcounter.lab.report.ForkPlots;
 import gcounter.lab.stats.ForkValues;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Presents the answer to one question as a sentence, a plot, a table and the command that measures it again. */
+/** Presents the answer to one question as sentences, a plot, a table and the command that measures it again. */
 record QuestionSection(ChartData data) {
+    private static final String JMH_ALLOCATION = "A few bytes/op are mostly JMH's own allocation in each iteration."
+            + " That share grows with shorter iterations and with slower operations.";
+
+    /** Returns sentences on the leading baselines, and on the best one if it is another. */
     List<String> sentences() {
-        String caseName = data.question().figures().size() == 1 ? data.headline() : "";
-        return data.againstBest(data.headline()).map(best -> withOutliers(best, caseName))
-                .orElse(List.of("There is nothing to compare " + data.subject() + " with in these results."));
+        String caseName = data.headline();
+        Set<String> baselines = new LinkedHashSet<>(data.question().leadingBaselines());
+        data.againstBest(caseName).ifPresent(best -> baselines.add(best.reference().name()));
+        List<String> sentences = new ArrayList<>();
+        for (String baseline : baselines) {
+            data.comparison(baseline, caseName).ifPresent(comparison -> {
+                sentences.add(data.label(comparison).line(data.title(caseName)));
+                sentences.addAll(comparison.outliers());
+            });
+        }
+        if (sentences.isEmpty()) {
+            sentences.add("There is nothing to compare " + data.subject() + " with in these results.");
+        }
+        return sentences;
     }
 
-    private List<String> withOutliers(Comparison comparison, String caseName) {
-        String line = data.label(comparison).line(caseName);
-        return Stream.concat(Stream.of(line), comparison.outliers().stream()).toList();
+    /** Returns the section's words, for the {@link Glossary}. */
+    String text() {
+        return data.question().heading() + " " + String.join(" ", sentences()) + " " + table().text();
+    }
+
+    /** Returns the footnote on the table's column of bytes, if it has one. */
+    Optional<Block> allocationNote() {
+        boolean hasBytes = data.scores().stream().anyMatch(score -> !score.allocation().isEmpty());
+        return hasBytes ? Optional.of(new Block.Footnote(JMH_ALLOCATION)) : Optional.empty();
     }
 
     private String noun() {

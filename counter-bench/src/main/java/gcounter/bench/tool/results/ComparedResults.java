@@ -39,7 +39,7 @@ public final class ComparedResults {
         Findings judged = criteria.gate().judge(pairs, labels::of);
         this.findings = judged.withRemarks(exclusions(criteria, judged)).withRemarks(contradictions())
                 .withRemarks(failedForks()).withRemarks(warmUps()).withRemarks(unjudged(judged))
-                .withRemarks(unmeasured()).withRemarks(environments());
+                .withRemarks(unmeasured()).withRemarks(environments()).withRemarks(unequalIterations(judged));
     }
 
     /** Compares the variants of a run with their references, and the product with its baselines. */
@@ -125,6 +125,21 @@ public final class ComparedResults {
         judged.all().forEach(finding -> figures.remove(finding.figure()));
         return !judged.gate().hasThreshold() || figures.isEmpty() ? List.of()
                 : List.of("Figures without a verdict: " + ShortList.of(figures) + ". --fail-on selects any.");
+    }
+
+    /** Warns that unchanged code can seem to allocate more in shorter iterations. */
+    private static List<String> unequalIterations(Findings judged) {
+        List<String> benchmarks = judged.all().stream().filter(finding -> finding.figure().equals(Score.ALLOCATION))
+                .map(Finding::pair).filter(ComparedResults::differInIterationTime)
+                .map(pair -> new ResultKey(pair.anySide().coordinates()))
+                .filter(key -> !key.isSingleShot()).map(ResultKey::name).distinct().toList();
+        return benchmarks.isEmpty() ? List.of() : List.of("The iterations differ in length: " + ShortList.of(benchmarks)
+                + ". JMH's own allocation counts more in shorter ones, so give both sides the same -r and -i.");
+    }
+
+    private static boolean differInIterationTime(Pair pair) {
+        return pair.isComplete() && JmhConditions.differInIterationTime(
+                pair.variant().measurement().conditions(), pair.reference().measurement().conditions());
     }
 
     /** Returns remarks on the machines of two runs. */

@@ -22,6 +22,8 @@ public final class JmhConditions {
             "forks", "rounds", "primaryMetric", "secondaryMetrics");
     private static final String ITERATIONS = "measurementIterations";
     private static final String WARM_UPS = "warmupIterations";
+    private static final String ITERATION_TIME = "measurementTime";
+    private static final String WARM_UP_TIME = "warmupTime";
     private static final String PROCESSORS = "processors";
     private static final String PINNED = "pinned";
     /**
@@ -56,6 +58,33 @@ public final class JmhConditions {
 
     public static boolean isPinned(Conditions conditions) {
         return conditions.get(PROCESSORS).equals(PINNED);
+    }
+
+    /**
+     * Describes the iterations of one variant in one fork, as far as the file has them: "2 of 1 s to warm up, then 50
+     * of 20 ms".
+     */
+    public static Optional<String> iterations(Score score) {
+        String warmUp = iterations(score, WARM_UPS, WARM_UP_TIME).map(text -> text + " to warm up, then ").orElse("");
+        return iterations(score, ITERATIONS, ITERATION_TIME).map(measured -> warmUp + measured);
+    }
+
+    private static Optional<String> iterations(Score score, String countField, String timeField) {
+        Map<String, String> fields = score.conditions().all();
+        String count = fields.getOrDefault(countField, "0");
+        if (count.equals("0")) {
+            return Optional.empty();
+        }
+        if (score.key().isSingleShot()) { // JMH writes a time for these too, but ignores it
+            return Optional.of(count + (count.equals("1") ? " single shot" : " single shots"));
+        }
+        return Optional.of(count + " of " + fields.getOrDefault(timeField, "unknown length"));
+    }
+
+    /** Returns whether both results state the length of their iterations, and these differ. */
+    static boolean differInIterationTime(Conditions one, Conditions other) {
+        boolean areKnown = one.all().containsKey(ITERATION_TIME) && other.all().containsKey(ITERATION_TIME);
+        return areKnown && !one.get(ITERATION_TIME).equals(other.get(ITERATION_TIME));
     }
 
     private static String text(JsonNode value) {

@@ -45,7 +45,7 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
         Map<String, Figure> figures = new JmhFigures(entry).all();
         figures.replaceAll((name, figure) -> figure.with(entry.inRounds(figure.forks())));
         Conditions conditions = JmhConditions.of(json, key, primary.iterations());
-        boolean isMeantToBeCold = key.mode().equals("ss");
+        boolean isMeantToBeCold = key.isSingleShot();
         boolean isWarmingUp = !isMeantToBeCold && primary.isWarmingUp();
         return new Score(key, conditions, figures, "", isWarmingUp, primary.failedForks(entry.forks));
     }

@@ -41,8 +41,8 @@ class BenchReportTest {
         String text = report(new Sample(1, 0.01).addPath("node", 1, 40).addPath("lock", 1, 20)
                 .addPath("node", 4, 40).addPath("lock", 4, 80)
                 .addPath("node", 16, 30).addPath("lock", 16, 30));
-        assertThat(text).containsPattern("1 handler, node against lock: speed (1.9|2.0)\\d× .*, better")
-                .containsPattern("4 handlers, node against lock: speed 0\\.(49|50|51)× .*, worse")
+        assertThat(text).containsPattern("1 handler, node against lock: speed (1.9|2.0)\\d× .*, node is better")
+                .containsPattern("4 handlers, node against lock: speed 0\\.(49|50|51)× .*, node is worse")
                 .contains("$ counter-bench/bench run AddPathBenchmark -p path=node,lock -p burst=1\n");
     }
 
@@ -83,12 +83,12 @@ class BenchReportTest {
                 How fast the counter is
 
                 Measured on 2026-01-01 at commit abc1234: 2 processors, Linux 6, Java 17.
-                Cold: a new node's first requests.
 
                 ## Is it faster than a mutex?
+                Cold: a new node's first requests.
                 """);
         assertThat(report(new Sample(1, 0).addPath("node", 4, 40).addPath("lock", 4, 40)))
-                .contains("Java 17.\n\n## Is the hand-over alone faster?");
+                .contains("Java 17.\n\n## Is the hand-over alone faster?\nHand-over: ");
     }
 
     @Test
@@ -97,14 +97,15 @@ class BenchReportTest {
 
         for (String name : List.of("report.txt", "report.html")) {
             assertThat(directory.resolve(name)).content()
-                    .containsSubsequence("Measured on ", "Java ", "Flood: ", "Cold: ", "C2: ", "than a mutex?", "Of ");
+                    .containsSubsequence("Measured on ", "Java ", "Flood: ", "Mixed: ", "Cold: ", "C2: ", "Pinned: ",
+                            "Of ");
         }
     }
 
     @Test
     void theDistanceToABoundIsNoLoss() throws Exception {
         assertThat(report(new Sample(1, 0).cold("counter", 60).cold("floor", 20)))
-                .contains("3.00× (3.00 to 3.00), against a bound").doesNotContain(", worse");
+                .contains("3.00× (3.00 to 3.00), against a bound").doesNotContain("worse");
     }
 
     @Test
@@ -118,7 +119,7 @@ class BenchReportTest {
     @Test
     void ofTimesLessIsBetter() throws Exception {
         String text = report(new Sample(8, 0.01).cold("counter", 55).cold("mutex", 100).cold("cas_per_add", 250));
-        assertThat(text).containsPattern("counter against mutex: CPU time per request 0.5\\d× .*, better");
+        assertThat(text).containsPattern("counter against mutex: CPU time per request 0.5\\d× .*, counter is better");
     }
 
     @Test
@@ -131,7 +132,7 @@ class BenchReportTest {
     @Test
     void nothingIsAheadOfSomething() throws Exception {
         String text = report(new Sample(7, 0.01).idle("park", 0).idle("spin", 1));
-        assertThat(text).containsPattern("park against spin: idle CPU time 0 cores against [0-9.]+, better");
+        assertThat(text).containsPattern("park against spin: idle CPU time 0 cores against [0-9.]+, park is better");
     }
 
     @Test

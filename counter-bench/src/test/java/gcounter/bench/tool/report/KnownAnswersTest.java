@@ -101,10 +101,10 @@ class KnownAnswersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            thrpt  | ops/us | 40       | 20       | mean ops/µs | lock 2.00× (2.00 to 2.00), better 20 20 3
-            thrpt  | ops/s  | 4e7      | 2e7      | mean ops/µs | lock 2.00× (2.00 to 2.00), better 20 20 3
-            avgt   | ns/op  | 40       | 20       | mean ns/op  | lock 2.00× (2.00 to 2.00), worse 20 20 3
-            sample | us/op  | [[40,1]] | [[20,1]] | -bm sample  | p99 lock 2.00× (2.00 to 2.00), worse 20 20 3
+            thrpt  | ops/us | 40       | 20       | mean ops/µs | lock 2.00× (2.00 to 2.00), node is better 20 20 3
+            thrpt  | ops/s  | 4e7      | 2e7      | mean ops/µs | lock 2.00× (2.00 to 2.00), node is better 20 20 3
+            avgt   | ns/op  | 40       | 20       | mean ns/op  | lock 2.00× (2.00 to 2.00), node is worse 20 20 3
+            sample | us/op  | [[40,1]] | [[20,1]] | -bm sample  | p99 lock 2.00× (2.00 to 2.00), node is worse 20 20 3
             """)
     void aQuestionFollowsModeAndUnit(String mode, String unit, String node, String lock, String label, String row)
             throws Exception {
@@ -117,7 +117,7 @@ class KnownAnswersTest {
     void aColdNodeCountsWithTheMeanOfItsLife(String counter, String unit) throws Exception {
         assertThat(report(cold("node=counter", counter, thrice("910,10,10,10,10,10,10,10,10,10")),
                 cold("node=mutex", counter, thrice(80))))
-                .contains("mean " + unit + " ", "counter 100 100 3", "mutex 1.25× (1.25 to 1.25), worse");
+                .contains("mean " + unit + " ", "counter 100 100 3", "mutex 1.25× (1.25 to 1.25), counter is worse");
     }
 
     @ParameterizedTest
@@ -137,7 +137,7 @@ class KnownAnswersTest {
         String stalled = thrice("[[50,1000]],[[50,1000]],[[2000,3]]");
         assertThat(report(entry("wholenode.IdleBenchmark.add", "idle=park", "sample", "us/op", thrice("[[90,1000]]")),
                 entry("wholenode.IdleBenchmark.add", "idle=yield", "sample", "us/op", stalled)))
-                .contains("p50 yield 1.80× (1.80 to 1.80), worse 50 50 3");
+                .contains("p50 yield 1.80× (1.80 to 1.80), park is worse 50 50 3");
     }
 
     @Test
@@ -152,7 +152,7 @@ class KnownAnswersTest {
     void baselinesInOtherUnitsAreConverted() throws Exception {
         ObjectNode lock = entry(ADD_PATH, "burst=1 path=lock", "thrpt", "ops/s", "[[2e7],[2e7]]");
         assertThat(report(path("node", thrice(40)), lock))
-                .contains("lock 2.00× (2.00 to 2.00), better 20 20 2 40 against 20");
+                .contains("lock 2.00× (2.00 to 2.00), node is better 20 20 2 40 against 20");
     }
 
     @ParameterizedTest
@@ -178,7 +178,7 @@ class KnownAnswersTest {
     @Test
     void aForkWithoutAFigureKeepsItsRound() throws Exception {
         assertThat(report(path("node", "[[2],[],[200],[2000]]"), path("lock", "[[1],[10],[100],[1000]]")))
-                .contains("node 734 2 to 2,000 † 3", "lock 2.00× (2.00 to 2.00), better");
+                .contains("node 734 2 to 2,000 † 3", "lock 2.00× (2.00 to 2.00), node is better");
         assertThat(read(path("node", "[[1]]"), with(path("node", "[[1]]"), "x", "#", "[[5]]")).scores().get(0)
                 .values("x").byRound()).containsExactly(Double.NaN, 5.0);
     }
@@ -196,7 +196,8 @@ class KnownAnswersTest {
         assertThat(report(path("node", thrice(40)), path("lock", thrice(20)), path("synchronized", "[[5],[19],[70]]"),
                 path("striped", thrice(1)))).containsPattern("node against synchronized: .*, can't tell");
         assertThat(report(path("node", thrice(40)), path("lock", thrice(20)), path("synchronized", "[[1],[5],[25]]"),
-                path("striped", thrice(1)))).contains("node against lock: speed 2.00× (2.00 to 2.00), better");
+                path("striped", thrice(1))))
+                .contains("node against lock: speed 2.00× (2.00 to 2.00), node is better");
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -68,6 +69,17 @@ class ReportBrowserIT {
             browser.openReport(directory.resolve(page), width, scheme);
             assertThat(browser.flaws()).as(page).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1280, 390})
+    void theContentsLeaveThePlotOnTheFirstScreenAndLeadToASection(int width) {
+        browser.openReport(directory.resolve("full/report.html"), width, "light");
+        assertThat(browser.one("figure").getRect().getY()).isLessThan(600);
+
+        browser.one("summary").click();
+        browser.one(By.partialLinkText("Batching")).click();
+        assertThat(browser.one("h2:target").getText()).startsWith("Batching");
     }
 
     @Test

@@ -9,6 +9,7 @@ import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.stats.Ratio;
+import gcounter.lab.stats.RatioVerdict;
 import gcounter.lab.stats.Samples;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -23,8 +24,10 @@ import java.util.stream.Stream;
  * variant's figure divided by its reference's, whatever the verdict is. Immutable.
  *
  * @param isToABound whether the reference does less than the variant has to. The ratio is then a distance, and no loss
+ * @param subject    names the variant in a win or a loss, as in {@code counter is worse}; may be empty. Beside the name
+ *     of a baseline, a bare "worse" would seem to be about the baseline
  */
-public record RatioLabel(Comparison comparison, boolean isToABound) {
+public record RatioLabel(Comparison comparison, boolean isToABound, String subject) {
     /** Explains a plot of ratios. */
     public static final String CAPTION = "A dot is a ratio, and its bar is the 95 % confidence interval."
             + " Dashes and arrows mark values outside the axis.";
@@ -35,7 +38,12 @@ public record RatioLabel(Comparison comparison, boolean isToABound) {
     private static final int MAX_DECIMALS = 9;
 
     public RatioLabel(Comparison comparison) {
-        this(comparison, false);
+        this(comparison, false, "");
+    }
+
+    /** Returns a label that says "ours is better" or "ours is worse". */
+    public static RatioLabel ofOurs(Comparison comparison) {
+        return new RatioLabel(comparison, false, "ours");
     }
 
     /** Counts ratios by their verdicts, as in {@code 3 better, 1 worse}. */
@@ -94,20 +102,26 @@ public record RatioLabel(Comparison comparison, boolean isToABound) {
     }
 
     /** Returns a line without the sides, for a place that has named them. */
-    public String after(String subject) {
-        return withQuantity(subject) + " " + this;
+    public String after(String opening) {
+        return withQuantity(opening) + " " + this;
     }
 
-    private String withQuantity(String subject) {
-        return subject.isEmpty() ? comparison.noun() : subject + ": " + comparison.noun();
+    private String withQuantity(String opening) {
+        return opening.isEmpty() ? comparison.noun() : opening + ": " + comparison.noun();
     }
 
-    /** @param caseName may be empty */
+    /**
+     * Returns a row for a plot. It has no room for the subject, so the heading above it has to name the sides.
+     *
+     * @param caseName may be empty
+     */
     public DotPlot.Row row(String caseName) {
         Ratio ratio = isTooSmallToDivide() ? Ratio.withoutInterval(1, 0) : comparison.ratio();
         DotPlot.Better better = comparison.quantity().moreIsBetter() ? DotPlot.Better.MORE : DotPlot.Better.LESS;
+        String text = orFallback(times(comparison.ratio(), decimals())) + ", " + word();
+        String brief = orFallback(times(ratio.value(), decimals())) + ", " + word();
         return new DotPlot.Row(withQuantity(caseName), color(), better, ratio.low(), ratio.value(), ratio.high(),
-                List.of(), toString(), text(times(ratio.value(), decimals())));
+                List.of(), text, brief);
     }
 
     /** Returns a cell for a table that names the quantity. Its column sorts from the worst result to the best. */
@@ -118,15 +132,16 @@ public record RatioLabel(Comparison comparison, boolean isToABound) {
     /** Returns the form without the quantity. */
     @Override
     public String toString() {
-        return text(times(comparison.ratio(), decimals()));
+        return orFallback(times(comparison.ratio(), decimals())) + ", " + verdict();
     }
 
-    private String text(String ratio) {
+    /** Returns the text of a ratio, or what takes its place if the sides can't be divided. */
+    private String orFallback(String ratio) {
         if (comparison.ratio().rounds() == 0) {
-            return "no ratio, " + word();
+            return "no ratio";
         }
         boolean hasRatio = comparison.isMeasured() && !isTooSmallToDivide();
-        return (hasRatio ? ratio : means()) + ", " + word();
+        return hasRatio ? ratio : means();
     }
 
     /** Two ticks of a timer are not twice as long as one. */
@@ -139,6 +154,12 @@ public record RatioLabel(Comparison comparison, boolean isToABound) {
         String unit = Figure.unitText(comparison.unit());
         String own = (Numbers.format(samples.variant().mean()) + " " + unit).strip();
         return own + " against " + Numbers.format(samples.reference().mean());
+    }
+
+    private String verdict() {
+        RatioVerdict verdict = comparison.shownVerdict();
+        boolean hasWinner = !isToABound && (verdict.isWin() || verdict.isLoss());
+        return hasWinner && !subject.isEmpty() ? subject + " is " + word() : word();
     }
 
     private String word() {
