@@ -399,7 +399,7 @@ class TerminalAnswerTest {
         List<JmhJson> entries = List.of(addPath("node", 40), addPath("lock", 50));
 
         assertThat(report(entries, "--by", "path").lines()).filteredOn(line -> line.contains("×"))
-                .containsExactly("lock against node: speed 1.25× (1.25 to 1.25), better");
+                .containsExactly("lock against node: speed 1.25× (1.25 to 1.25), lock is better");
         assertThat(directory.resolve("report.html")).content().doesNotContain("0.80×");
     }
 

@@ -67,7 +67,10 @@ public record Question(String id, String heading, String label, Description benc
 
     /** Returns the baselines with which the section starts, whoever wins, because the README quotes them. */
     public List<String> leadingBaselines() {
-        return benchmark.equals(Catalog.STORE) ? List.of("no_groups", "mutex") : List.of("mutex");
+        if (benchmark.equals(Catalog.STORE)) {
+            return List.of("no_groups", "mutex");
+        }
+        return baselines().equals(Baselines.NODES) ? List.of("mutex") : List.of();
     }
 
     /** Returns whether a result belongs to this question. */

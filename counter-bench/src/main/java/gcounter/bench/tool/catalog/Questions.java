@@ -58,7 +58,7 @@ public final class Questions {
             Catalog.NODE, SCORE, "ops/s", WINDOWS);
     static final Question STORE = new Question("group-commit",
             "Batching: 128 adds in flight, by the store's round trip",
-            "Store at %s", Catalog.STORE, SCORE, "ops/s",
+            "128 adds, store at %s", Catalog.STORE, SCORE, "ops/s",
             Cases.named("{storeMicros} µs").headline(Map.of("storeMicros", "1000")));
     static final Question ARRIVAL = new Question("slow-store", "Independent clients and a slow store",
             "Slow store ({store})", Catalog.ARRIVAL, List.of(Description.P50, Description.P99), "", Cases.ONE);

@@ -53,7 +53,7 @@ public final class BenchReport {
     private final ComparisonReport variants;
     private final ScoreSection scores;
     private final MethodSection method;
-    private final Glossary glossary = Glossary.ofAllTerms();
+    private final Glossary glossary = new Glossary();
     private final List<Block> blocks = new ArrayList<>();
     private final Set<Block> footnotes = new HashSet<>();
     /** The pictures that also get files of their own, by name. */
@@ -137,7 +137,7 @@ public final class BenchReport {
         List<String> notes = new ArrayList<>(findings().remarks().stream().limit(room).toList());
         notes.add(findings().all().isEmpty() ? ScoreSection.CAPTION : MethodSection.INTERVALS);
         notes.addAll(method.pinning());
-        notes.addAll(method.iterations().stream().limit(room).toList());
+        notes.addAll(method.iterations());
         notes.addAll(method.variants());
         notes.addAll(method.origin());
         brief.add(new Block.Footnote(String.join(" ", notes)));
@@ -179,7 +179,7 @@ public final class BenchReport {
         section.sentences().forEach(sentence -> add(new Block.Paragraph(sentence)));
         plot(chart.question().id(), section.plot(), plots.isEmpty() ? ForkPlots.CAPTION : "");
         ForkPlots.withFootnote(section.table()).forEach(this::add);
-        section.allocationNote().ifPresent(blocks::add); // under each table, unlike other footnotes
+        section.allocationNote().ifPresent(blocks::add); // unlike other footnotes, it may repeat
         method.command(section.arguments()).ifPresent(this::add);
     }
 

@@ -201,7 +201,7 @@ public final class ChartData {
     }
 
     private static Optional<String> pinning(Conditions conditions, String figure) {
-        if (!JmhConditions.isPinned(conditions)) {
+        if (!JmhConditions.isPinnedNode(conditions)) {
             return Pinning.in(conditions).map(Pinning::tag);
         }
         return switch (figure) {

@@ -1,7 +1,7 @@
 package gcounter.bench.tool.report;
 
-import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimap;
+import com.google.common.collect.TreeMultimap;
 import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.results.ComparedResults;
@@ -15,6 +15,8 @@ import gcounter.services.shell.Launcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +41,8 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
             + " equal sides, about one in twenty shows a difference by chance.";
     private static final String PINNED_NODES = "the nodes were pinned to half of the processors (one core of two) after"
             + " their start, if the system was Linux with taskset";
-    private static final String BEFORE_PINNING = "the figure \"while cold\" (coldCpu) was measured before that";
+    private static final String BEFORE_PINNING =
+            "the figure \"while cold\" (coldCpu) is from nodes that were not pinned";
 
     List<Block> blocks() {
         List<String> lines = new ArrayList<>();
@@ -77,7 +80,7 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
     /** Returns a line for each way of pinning, with the benchmarks that had it. */
     List<String> pinning() {
         List<String> lines = new ArrayList<>();
-        Predicate<Score> isPinnedNode = score -> JmhConditions.isPinned(score.conditions());
+        Predicate<Score> isPinnedNode = score -> JmhConditions.isPinnedNode(score.conditions());
         where(isPinnedNode, PINNED_NODES).ifPresent(lines::add);
         where(isPinnedNode.and(score -> score.has(AuxCounter.COLD_CPU)), BEFORE_PINNING).ifPresent(lines::add);
         for (Pinning way : Pinning.values()) {
@@ -104,19 +107,27 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
         if (settings.size() == 1) {
             return settings.get(0).map(only -> "Iterations: " + only + ".").stream().toList();
         }
-        return compared.runs().keySet().stream().flatMap(this::iterations).toList();
+        return compared.runs().keySet().stream().flatMap(this::iterations).distinct().toList();
     }
 
+    /** A line names its run only if the other run lacks that line. */
     private Stream<String> iterations(String run) {
-        Multimap<String, String> benchmarks = LinkedHashMultimap.create();
-        for (Score score : compared.scores()) {
-            if (score.run().equals(run)) {
-                JmhConditions.iterations(score).ifPresent(setting -> benchmarks.put(setting, score.key().name()));
-            }
+        Set<String> ofOtherRun = iterationsByBenchmarks(score -> !score.run().equals(run));
+        return iterationsByBenchmarks(score -> score.run().equals(run)).stream().map(line -> {
+            boolean isOfOneRun = compared.hasTwoRuns() && !ofOtherRun.contains(line);
+            return (isOfOneRun ? "The " + run + " run's iterations in " : "Iterations in ") + line;
+        });
+    }
+
+    /** Returns lines such as "Map.get, Map.put: 10 of 100 ms." */
+    private Set<String> iterationsByBenchmarks(Predicate<Score> isWanted) {
+        Multimap<String, String> benchmarks = TreeMultimap.create();
+        for (Score score : compared.scores().stream().filter(isWanted).toList()) {
+            JmhConditions.iterations(score).ifPresent(setting -> benchmarks.put(setting, score.key().name()));
         }
-        String opening = compared.hasTwoRuns() ? "The " + run + " run's iterations in " : "Iterations in ";
-        return benchmarks.keySet().stream()
-                .map(setting -> opening + ShortList.of(benchmarks.get(setting)) + ": " + setting + ".");
+        Set<String> lines = new TreeSet<>();
+        benchmarks.asMap().forEach((setting, names) -> lines.add(ShortList.of(names) + ": " + setting + "."));
+        return lines;
     }
 
     /** Returns the record of a single run. That of one of two runs says nothing about their comparison. */

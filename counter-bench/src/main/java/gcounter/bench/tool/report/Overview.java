@@ -72,7 +72,7 @@ public final class Overview {
 
     /** Returns the overview for a terminal. A single topic needs no heading there. */
     List<Block> lines(SummaryRows chosen) {
-        Glossary glossary = Glossary.ofPinning();
+        Glossary glossary = new Glossary();
         if (topics.size() <= 1) {
             List<Row> shown = chosen.shownOf(rows());
             return Stream.concat(glossary.define(text(shown)).stream(), lines(shown).stream()).toList();
@@ -92,7 +92,7 @@ public final class Overview {
 
     /** Returns the overview for Markdown. */
     List<Block> tables(SummaryRows chosen) {
-        return byTopic(chosen, Glossary.ofAllTerms(), FindingSummary::table);
+        return byTopic(chosen, new Glossary(), FindingSummary::table);
     }
 
     /** Returns the overview for a page and for its text. */

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /** Presents the answer to one question as sentences, a plot, a table and the command that measures it again. */
 record QuestionSection(ChartData data) {
-    private static final String JMH_ALLOCATION = "A few bytes/op are mostly JMH's own allocation in each iteration."
-            + " That share grows with shorter iterations and with slower operations.";
+    private static final String JMH_ALLOCATION = "With 64 adds in an operation, a few bytes/op are mostly JMH's own"
+            + " allocation in each iteration. They grow when the iterations get shorter.";
 
     /** Returns sentences on the leading baselines, and on the best one if it is another. */
     List<String> sentences() {
@@ -48,9 +48,10 @@ record QuestionSection(ChartData data) {
         return data.question().heading() + " " + String.join(" ", sentences()) + " " + table().text();
     }
 
-    /** Returns the footnote on the table's column of bytes, if it has one. */
+    /** Returns the footnote on the bytes of bursts. Single adds are so many that JMH's share rounds to 0. */
     Optional<Block> allocationNote() {
-        boolean hasBytes = data.scores().stream().anyMatch(score -> !score.allocation().isEmpty());
+        boolean hasBytes = data.scores().stream()
+                .anyMatch(score -> score.param("burst").equals("64") && !score.allocation().isEmpty());
         return hasBytes ? Optional.of(new Block.Footnote(JMH_ALLOCATION)) : Optional.empty();
     }
 

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableMap;
 import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.catalog.ResultKey;
-import gcounter.lab.comparison.Axis;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
@@ -133,8 +132,8 @@ public final class ComparedResults {
                 .map(Finding::pair).filter(ComparedResults::differInIterationTime)
                 .map(pair -> new ResultKey(pair.anySide().coordinates()))
                 .filter(key -> !key.isSingleShot()).map(ResultKey::name).distinct().toList();
-        return benchmarks.isEmpty() ? List.of() : List.of("The iterations differ in length: " + ShortList.of(benchmarks)
-                + ". JMH's own allocation counts more in shorter ones, so give both sides the same -r and -i.");
+        return benchmarks.isEmpty() ? List.of() : List.of("Allocation includes JMH's own, and so depends on the length"
+                + " of the iterations. Give both sides the same -r and -i: " + ShortList.of(benchmarks) + ".");
     }
 
     private static boolean differInIterationTime(Pair pair) {
@@ -190,8 +189,7 @@ public final class ComparedResults {
     }
 
     private static boolean hasBaselinesAsVariants(Case<Score> one) {
-        Axis ofBaselines = one.first().key().description().baselines().axis();
-        return one.hasVariants() && one.axis().coordinates().equals(ofBaselines.coordinates());
+        return one.hasVariants() && one.first().hasBaselinesAlong(one.axis().coordinates());
     }
 
     public List<Case<Score>> cases() {

@@ -56,7 +56,7 @@ public final class JmhConditions {
         return SHARED.intern(new Conditions(values));
     }
 
-    public static boolean isPinned(Conditions conditions) {
+    public static boolean isPinnedNode(Conditions conditions) {
         return conditions.get(PROCESSORS).equals(PINNED);
     }
 

@@ -4,6 +4,7 @@ import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.measurement.Coordinate;
 import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Measurement;
@@ -88,6 +89,11 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
     @Override
     public Set<String> essentialConditions() {
         return JmhConditions.ESSENTIAL;
+    }
+
+    @Override
+    public boolean hasBaselinesAlong(List<Coordinate> axis) {
+        return axis.equals(key.description().baselines().axis().coordinates());
     }
 
     public int rounds() {

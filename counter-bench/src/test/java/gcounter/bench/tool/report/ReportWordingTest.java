@@ -120,10 +120,26 @@ class ReportWordingTest {
     }
 
     @Test
-    void eachTableWithBytesSaysWhatJmhAllocates() throws IOException {
-        assertThat(report(contention("node", "1"), contention("node", "64")))
-                .containsSubsequence("JMH's own allocation", "with 64 adds", "JMH's own allocation");
-        assertThat(report(flood("counter", 2))).doesNotContain("JMH's own allocation");
+    void onlyTheBytesOfBurstsAreMostlyJmhs() throws IOException {
+        assertThat(report(contention("node", "64"))).containsSubsequence("bytes/op", "JMH's own allocation");
+        assertThat(report(contention("node", "1"))).contains("bytes/op").doesNotContain("JMH's own allocation");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node=mutex, counter is better", "node=counter, mutex is worse"})
+    void aVerdictNamesItsSideWhenBaselinesAreTheVariants(String by, String verdict) throws IOException {
+        Results results = results(flood("counter", 2), flood("mutex", 1));
+        BenchReport.write(results, new Criteria(by, QualityGate.USUAL), directory);
+
+        assertThat(directory.resolve("report.txt")).content().contains(verdict).doesNotContain(", better", ", worse");
+    }
+
+    @Test
+    void iterationsThatBothRunsShareAreStatedOnce() throws IOException {
+        Results both = results(iterations("get", 10, "100 ms"), iterations("put", 5, "1 s"));
+
+        assertThat(new MethodSection(ComparedResults.of(both, both, Criteria.USUAL), false).iterations())
+                .containsExactly("Iterations in Map.get: 10 of 100 ms.", "Iterations in Map.put: 5 of 1 s.");
     }
 
     @Test
@@ -145,10 +161,10 @@ class ReportWordingTest {
         report.writeComparison(directory);
 
         assertThat(report.findings().outcome()).isEqualTo(OverallVerdict.SLOWER);
-        assertThat(report.answer()).contains("100 ms for old, 20 ms for new", "iterations differ in length: Map.get.");
+        assertThat(report.answer()).contains("100 ms for old, 20 ms for new", "the same -r and -i: Map.get.");
         assertThat(directory.resolve("comparison.md")).content().contains(
                 "old run's iterations in Map.get: 10 of 100 ms.", "new run's iterations in Map.get: 50 of 20 ms.");
         assertThat(ComparedResults.of(now, now, FAIL_ON_ALLOCATION).findings().remarks())
-                .noneMatch(remark -> remark.contains("in length"));
+                .noneMatch(remark -> remark.contains("-r and -i"));
     }
 }

@@ -53,4 +53,9 @@ public interface Measurement {
     default Set<String> essentialConditions() {
         return Set.of();
     }
+
+    /** Returns whether the values of these coordinates are the product and its baselines. */
+    default boolean hasBaselinesAlong(List<Coordinate> axis) {
+        return false;
+    }
 }

@@ -33,7 +33,7 @@ public record FindingSummary(Findings findings) {
     }
 
     Row row(Finding finding) {
-        return new Row(findings.label(finding.pair()), new RatioLabel(finding.comparison()), "", finding.counts());
+        return new Row(findings.label(finding.pair()), RatioLabel.of(finding), "", finding.counts());
     }
 
     /** Returns whether a finding answers its experiment: the decisive figure, or the cost of cold or warm nodes. */
@@ -49,7 +49,7 @@ public record FindingSummary(Findings findings) {
     public List<String> sentences(Predicate<Finding> isWanted) {
         boolean hasOneCase = findings.all().stream().map(one -> one.pair().inCase()).distinct().count() == 1;
         return Section.of(findings.all()).stream().flatMap(FindingSummary::decisiveLast).filter(isWanted)
-                .map(one -> new RatioLabel(one.comparison()).line(hasOneCase ? "" : findings.label(one.pair())))
+                .map(one -> RatioLabel.of(one).line(hasOneCase ? "" : findings.label(one.pair())))
                 .toList();
     }
 
@@ -98,7 +98,7 @@ public record FindingSummary(Findings findings) {
 
     private String describe(Finding finding) {
         String label = findings.label(finding.pair());
-        return finding.pair().isComplete() ? new RatioLabel(finding.comparison()).line(label) : label;
+        return finding.pair().isComplete() ? RatioLabel.of(finding).line(label) : label;
     }
 
     private int count(RatioVerdict verdict) {

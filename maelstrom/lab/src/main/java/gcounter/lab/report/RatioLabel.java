@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Range;
 import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Finding;
+import gcounter.lab.comparison.Pair;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.text.Numbers;
@@ -39,6 +41,13 @@ public record RatioLabel(Comparison comparison, boolean isToABound, String subje
 
     public RatioLabel(Comparison comparison) {
         this(comparison, false, "");
+    }
+
+    /** Returns the label of a finding. It has a subject if a side may be a baseline, as with {@code --by node}. */
+    static RatioLabel of(Finding finding) {
+        Pair pair = finding.pair();
+        boolean hasBaselines = pair.anySide().hasBaselinesAlong(pair.inCase().axis().coordinates());
+        return new RatioLabel(finding.comparison(), false, hasBaselines ? pair.variant().name() : "");
     }
 
     /** Returns a label that says "ours is better" or "ours is worse". */

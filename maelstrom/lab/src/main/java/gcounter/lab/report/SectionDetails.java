@@ -118,7 +118,7 @@ final class SectionDetails {
         Figure figure = own.in(example.unit()).orElse(own);
         return List.of(example.comparison().noun(), section.step(one), name,
                 finding.map(found -> found.pair().reference().name()).orElse(""),
-                finding.<Object>map(found -> new RatioLabel(found.comparison()).cell()).orElse(""),
+                finding.<Object>map(found -> RatioLabel.of(found).cell()).orElse(""),
                 Numbers.format(figure.score()), figure.unitText(), figure.forks(), figure.forks().forks(),
                 finding.map(Finding::comparison).filter(Comparison::hasBothSides).map(ForkPlots::sharedMeans)
                         .orElse(""));
