@@ -5,6 +5,7 @@ import gcounter.bench.tool.results.ComparedResults;
 import gcounter.bench.tool.results.Criteria;
 import gcounter.bench.tool.results.Results;
 import gcounter.lab.comparison.Findings;
+import gcounter.lab.document.DataTable;
 import gcounter.lab.document.plot.DotPlot;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.experiment.Explanation;
@@ -174,11 +175,14 @@ public final class BenchReport {
 
     private void question(ChartData chart) {
         QuestionSection section = new QuestionSection(chart);
-        add(new Block.Heading(chart.question().heading()));
-        glossary.define(section.text()).ifPresent(this::add);
-        section.sentences().forEach(sentence -> add(new Block.Paragraph(sentence)));
+        String heading = chart.question().heading();
+        List<String> sentences = section.sentences();
+        DataTable table = section.table();
+        add(new Block.Heading(heading));
+        glossary.define(heading + " " + String.join(" ", sentences) + " " + table.text()).ifPresent(this::add);
+        sentences.forEach(sentence -> add(new Block.Paragraph(sentence)));
         plot(chart.question().id(), section.plot(), plots.isEmpty() ? ForkPlots.CAPTION : "");
-        ForkPlots.withFootnote(section.table()).forEach(this::add);
+        ForkPlots.withFootnote(table).forEach(this::add);
         section.allocationNote().ifPresent(blocks::add); // unlike other footnotes, it may repeat
         method.command(section.arguments()).ifPresent(this::add);
     }

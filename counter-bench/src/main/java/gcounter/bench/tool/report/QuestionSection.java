@@ -43,11 +43,6 @@ record QuestionSection(ChartData data) {
         return sentences;
     }
 
-    /** Returns the section's words, for the {@link Glossary}. */
-    String text() {
-        return data.question().heading() + " " + String.join(" ", sentences()) + " " + table().text();
-    }
-
     /** Returns the footnote on the bytes of bursts. Single adds are so many that JMH's share rounds to 0. */
     Optional<Block> allocationNote() {
         boolean hasBytes = data.scores().stream()

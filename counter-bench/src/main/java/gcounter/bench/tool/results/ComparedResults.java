@@ -129,16 +129,11 @@ public final class ComparedResults {
     /** Warns that unchanged code can seem to allocate more in shorter iterations. */
     private static List<String> unequalIterations(Findings judged) {
         List<String> benchmarks = judged.all().stream().filter(finding -> finding.figure().equals(Score.ALLOCATION))
-                .map(Finding::pair).filter(ComparedResults::differInIterationTime)
+                .map(Finding::pair).filter(pair -> pair.differsIn(JmhConditions.ITERATION_TIME))
                 .map(pair -> new ResultKey(pair.anySide().coordinates()))
                 .filter(key -> !key.isSingleShot()).map(ResultKey::name).distinct().toList();
         return benchmarks.isEmpty() ? List.of() : List.of("Allocation includes JMH's own, and so depends on the length"
                 + " of the iterations. Give both sides the same -r and -i: " + ShortList.of(benchmarks) + ".");
-    }
-
-    private static boolean differInIterationTime(Pair pair) {
-        return pair.isComplete() && JmhConditions.differInIterationTime(
-                pair.variant().measurement().conditions(), pair.reference().measurement().conditions());
     }
 
     /** Returns remarks on the machines of two runs. */

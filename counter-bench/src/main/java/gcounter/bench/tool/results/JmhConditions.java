@@ -22,7 +22,7 @@ public final class JmhConditions {
             "forks", "rounds", "primaryMetric", "secondaryMetrics");
     private static final String ITERATIONS = "measurementIterations";
     private static final String WARM_UPS = "warmupIterations";
-    private static final String ITERATION_TIME = "measurementTime";
+    static final String ITERATION_TIME = "measurementTime";
     private static final String WARM_UP_TIME = "warmupTime";
     private static final String PROCESSORS = "processors";
     private static final String PINNED = "pinned";
@@ -79,12 +79,6 @@ public final class JmhConditions {
             return Optional.of(count + (count.equals("1") ? " single shot" : " single shots"));
         }
         return Optional.of(count + " of " + fields.getOrDefault(timeField, "unknown length"));
-    }
-
-    /** Returns whether both results state the length of their iterations, and these differ. */
-    static boolean differInIterationTime(Conditions one, Conditions other) {
-        boolean areKnown = one.all().containsKey(ITERATION_TIME) && other.all().containsKey(ITERATION_TIME);
-        return areKnown && !one.get(ITERATION_TIME).equals(other.get(ITERATION_TIME));
     }
 
     private static String text(JsonNode value) {

@@ -2,7 +2,6 @@ package gcounter.lab.comparison;
 
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Measurement;
-import gcounter.lab.program.Conditions;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -84,13 +83,17 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
 
     /** Returns an essential condition in which the sides are known to differ. */
     Optional<String> essentialDifference() {
+        return anySide().essentialConditions().stream().filter(this::differsIn).sorted().findFirst();
+    }
+
+    /** Returns whether both sides have recorded a condition, with different values. */
+    public boolean differsIn(String condition) {
         if (!isComplete()) {
-            return Optional.empty();
+            return false;
         }
-        Conditions own = variant.measurement.conditions();
-        Conditions theirs = reference.measurement.conditions();
-        return own.differences(theirs).stream().filter(anySide().essentialConditions()::contains)
-                .filter(name -> own.all().containsKey(name) && theirs.all().containsKey(name)).findFirst();
+        String own = variant.measurement.conditions().all().get(condition);
+        String theirs = reference.measurement.conditions().all().get(condition);
+        return own != null && theirs != null && !own.equals(theirs);
     }
 
     boolean isComparable() {
