@@ -8,6 +8,11 @@ on:
 permissions:
   contents: read
 
+# A push to a pull request cancels its earlier run. Each push to main has a group of its own.
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
+
 jobs:
   verify:
     # Debian has etcd and Chromium as ordinary packages, which .ci/run installs.
@@ -22,6 +27,8 @@ jobs:
           apt-get update -q
           apt-get install -q -y --no-install-recommends ca-certificates git maven openjdk-17-jdk-headless
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the upgrade builds the latest release
       - &cache-maven
         uses: actions/cache@v5
         with:
@@ -43,6 +50,35 @@ jobs:
             **/target/failsafe-reports/
             counter-node/target/simulation-*.log
             counter-bench/target/results/
+
+  real-maelstrom:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Install the tools
+        run: |
+          sudo apt-get update -q
+          sudo apt-get install -q -y --no-install-recommends bzip2 gnuplot-nox graphviz
+      - name: Download Maelstrom
+        run: |
+          curl --fail --location --retry 3 --output "$RUNNER_TEMP/maelstrom.tar.bz2" \
+            https://github.com/jepsen-io/maelstrom/releases/download/v0.2.4/maelstrom.tar.bz2
+      - name: Run the challenge under Maelstrom
+        run: |
+          tar -xjf "$RUNNER_TEMP/maelstrom.tar.bz2" -C "$RUNNER_TEMP"
+          mvn --batch-mode --no-transfer-progress -pl maelstrom/workbench -am verify \
+            -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
+            -Dit.test=RealMaelstromIT -Dfailsafe.failIfNoSpecifiedTests=false \
+            -Dmaelstrom.real="$RUNNER_TEMP/maelstrom/maelstrom"
+          # Maven also passes if no test matches.
+          grep 'Tests run: [1-9].*Skipped: 0' maelstrom/workbench/target/failsafe-reports/*.RealMaelstromIT.txt
+      - *keep-reports
 
   arm:
     # ARM reorders more than x86 does, so a missing fence may show only here.
