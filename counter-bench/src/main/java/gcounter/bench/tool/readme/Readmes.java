@@ -97,7 +97,7 @@ public final class Readmes {
                 text = FIGURES.matcher(text).replaceAll(marker ->
                         marker.group(1).equals(table.toString()) ? Matcher.quoteReplacement(drawn) : "$0");
             }
-            texts.put(file, text);
+            texts.put(file, Origins.hideRepeats(text));
         }
         for (FigureTable table : tables) {
             if (!quotedTables().contains(table)) {

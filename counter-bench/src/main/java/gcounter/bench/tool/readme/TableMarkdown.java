@@ -6,7 +6,6 @@ import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
 import gcounter.bench.tool.runner.Calibration;
 import gcounter.lab.document.DataTable;
-import gcounter.lab.run.Environment;
 import gcounter.lab.stats.ForkValues;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +37,8 @@ record TableMarkdown(FigureTable table, List<Results> results) {
             case CALIBRATION -> markdown(Calibration.rows(scores));
         };
         String footnote = figures.contains("†") ? "\n" + ForkValues.FOOTNOTE + "\n" : "";
-        String origins = results.stream().filter(table::isIn).map(run -> "\n" + origin(run.environment()) + "\n")
+        String origins = results.stream().filter(table::isIn)
+                .map(run -> "\n" + Origins.describe(run.environment()) + "\n")
                 .collect(Collectors.joining());
         return figures + footnote + origins;
     }
@@ -56,14 +56,5 @@ record TableMarkdown(FigureTable table, List<Results> results) {
             }
         }
         return new DataTable(Cells.row(head.get(0), head.stream().skip(1).map(name -> "#" + name)), rows).markdown();
-    }
-
-    private static String origin(Environment run) {
-        if (run == null) {
-            return "Nobody has noted when and where this was measured.";
-        }
-        return ("Measured on " + run.day() + " by `counter-bench/" + run.command()
-                + "` at commit " + run.commit() + ": " + run.machine() + ". "
-                + String.join(" ", run.disturbances())).strip();
     }
 }
