@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
  *
  * <ol>
  * <li>one round of everything;
- * <li>seven rounds for the rows of the pictures, and twelve for the README's table of several handlers;
+ * <li>seven rounds for the rows of the pictures, and twelve for the manual's table of several handlers;
  * <li>six rounds for everything else;
  * <li>more rounds for the headlines, which compare our node with the best baselines, until they are decided;
  * <li>more rounds for the other comparisons, until they are decided.
@@ -44,7 +44,7 @@ final class FullCommand implements Callable<Integer> {
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "95m", converter = TimeSpan.class,
             description = "How long the benchmarks may take; the workbench and the daemon take 15m more. The rows of"
-                + " the pictures get their seven rounds first, and the README's table of several handlers twelve. Then"
+                + " the pictures get their seven rounds first, and the manual's table of several handlers twelve. Then"
                 + " all others get six. Default: 95m")
     private Duration budget;
 

@@ -124,13 +124,13 @@ class RecalculationTest {
     }
 
     @Test
-    void theReadmeHasTheContentionOfTheRawData() throws IOException {
+    void theHandlersTableHasTheRatiosOfTheRawData() throws IOException {
         List<List<String>> cells = Stream.of("lock", "disruptor", "striped", "disruptor-rings")
                 .flatMap(rival -> Stream.of(1, 2, 4)
                         .map(count -> List.of("ContentionBenchmark.handlers" + count + " mean node burst=1", rival)))
                 .toList();
 
-        assertLabels(between("README.md", "handlers"), cells);
+        assertLabels(between(FIGURES, "handlers"), cells);
     }
 
     private void assertColumns(List<String> row, String ours, List<String> baselines) {

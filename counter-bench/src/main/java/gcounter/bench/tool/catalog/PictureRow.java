@@ -16,7 +16,7 @@ public record PictureRow(Step step, String label, Question question, String figu
     /** Each row gets at least this many rounds. */
     public static final int ROUNDS = 7;
 
-    /** The add paths in the README's table of several handlers, with their descriptions. */
+    /** The add paths in the manual's table of several handlers, with their descriptions. */
     public static final Map<String, String> RIVALS = ImmutableMap.of(
             "lock", "one lock for all handlers",
             "disruptor", "one Disruptor for all handlers",

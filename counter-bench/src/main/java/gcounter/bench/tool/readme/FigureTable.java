@@ -32,7 +32,7 @@ public enum FigureTable {
     MUTEX("gcounter.bench.wholenode"),
     /** Our add path against all others, with handlers that parse. */
     CONTENTION("ContentionBenchmark"),
-    /** The README's part of {@link #CONTENTION}: single adds, against the locks and the Disruptor. */
+    /** The main part of {@link #CONTENTION}: single adds, against the locks and the Disruptor. */
     HANDLERS("ContentionBenchmark");
 
     private static final String FLOOD = "FloodBenchmark -p cores=all -p mix=mixed -p node=counter,locked,queue,mutex";
