@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Assumptions;
 
 /**
  * Skips a test that needs more than a JDK, Maven and a POSIX shell with its utilities, if that is missing. With
- * {@code GCOUNTER_SKIP_NOTHING}, which {@code .ci/run} sets, the test fails instead. Any thread.
+ * {@code GCOUNTER_SKIP_NOTHING}, which a whole {@code .ci/run} sets, the test fails instead. Any thread.
  */
 public final class Needs {
     private static final String SKIP_NOTHING = "GCOUNTER_SKIP_NOTHING";
