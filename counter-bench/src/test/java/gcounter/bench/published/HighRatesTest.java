@@ -25,7 +25,7 @@ class HighRatesTest {
             `cas-per-add-node` | cas-per-add-node,,0,3n                         | counter,,0,3n
             `floor-node`       | floor-node,,0,3n                               | counter,,0,3n
             interval 100`      | counter,--ack local --commit-interval 100,0,3n | counter,,0,3n
-            default collector  | counter,,0,30n                                 | counter,,0,3n
+            default collector  | counter,,0,30n,default                         | counter,,0,3n
             our node           | counter,,10,4n                                 |
             `mutex-node`       | mutex-node,,10,4n                              | counter,,10,4n
             `cas-per-add-node` | cas-per-add-node,,10,4n                        | counter,,10,4n
@@ -72,6 +72,7 @@ class HighRatesTest {
     }
 
     private static String rounded(double rate) {
-        return String.format(Locale.ROOT, "%,d", 10 * Math.round(rate / 10));
+        int step = rate < 1000 ? 1 : 10;
+        return String.format(Locale.ROOT, "%,d", step * Math.round(rate / step));
     }
 }

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 
 /** Writes the lines below a table that say when, how and where it was measured. Stateless. */
 final class Origins {
+    /** Matches each result of {@link #describe}. */
     private static final String LINE = "(?:Measured on|Nobody has noted) .*?";
     /** All origins of one table, whether they are hidden or not. */
     private static final Pattern OF_TABLE =
@@ -26,7 +27,7 @@ final class Origins {
 
     /**
      * Shows a table's origins only if they differ from those of the table above it. A comment keeps the others, because
-     * they have to show when that table alone is measured again.
+     * they have to show when only the table above is measured again.
      */
     static String hideRepeats(String page) {
         StringBuilder rewritten = new StringBuilder();
