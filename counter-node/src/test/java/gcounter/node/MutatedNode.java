@@ -63,7 +63,7 @@ public final class MutatedNode {
      */
     public MutatedNode eager() {
         return replace("Pacing.pays", "return true;")
-                .replace("Pacing.maySettleOrSetTimer", "return isDueOrSetTimer(LONG_ROUND_TRIP, now);");
+                .replace("Pacing.maySettleOrSetTimer", "return checkDueOrSetTimer(LONG_ROUND_TRIP, now);");
     }
 
     /** Compiles the changed classes. The loader has its own copy of the node and its tests. */
