@@ -1,6 +1,7 @@
 package gcounter.bench.baseline;
 
 import gcounter.node.intake.Event;
+import gcounter.node.store.Backoff;
 import gcounter.node.store.SeqKv;
 import gcounter.node.wire.ByteBuilder;
 import gcounter.node.wire.Client;
@@ -113,7 +114,7 @@ final class CasPerAddCounter extends GuardedCounter {
         } else {
             long mine = ++attempt;
             underWay = true;
-            kv.read(KEY, found -> {
+            kv.read(KEY, new Backoff(), found -> {
                 if (mine == attempt) {
                     swap(waiting.peek(), found.value().asLong(0));
                 }
@@ -175,7 +176,9 @@ final class CasPerAddCounter extends GuardedCounter {
     /** Reads the adds of other nodes. It first writes a unique value, because a read alone could be stale for ever. */
     private void refresh() {
         nextRefresh = Long.MAX_VALUE;
-        kv.write(barrier, Outbox.quote(UUID.randomUUID().toString()), written -> kv.read(KEY, found -> {
+        String unique = Outbox.quote(UUID.randomUUID().toString());
+        Backoff backoff = new Backoff();
+        kv.write(barrier, unique, backoff, written -> kv.read(KEY, backoff, found -> {
             value = Math.max(value, found.value().asLong(0));
             fresh = true;
             nextRefresh = now + REFRESH_INTERVAL;

@@ -37,10 +37,13 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Small programs that use the public types as the javadoc of a release describes them. They stand for users' programs,
@@ -113,6 +116,27 @@ class ReleasedProgramsTest {
 
     private void missAndRetry(int key) {
         kv.read(Integer.toString(key), missing -> kv.call(CAS, answer -> missAndRetry(key + 1)));
+    }
+
+    /** The program waits for a slot that the store does not have, and asks again in each callback. */
+    @ParameterizedTest
+    @ValueSource(strings = {"confirm", "readOthers", "lookUp"})
+    void aLoopSlowsDownAlsoIfTheNodesTypesMakeItsCalls(String method) throws IOException {
+        errorOfRead = ErrorCode.KEY_DOES_NOT_EXIST;
+        Owner owner = new Owner(kv, "n0", random);
+        Slot main = new Slot(owner, 0, null);
+        Survey survey = new Survey(owner, new GCounter(List.of("n0", "n1")), main, random);
+        Map<String, Consumer<Runnable>> steps = Map.of(
+                "confirm", again -> main.confirm(total -> again.run()),
+                "readOthers", survey::readOthers,
+                "lookUp", again -> survey.lookUp(isNews -> again.run()));
+        repeat(steps.get(method));
+
+        assertThat(serve(1_000, Event.Answer.NO_ERROR)).isEqualTo(15);
+    }
+
+    private static void repeat(Consumer<Runnable> step) {
+        step.accept(() -> repeat(step));
     }
 
     @Test
