@@ -30,6 +30,7 @@ public final class StreamOutbox implements Outbox {
     private final ByteBuilder buffer = new ByteBuilder(INITIAL_BUFFER);
     /** The error of an earlier write; the next flush throws it. */
     private IOException failure;
+    private String sender;
     /** The start of each message, up to the receiver's name. */
     private byte[] header;
     /** Null until there is a flood, so that the start does not load it. */
@@ -46,8 +47,11 @@ public final class StreamOutbox implements Outbox {
 
     @Override
     public void identify(String nodeId) {
-        header = utf8("{\"src\":" + Outbox.quote(nodeId) + ",\"dest\":");
-        encoder = null;
+        if (!nodeId.equals(sender)) { // each refusal names the node, and must not cost a flood its encoder
+            sender = nodeId;
+            header = utf8("{\"src\":" + Outbox.quote(nodeId) + ",\"dest\":");
+            encoder = null;
+        }
     }
 
     @Override

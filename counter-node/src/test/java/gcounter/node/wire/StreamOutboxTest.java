@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.management.ThreadMXBean;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,32 @@ class StreamOutboxTest {
         assertThat(stream.writes).isBetween(160, 320);
         outbox.flush();
         assertThat(messages()).hasSize(100_000);
+    }
+
+    /** Each refusal names the node. A new header or encoder would show as an allocation. */
+    @Test
+    void keepsItsEncoderWhileTheNameStaysTheSame() throws IOException {
+        Outbox flooded = new StreamOutbox(OutputStream.nullOutputStream());
+        Client client = new Client("c1");
+        int turns = 1_000;
+        identifyAndFlood(flooded, client);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < turns; i++) {
+            identifyAndFlood(flooded, client);
+        }
+        long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+
+        assertThat(bytes / turns).as("bytes for a turn").isLessThan(32);
+    }
+
+    private static void identifyAndFlood(Outbox flooded, Client client) throws IOException {
+        flooded.identify("n0");
+        for (int id = 0; id < 100; id++) {
+            flooded.addOk(client, id);
+        }
+        flooded.flush();
     }
 
     @Test
