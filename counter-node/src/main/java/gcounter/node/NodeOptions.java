@@ -38,7 +38,8 @@ final class NodeOptions {
     @Option(names = "--read", paramLabel = "view|fresh", description = {
         "What a read returns. view: the value that this node knows, at once. It includes every add that the node"
             + " acknowledged, never decreases, and never exceeds what was requested. fresh: the value after a round"
-            + " trip to seq-kv, which includes every add acknowledged by any node before the read began."})
+            + " trip to seq-kv, which includes every add acknowledged by any node before the read began. With"
+            + " --ack local, it lacks the adds that other nodes have acknowledged but not yet committed."})
     Reads reads = Reads.view;
 
     @Option(names = "--flusher", paramLabel = "combining|thread", description = {
