@@ -24,7 +24,8 @@ public enum Release {
     R30B6D2B5("30b6d2b5"),
     R6F5429A1("6f5429a1"),
     E903BB3E("e903bb3e"),
-    R69B79AA5("69b79aa5");
+    R69B79AA5("69b79aa5"),
+    R102FB3BB("102fb3bb");
 
     private static final Path RECORDS = Repository.path("maelstrom/src/test/released");
 
