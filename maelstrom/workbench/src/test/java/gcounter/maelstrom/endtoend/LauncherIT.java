@@ -178,6 +178,45 @@ class LauncherIT {
         assertThat(directory.resolve("builds")).content().isEqualTo("once\n");
     }
 
+    /** The second release starts just when the first has put its copy into the cache, and has not locked it yet. */
+    @Test
+    @Thorough
+    void aReleaseDoesNotDeleteTheCopyThatAnotherIsAboutToUse() throws Exception {
+        Needs.program("flock");
+        Path first = release("first");
+        Path second = release("second");
+        Path copied = directory.resolve("copied");
+        Path tools = Files.createDirectory(directory.resolve("slow"));
+        Programs.write(tools.resolve("mv"), "#!/bin/sh\n'" + Needs.program("mv") + "' \"$@\"\n: >'" + copied
+                + "'\nsleep 1\n");
+        ProcessBuilder slow = launch(directory, first);
+        slow.environment().merge("PATH", tools.toString(), (path, before) -> before + ":" + path);
+
+        Process earlier = slow.start();
+        Await.value("the first copy", () -> Files.exists(copied), exists -> exists);
+        Process later = launch(directory, second).start();
+
+        assertThat(output(earlier)).isEqualTo("first");
+        assertThat(output(later)).isEqualTo("second");
+    }
+
+    /** Returns the launcher of a package that prints the copy of its jar, which holds this text. */
+    private Path release(String text) throws IOException {
+        Path bin = Files.createDirectories(directory.resolve(text).resolve("bin"));
+        Files.writeString(bin.resolve("app.jar"), text);
+        Programs.copy(LAUNCHERS.resolve("launcher.sh"), bin.resolve("launcher.sh"));
+        Programs.write(bin.resolve("app"), """
+                #!/bin/sh
+                set -eu
+                script=$0
+                . "${script%/*}/launcher.sh"
+                find_jar bin/app.jar none
+                copy_jar
+                exec cat "$jar"
+                """);
+        return bin.resolve("app");
+    }
+
     /** The directory has a link to the mutex, a node of the user's with the same name, and files with arguments. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
