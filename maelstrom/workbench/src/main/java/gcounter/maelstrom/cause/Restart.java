@@ -82,8 +82,7 @@ final class Restart {
                 .min(Comparator.comparingLong(ClientCall::end));
         Optional<ClientCall> lastRead = lastBefore(trace.readsAt(node), kill);
         long acknowledged = trace.acknowledgedSum(node, kill.time());
-        long known = Math.max(acknowledged, lastRead.map(ClientCall::value).orElse(0L));
-        boolean fell = firstRead.isPresent() && firstRead.get().value() < known;
+        boolean fell = firstRead.isPresent() && firstRead.get().value() < valueBefore(trace, lastRead, acknowledged);
         boolean isFirstRead = firstRead.equals(Optional.of(read.call()));
         boolean unstored = isUnstored(trace, kill, acknowledged);
         boolean spansKill = read.contradicted() == null || read.contradicted().end() <= kill.time();
@@ -100,6 +99,19 @@ final class Restart {
         String finding = node + " had a lower value after its restart than before";
         String advice = unstored && read.isFinal() ? STORE_AND_LOAD : LOAD;
         return Optional.of(new Cause(CauseKind.RESTART, finding, steps, advice));
+    }
+
+    /**
+     * The least value that a node had at its kill. Its acknowledged adds show that value, unless its last read lacked
+     * some of them: then that loss is older than the kill.
+     */
+    private static long valueBefore(Trace trace, Optional<ClientCall> lastRead, long acknowledged) {
+        if (lastRead.isEmpty()) {
+            return acknowledged;
+        }
+        ClientCall read = lastRead.get();
+        boolean wasLow = read.value() < trace.acknowledgedSum(read.node(), read.begin());
+        return wasLow ? read.value() : Math.max(read.value(), acknowledged);
     }
 
     /**

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.cause;
 
 import gcounter.maelstrom.cause.trace.ClientCall;
+import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.check.Verdict;
@@ -10,6 +11,7 @@ import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
+import gcounter.services.message.Names;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +64,26 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
         String node = violation.node();
         ClientCall call = violation.operation() == null ? null : trace.call(violation.operation());
         Check check = trace.workload().firstBroken().orElseThrow();
-        Step rejection = new Step(violation.time(), null, node, "fails a check", check.toString());
+        Step rejection = trace.sentBy(node).stream().filter(packet -> isRejected(packet, violation, check, call))
+                .findFirst().map(reply -> Steps.of(reply, "fails the check " + check))
+                .orElse(new Step(violation.time(), null, node, "fails a check", check.toString()));
         return new Symptom(Kind.REJECTED_REPLY, node, node + " sent the first reply that a check rejected", call,
                 rejection, null);
+    }
+
+    /** Whether a node's message is the reply of a violation. One write may hold that reply and many right ones. */
+    private static boolean isRejected(Packet message, Violation violation, Check check, ClientCall call) {
+        long time = Math.max(0, message.sent()); // a violation from before the first operation has the time 0
+        if (time != violation.time() || !Names.isClient(message.dest())) {
+            return false;
+        }
+        Packet request = message.request();
+        if (request == null) {
+            return check == Check.UNKNOWN_REPLIES;
+        }
+        boolean isOfTheCall = call == null || request.equals(call.request());
+        boolean isSecond = request.replies().indexOf(message) > 0;
+        return isOfTheCall && (check == Check.LATE_REPLIES || check == Check.SECOND_REPLIES && isSecond);
     }
 
     /** Considers only the failures that decided the verdict. A correct node may have others, as in a partition. */

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node with one mistake gets its own cause, and never another one. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -284,6 +285,51 @@ class DiagnosisTest {
             }
         }
         assertThat(explained).isPositive();
+    }
+
+    /** With these seeds, the kill comes before the node's first read. */
+    @ParameterizedTest
+    @ValueSource(ints = {161, 185, 371})
+    void aRestartIsBlamedAlsoIfNobodyReadTheNodeBeforeItsKill(int seed) throws IOException {
+        Simulation simulation = new Simulation(Setup.of(seed, Mistake.MEMORY_ONLY));
+        simulation.run();
+
+        CauseResult cause = simulation.diagnose().orElseThrow();
+
+        assertThat(cause.finding()).endsWith("had a lower value after its restart than before");
+        assertThat(cause.steps()).extracting(Step::note).doesNotContain("the last read before the kill");
+    }
+
+    /** The node sends many further messages together with the reply that breaks the check. */
+    @ParameterizedTest
+    @EnumSource(names = {"LATE_REPLIES", "SECOND_REPLIES", "UNKNOWN_REPLIES"})
+    void theFactsEndWithTheRejectedReply(Check check) throws IOException {
+        Simulation simulation = new Simulation(new Setup(Design.DELTAS, Set.of(), Set.of(), 0),
+                (node, number, delta, done) -> {
+                    boolean breaksCheck = node.name().equals("n0") && number == 3;
+                    node.addInMemory(delta, breaksCheck ? () -> breakCheck(check, node, done) : done);
+                });
+        simulation.run();
+
+        Step last = Iterables.getLast(simulation.facts().steps());
+        List<TimedMessage> journal = simulation.journal();
+        assertThat(last.note()).isEqualTo("fails the check " + check);
+        assertThat(last.what()).isEqualTo("add_ok");
+        assertThat(journal.get(last.message().intValue() + 1).body()).as("the next message").contains("filler");
+    }
+
+    private static void breakCheck(Check check, ModelNode node, Runnable done) {
+        node.after(check == Check.LATE_REPLIES ? 5_200 : 1, () -> {
+            done.run();
+            if (check == Check.SECOND_REPLIES) {
+                done.run();
+            } else if (check == Check.UNKNOWN_REPLIES) {
+                node.callWithoutTimeout("c0", ModelNode.body("add_ok").put("in_reply_to", 9_999), answer -> { });
+            }
+            for (int i = 0; i < 10; i++) {
+                node.callWithoutTimeout("seq-kv", ModelNode.write("filler", i), answer -> { });
+            }
+        });
     }
 
     private static List<WrongRead> fallenReads(Trace trace) {

@@ -164,6 +164,14 @@ class LookalikeTest {
                 });
     }
 
+    /** The adds go to one key and the reads to another, so every read answers 0. */
+    @Test
+    void aLossFromBeforeAKillIsNoLossInTheRestart() throws IOException {
+        assertNeverBlamedFor(CauseKind.RESTART, 40,
+                seed -> new Setup(Design.SHARED_KEY, Set.of(), Set.of(FaultKind.KILL), seed),
+                (node, number, delta, done) -> node.call(STORE, write("elsewhere", number), answer -> done.run()));
+    }
+
     private static void assertNeverBlamedFor(CauseKind kind, int seeds, Function<Integer, Setup> setups,
             ModelNode.Adder adder) throws IOException {
         int failed = 0;

@@ -116,6 +116,10 @@ public final class ModelNode {
         return name;
     }
 
+    void after(int millis, Runnable task) {
+        timers.after(millis, task);
+    }
+
     private boolean makes(Mistake mistake) {
         return setup.mistakes().contains(mistake);
     }
