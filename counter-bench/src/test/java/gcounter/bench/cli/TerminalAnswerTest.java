@@ -262,6 +262,36 @@ class TerminalAnswerTest {
                 .map(line -> line.split(" ")[0]).containsExactly("Map.win", "Map.large", "Map.small");
     }
 
+    /** Alone, both gains are significant. Only the interval of the first lies wholly beyond the threshold. */
+    @ParameterizedTest
+    @CsvSource({"9, 10, 11, 199, 1", "9, 10, 11, 0, 0", "90, 92, 94, 199, 0"})
+    void oneRemarkExplainsAClearGainThatOnlyPasses(double low, double middle, double high, int others, int remarks)
+            throws IOException {
+        double[] steady = {99.9, 100, 100.1};
+        List<JmhJson> old = new ArrayList<>(List.of(time("a.Map.tuned", steady)));
+        List<JmhJson> now = new ArrayList<>(List.of(time("a.Map.tuned", low, middle, high)));
+        for (int i = 0; i < others; i++) {
+            old.add(time("a.Map.m" + i, steady));
+            now.add(time("a.Map.m" + i, steady));
+        }
+        String remark = "only passes: Map.tuned time per operation. More forks or fewer benchmarks would decide it.";
+
+        assertThat(compare(old, now).lines()).filteredOn(line -> line.contains(remark)).hasSize(remarks);
+        for (String report : List.of("comparison.md", "comparison.html")) {
+            assertThat(Files.readAllLines(directory.resolve(report))).as(report)
+                    .filteredOn(line -> line.contains(remark)).hasSize(remarks);
+        }
+    }
+
+    @Test
+    void aLossThatDoesNotCountIsNamedWithItsFlag() throws IOException {
+        JmhJson old = time("a.Map.box", 99, 100, 101).secondary(ALLOC, "B/op", eachFork(16, 16, 16));
+        JmhJson now = time("a.Map.box", 99, 100, 101).secondary(ALLOC, "B/op", eachFork(48, 48, 48));
+
+        assertThat(compare(List.of(old), List.of(now)).lines())
+                .contains("The allocation got worse, but counts only with --fail-on alloc.");
+    }
+
     @Test
     void aPassingGateNamesAConfirmedLossBeforeALargerGainThatOnlyPasses() throws IOException {
         double[] steady = {99, 100, 101};

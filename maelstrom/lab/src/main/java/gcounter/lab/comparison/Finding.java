@@ -89,6 +89,13 @@ public final class Finding {
         return verdict == RatioVerdict.UNDECIDED && comparison.gainsFromForks();
     }
 
+    /** Returns whether it only passes because of Holm's correction, though its whole interval is a large gain. */
+    public boolean isHeldBackGain() {
+        boolean isClearGain = gain.hasInterval() && gain.low() > comparison.standard().limit();
+        return isClearGain && comparison.shownVerdict() == RatioVerdict.NOT_SLOWER
+                && comparison.atLevel(Holm.SIGNIFICANCE).shownVerdict() == RatioVerdict.FASTER;
+    }
+
     /** Returns whether it would have a verdict if it were the only comparison. */
     boolean isSignificantOnlyAlone() {
         return comparison.shownVerdict() == RatioVerdict.UNDECIDED

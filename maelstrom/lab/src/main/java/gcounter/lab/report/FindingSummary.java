@@ -7,6 +7,7 @@ import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.document.DataTable;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.document.text.ShortList;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.report.SummaryRows.Row;
 import gcounter.lab.stats.RatioVerdict;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Puts findings into words: as sentences, as the rows of a table, and as a count of verdicts. Immutable. */
@@ -107,14 +109,29 @@ public record FindingSummary(Findings findings) {
 
     /** Names the figures that got worse but don't count, if the verdict would be different with them. */
     Optional<String> uncountedLosses() {
-        List<String> selectors = findings.largestFirst().stream()
+        List<Finding> losses = findings.largestFirst().stream()
                 .filter(finding -> !finding.counts() && !isAnswer(finding))
-                .filter(finding -> finding.verdict().isLoss() && finding.comparison().isLarge())
-                .map(finding -> finding.pair().selectors(finding.figure()).get(0)).distinct().toList();
-        if (selectors.isEmpty() || findings.outcome() == OverallVerdict.SLOWER) {
+                .filter(finding -> finding.verdict().isLoss() && finding.comparison().isLarge()).toList();
+        if (losses.isEmpty() || findings.outcome() == OverallVerdict.SLOWER) {
             return Optional.empty();
         }
-        return Optional.of("Worse, but counted only with --fail-on " + String.join(",", selectors) + ".");
+        List<String> nouns = losses.stream().map(loss -> loss.comparison().noun()).distinct().toList();
+        String selectors = losses.stream().map(loss -> loss.pair().selectors(loss.figure()).get(0)).distinct()
+                .collect(Collectors.joining(","));
+        String verb = nouns.size() == 1 ? "counts" : "count";
+        return Optional.of("The " + ShortList.of(nouns) + " got worse, but " + verb + " only with --fail-on "
+                + selectors + ".");
+    }
+
+    /** Explains the shown rows that look like clear wins, but only pass. */
+    Optional<String> heldBackGains(SummaryRows rows) {
+        List<String> labels = rows.shownOf(worstFirst(findings.only(Finding::isHeldBackGain))).stream()
+                .map(row -> (row.caseName() + " " + row.comparison().noun()).strip()).distinct().toList();
+        if (labels.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("Holm's correction for the number of comparisons holds a gain back, so that it only passes: "
+                + ShortList.of(labels) + ". More forks or fewer benchmarks would decide it.");
     }
 
     /** Returns a table with the range of each side's forks. If all rows have the same sides, the head names them. */

@@ -19,7 +19,8 @@ record MarkdownOutput(Layout layout, ReportParts parts) {
                     ifAtMost(MAX_SENTENCES, parts.plainSentences()));
             case NOT_PASSED -> List.of(verdict(title), plainTally(), parts.headline());
         };
-        return join(List.of(join(answer), parts.table(), baselines, parts.leftOut(), parts.uncountedLosses()));
+        return join(List.of(join(answer), parts.table(), baselines, parts.leftOut(), parts.heldBackGains(),
+                parts.uncountedLosses()));
     }
 
     private static List<Block> heading(String title) {

@@ -66,7 +66,12 @@ record ReportParts(Findings findings, SummaryRows rows, List<String> sentences, 
     }
 
     List<Block> remarks() {
-        return paragraphs(findings.remarks());
+        return join(List.of(paragraphs(findings.remarks()), heldBackGains()));
+    }
+
+    /** The only remark that depends on which rows are shown. */
+    List<Block> heldBackGains() {
+        return paragraphs(summary().heldBackGains(rows).stream().toList());
     }
 
     /** Returns the functions that explain the differences, if the variants were profiled. */
