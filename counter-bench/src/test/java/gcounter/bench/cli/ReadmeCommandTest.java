@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.tool.catalog.PictureRow;
 import gcounter.bench.tool.catalog.Question;
 import gcounter.bench.tool.catalog.ResultKey;
@@ -181,6 +182,16 @@ class ReadmeCommandTest {
         assertThat(readme("--from", Repository.path(Readmes.RESULTS).toString())).as(err::toString).isZero();
         assertThat(file).content().containsSubsequence("| a flood, all cores | speed ", "| a flood, one core | speed ",
                 "| a store 20 ms away, pinned | p50 latency ", "Measured on");
+    }
+
+    @Test
+    void theReadmesTableSaysPinnedOnlyIfTheRunCouldPin() throws Exception {
+        Path file = write("README.md", place("mutex"));
+        ArrayNode entries = committedEntries();
+        entries.forEach(entry -> ((ObjectNode) entry).put("pinning", "impossible"));
+
+        assertThat(readme("--from", write("free.json", entries.toString()).toString())).as(err::toString).isZero();
+        assertThat(file).content().contains("| a store 20 ms away | p50 latency ").doesNotContain("pinned");
     }
 
     @Test

@@ -7,7 +7,9 @@ import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
 import gcounter.lab.run.Environment;
 import gcounter.testkit.Await;
+import gcounter.testkit.Jvm;
 import gcounter.testkit.Needs;
+import gcounter.testkit.Programs;
 import gcounter.testkit.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -101,6 +103,27 @@ class RunIT {
 
         assertThat(directory.resolve("report.txt")).content().contains(
                 "In ParserBenchmark.lines, each fork was pinned", "In ContentionBenchmark.handlers1, the handler was");
+    }
+
+    /** It has a process of its own, which finds a {@code taskset} that fails. */
+    @Test
+    @Thorough
+    void recordsThatWholeNodesCouldNotBePinned() throws Exception {
+        Path tools = Files.createDirectory(directory.resolve("tools"));
+        Programs.write(tools.resolve("taskset"), "#!/bin/sh\nexit 1\n");
+        Path run = directory.resolve("run");
+        ProcessBuilder command = new ProcessBuilder(Jvm.command("-Djmh.ignoreLock=true", "-cp",
+                System.getProperty("java.class.path"), Bench.class.getName(), "run", "OneAddBenchmark", "-p",
+                "node=counter,mutex", "-f", "1", "-wi", "0", "-i", "1", "-r", "50ms", "--out", run.toString()));
+        Path log = directory.resolve("log");
+        command.redirectErrorStream(true).redirectOutput(log.toFile());
+        command.environment().merge("PATH", tools.toString(), (path, first) -> first + ":" + path);
+
+        int status = Await.exit(command.start());
+
+        assertThat(status).as(Files.readString(log)).isZero();
+        assertThat(run.resolve("report.txt")).content().contains("counter against mutex")
+                .doesNotContainIgnoringCase("pinned");
     }
 
     @Test

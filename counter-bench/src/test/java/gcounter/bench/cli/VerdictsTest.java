@@ -141,9 +141,20 @@ class VerdictsTest {
         List<JmhJson> oneOfThree = List.of(JmhJson.node(forks(2)).field("measurementIterations", 3));
 
         assertThat(compare(alone, oneOfTwo)).isEqualTo(2);
-        assertThat(output()).contains("Different processors: not pinned for old, pinned for new.");
+        assertThat(output()).contains("Different nodes per fork: one for old, several for new.");
         assertThat(compare(oneOfTwo, oneOfThree)).isZero();
         assertThat(output()).doesNotContain("Different");
+    }
+
+    /** An earlier release did not record that it could not pin, and its results must stay usable as a reference. */
+    @Test
+    void nodesThatCouldNotBePinnedAreComparedWithStoredOnes() throws IOException {
+        List<JmhJson> stored = List.of(JmhJson.node(forks(2)).field("measurementIterations", 2));
+        List<JmhJson> now =
+                List.of(JmhJson.node(forks(2)).field("measurementIterations", 2).field("pinning", "impossible"));
+
+        assertThat(compare(stored, now)).isZero();
+        assertThat(output()).contains("Different pinning: unknown for old, impossible for new.");
     }
 
     @Test

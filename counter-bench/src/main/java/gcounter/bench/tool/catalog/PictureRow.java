@@ -91,11 +91,10 @@ public record PictureRow(Step step, String label, Question question, String figu
             ALL_TOGETHER.row("a flood, all cores", Questions.FLOOD_CPU, ALL_CORES),
             ALL_TOGETHER.row("a flood, all cores, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
             ALL_TOGETHER.row("a flood, one core", Questions.FLOOD, ONE_CORE),
-            ALL_TOGETHER.row("64 adds in flight, pinned", Questions.NODE, Map.of("mix", "adds", "window", "64")),
-            ALL_TOGETHER.row("one add at a time, pinned", Questions.ONE_ADD, Map.of()),
-            ALL_TOGETHER.row("a store 20 ms away, pinned", Questions.ARRIVAL, STORE_AT_20_MS),
-            ALL_TOGETHER.row("the first 3,000 requests, pinned after the start", Questions.COLD_WITH_START,
-                    Map.of("requests", "3000")));
+            ALL_TOGETHER.row("64 adds in flight", Questions.NODE, Map.of("mix", "adds", "window", "64")),
+            ALL_TOGETHER.row("one add at a time", Questions.ONE_ADD, Map.of()),
+            ALL_TOGETHER.row("a store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
+            ALL_TOGETHER.row("the first 3,000 requests", Questions.COLD_WITH_START, Map.of("requests", "3000")));
 
     /**
      * A comparison of two programs, which has one row or more.

@@ -16,8 +16,10 @@ public enum Pinning {
     THREADS("handler and flusher apart", "threads apart",
             "the handler was pinned to the last processor, and the flusher to the others");
 
-    /** Our own field in JMH's results, which has the {@link #label}. It is absent if nothing was pinned. */
+    /** Our own field in JMH's results, which has the {@link #label}. It is absent if no way was used. */
     public static final String FIELD = "pinning";
+    /** The field's value for whole nodes on a system that can't pin. Elsewhere, those that share a fork are pinned. */
+    public static final String IMPOSSIBLE = "impossible";
 
     private final String label;
     private final String tag;

@@ -2,6 +2,7 @@ package gcounter.bench.tool.readme;
 
 import gcounter.bench.tool.catalog.PictureRow;
 import gcounter.bench.tool.catalog.Questions;
+import gcounter.bench.tool.results.JmhConditions;
 import gcounter.bench.tool.results.Score;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.document.text.Numbers;
@@ -32,9 +33,14 @@ final class MutexTable {
             String ours = mean(comparison.samples().variant(), comparison.unit());
             String theirs = mean(comparison.samples().reference(), comparison.unit());
             int rounds = comparison.ratio().rounds();
-            rows.add(Cells.row(row.label(), Stream.of(comparison.noun(), ours, theirs, ratio, rounds)));
+            rows.add(Cells.row(label(row, scores), Stream.of(comparison.noun(), ours, theirs, ratio, rounds)));
         }
         return rows;
+    }
+
+    private static String label(PictureRow row, List<Score> scores) {
+        Score side = scores.stream().filter(score -> row.needs(score.key())).findFirst().orElseThrow();
+        return JmhConditions.withPinning(row.label(), side.conditions(), row.figure());
     }
 
     /** Runs from before version 1.7 may lack the flood with the optimising compiler. */

@@ -1,8 +1,6 @@
 package gcounter.bench.tool.report;
 
-import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.PictureRow;
-import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.Question;
 import gcounter.bench.tool.catalog.Questions;
 import gcounter.bench.tool.catalog.ResultKey;
@@ -17,7 +15,6 @@ import gcounter.lab.comparison.Comparison;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.measurement.Quantity;
-import gcounter.lab.program.Conditions;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
 import java.util.ArrayList;
@@ -197,18 +194,7 @@ public final class ChartData {
     String title(String caseName) {
         Score first = cells.get(caseName).first();
         String label = question.label(caseName, first.key());
-        return pinning(first.conditions(), figure(caseName)).map(pinned -> label + ", " + pinned).orElse(label);
-    }
-
-    private static Optional<String> pinning(Conditions conditions, String figure) {
-        if (!JmhConditions.isPinnedNode(conditions)) {
-            return Pinning.in(conditions).map(Pinning::tag);
-        }
-        return switch (figure) {
-            case AuxCounter.START -> Optional.empty();
-            case AuxCounter.STARTED -> Optional.of("pinned after the start");
-            default -> Optional.of("pinned");
-        };
+        return JmhConditions.withPinning(label, first.conditions(), figure(caseName));
     }
 
     /** Returns the label of one of the comparisons. */

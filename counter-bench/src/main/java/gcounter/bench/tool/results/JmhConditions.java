@@ -3,6 +3,8 @@ package gcounter.bench.tool.results;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
+import gcounter.bench.tool.catalog.AuxCounter;
+import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.program.Conditions;
 import java.util.Map;
@@ -24,13 +26,14 @@ public final class JmhConditions {
     private static final String WARM_UPS = "warmupIterations";
     static final String ITERATION_TIME = "measurementTime";
     private static final String WARM_UP_TIME = "warmupTime";
-    private static final String PROCESSORS = "processors";
-    private static final String PINNED = "pinned";
+    private static final String NODES = "nodes per fork";
+    private static final String SEVERAL = "several";
     /**
-     * These conditions change the meaning of a figure, so results that differ in them are not compared. For example, a
-     * pinned node is not compared with a node that was not pinned. Users change the others to see their effect.
+     * These conditions change the meaning of a figure, so results that differ in them are not compared. For example,
+     * nodes that share a fork are pinned if possible, and a single one never is. Users change the other conditions to
+     * see their effect.
      */
-    static final Set<String> ESSENTIAL = Set.of(PROCESSORS, "measurementBatchSize");
+    static final Set<String> ESSENTIAL = Set.of(NODES, "measurementBatchSize");
     /** Most entries of a file have the same conditions, and these take more memory than their figures. */
     private static final Interner<Conditions> SHARED = Interners.newWeakInterner();
 
@@ -45,19 +48,31 @@ public final class JmhConditions {
             }
         });
         if (key.description().isWholeNode() && entry.has(ITERATIONS) && iterations > 0) {
-            // JMH counts the iterations of all nodes in the fork. Nodes that share a fork are pinned.
+            // JMH counts the iterations of all nodes in the fork.
             int nodes = Math.max(1, entry.get(ITERATIONS).asInt() / iterations);
             values.put(ITERATIONS, Integer.toString(iterations));
             values.put(WARM_UPS, Integer.toString(entry.path(WARM_UPS).asInt() / nodes));
             if (!key.params().containsKey("cores")) {
-                values.put(PROCESSORS, nodes > 1 ? PINNED : "not pinned");
+                values.put(NODES, nodes > 1 ? SEVERAL : "one");
             }
         }
         return SHARED.intern(new Conditions(values));
     }
 
     public static boolean isPinnedNode(Conditions conditions) {
-        return conditions.get(PROCESSORS).equals(PINNED);
+        return conditions.get(NODES).equals(SEVERAL) && !conditions.get(Pinning.FIELD).equals(Pinning.IMPOSSIBLE);
+    }
+
+    /** Adds to the label of a figure what was pinned while it was measured: "Slow store (20 ms), pinned". */
+    public static String withPinning(String label, Conditions conditions, String figure) {
+        if (!isPinnedNode(conditions)) {
+            return Pinning.in(conditions).map(way -> label + ", " + way.tag()).orElse(label);
+        }
+        return switch (figure) {
+            case AuxCounter.START -> label;
+            case AuxCounter.STARTED -> label + ", pinned after the start";
+            default -> label + ", pinned";
+        };
     }
 
     /**

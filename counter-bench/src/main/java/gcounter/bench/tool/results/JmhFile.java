@@ -42,9 +42,10 @@ final class JmhFile {
      *
      * @param assumeRounds whether to assume that the forks of an older release ran in rounds, and so can be paired.
      *     Older releases did not write the field {@code rounds}.
+     * @param machine the description of the run's machine; empty if it is unknown
      * @throws IOException with a message that says what is wrong with the file, and where
      */
-    static List<Score> read(Path file, boolean assumeRounds) throws IOException {
+    static List<Score> read(Path file, boolean assumeRounds, String machine) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException(Files.exists(file) ? file + " is not a file of results"
                     : file + " can't be read: there is no such file");
@@ -63,7 +64,7 @@ final class JmhFile {
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
                     entry++;
                     JsonNode json = JSON.readTree(parser);
-                    OlderEntries.convert(json, run);
+                    OlderEntries.convert(json, run, machine);
                     Score score = JmhEntry.read(json);
                     scores.merge(new Pool(score.key(), score.conditions()), score, Score::pooledWith);
                 }

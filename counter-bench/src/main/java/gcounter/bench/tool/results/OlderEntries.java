@@ -4,10 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.tool.catalog.Catalog;
+import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.ResultKey;
 
 /**
- * Converts the entries of older runs to today's form while their file is read. Stateless. There are three old forms:
+ * Converts the entries of older runs to today's form while their file is read. Stateless. There are four old forms:
  *
  * <ul>
  * <li><b>Another package.</b> {@code gcounter.bench.cold.ColdBenchmark.requests} becomes
@@ -16,6 +17,8 @@ import gcounter.bench.tool.catalog.ResultKey;
  *     {@code path=node capacity=16384} become {@code path=node}, so that the entry matches that of a new run.
  * <li><b>No field {@code rounds}.</b> Entries with the same value in it ran in turn, and are compared round by round.
  *     So {@code path=node burst=1} and {@code path=lock burst=1} get one value, and {@code path=node burst=64} another.
+ * <li><b>No field {@code pinning}.</b> Whole nodes get the value {@code impossible} if the run's machine had one
+ *     processor, or was not Linux. No record says whether it had {@code taskset}.
  * </ul>
  */
 final class OlderEntries {
@@ -27,14 +30,18 @@ final class OlderEntries {
     /**
      * Converts an entry in place, if it is of one of our benchmarks.
      *
-     * @param run a unique name for the entry's run; empty if its forks ran one after another, and not in rounds
+     * @param run     a unique name for the entry's run; empty if its forks ran one after another, and not in rounds
+     * @param machine the description of the run's machine; empty if it is unknown
      */
-    static void convert(JsonNode json, String run) throws JsonProcessingException {
+    static void convert(JsonNode json, String run, String machine) throws JsonProcessingException {
         String benchmark = json.path("benchmark").asText();
         if (!Catalog.isInThisModule(benchmark)) {
             return;
         }
         ObjectNode entry = ((ObjectNode) json).put("benchmark", Catalog.currentName(benchmark));
+        if (Catalog.describe(entry.get("benchmark").asText()).isWholeNode() && couldNotPin(machine)) {
+            entry.put(Pinning.FIELD, Pinning.IMPOSSIBLE);
+        }
         // Plain JMH names no rounds either, but it writes the whole path of the JVM.
         boolean isWrittenByBench = entry.path("jvm").asText().equals("java");
         if (entry.hasNonNull("rounds") || !isWrittenByBench) {
@@ -48,6 +55,13 @@ final class OlderEntries {
         if (!run.isEmpty()) {
             entry.put("rounds", run + "/" + sharedInARound(key).fileName() + "/" + key.threads());
         }
+    }
+
+    /** A CPU quota lowers the number of processors in the description, but does not prevent pinning. */
+    private static boolean couldNotPin(String machine) {
+        boolean hadOneProcessor = machine.startsWith("1 processor") && !machine.contains("CPU quota");
+        boolean wasAnotherSystem = machine.contains(" processor") && !machine.contains("Linux");
+        return hadOneProcessor || wasAnotherSystem;
     }
 
     /** The variants of a benchmark ran in turn, or else its options and baselines. */

@@ -42,7 +42,8 @@ public record Results(List<Score> scores, Environment environment, Path file) {
         Environment environment = Environment.read(Environment.beside(file));
         // The first release recorded no arguments, and ran the forks of a benchmark one after another.
         boolean assumeRounds = environment == null || !environment.arguments().isEmpty();
-        return new Results(JmhFile.read(file, assumeRounds), environment, file);
+        String machine = environment == null ? "" : environment.machine();
+        return new Results(JmhFile.read(file, assumeRounds, machine), environment, file);
     }
 
     /** Returns a sentence for each sign that the machine was busy. */

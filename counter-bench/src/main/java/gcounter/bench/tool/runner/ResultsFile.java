@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterables;
+import gcounter.bench.tool.catalog.Catalog;
 import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.bench.tool.results.Axes;
@@ -134,6 +135,8 @@ final class ResultsFile {
         Optional<Pinning> pinning = one.pinning(result.getParams().getThreads(), alternated);
         if (pinning.isPresent() && canPin) {
             entry.put(Pinning.FIELD, pinning.get().label());
+        } else if (!canPin && Catalog.describe(one.benchmark()).isWholeNode()) {
+            entry.put(Pinning.FIELD, Pinning.IMPOSSIBLE);
         }
         if (!one.variant().name().isEmpty()) {
             entry.withObject("/params").put(one.variantParam(), one.variant().name());

@@ -114,6 +114,30 @@ class ReportWordingTest {
     }
 
     @Test
+    void nothingIsCalledPinnedIfTheRunCouldNotPin() throws IOException {
+        JmhJson counter = pinnedCold("counter").field("pinning", "impossible");
+        JmhJson mutex = pinnedCold("mutex").field("pinning", "impossible");
+
+        assertThat(report(counter, mutex)).contains("Cold, counter against mutex: CPU time per request")
+                .doesNotContainIgnoringCase("pinned");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2 processors (AMD EPYC), Linux 6.1 amd64, Java 17                | true
+            1 processor (AMD EPYC), CPU quota of 1 core, Linux 6.1, Java 17  | true
+            an unknown machine                                               | true
+            1 processor (AMD EPYC), Linux 6.1 amd64, Java 17                 | false
+            10 processors, Mac OS X 15.1 aarch64, Java 17                    | false
+            """)
+    void theMachineOfAnOlderRunDecidesWhetherItWasPinned(String machine, boolean wasPinned) throws IOException {
+        Files.writeString(directory.resolve("results.environment.json"), "{\"machine\":\"" + machine + "\"}");
+
+        assertThat(report(pinnedCold("counter"), pinnedCold("mutex")))
+                .contains("Cold, " + (wasPinned ? "pinned, " : "") + "counter against mutex: CPU time per request");
+    }
+
+    @Test
     void theSummaryMarksPinnedThreads() throws IOException {
         assertThat(report(contention("node", "1"), contention("lock", "1"))).containsSubsequence(
                 "Threads apart: the handler was pinned", "1 handler, parsing, threads apart, node", "## Contention");
