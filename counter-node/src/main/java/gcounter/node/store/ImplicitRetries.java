@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Slows down the retry loops of users' programs that pass no {@link Backoff} to {@link SeqKv}, as every release allows.
- * The node's commits and claims pass one, and don't come here. {@link Survey}, {@link SlotListing} and
- * {@link Slot#confirm} do come here, because they are public, and so a program's loop may lead through them.
+ * The node's own loops pass one. Some of its other calls come here and are never slowed down, such as those of
+ * {@link Survey} and {@link Slot#confirm}. They end in a callback that may be a user's, and so may be part of a loop.
  *
  * <p>The loops are guessed. Calls count as a loop if each starts in the callback of the one before, until a write or a
  * CAS succeeds. Only a call with the type and the key of a failed one is a retry, so a search for a free key runs at
@@ -32,8 +32,13 @@ final class ImplicitRetries {
     /** Starts a call with the back-off of the loop that it seems to belong to. */
     Call call(String bodyStart, Consumer<Event.Answer> onAnswer) {
         Attempt attempt = new Attempt(bodyStart, onAnswer, answered);
-        Backoff forThisCall = attempt.backoff.copy(); // SeqKv counts every failure, and the loop only its retries
-        return kv.call(bodyStart, forThisCall, attempt);
+        // SeqKv gets a copy that ends with the call, because it counts every failure, and a loop only its retries.
+        return kv.call(bodyStart, attempt.backoff.copy(), attempt);
+    }
+
+    /** Called before each callback, because a program may pass on an answer from within another callback. */
+    void onAnswer() {
+        answered = null;
     }
 
     /** Returns the type and the key of a call, without the values, because a retry usually has new ones. */

@@ -2,6 +2,7 @@ package gcounter.node.released;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -28,6 +29,7 @@ import gcounter.node.store.Lookups;
 import gcounter.node.store.Owner;
 import gcounter.node.store.SeqKv;
 import gcounter.node.store.Slot;
+import gcounter.node.store.SlotValue;
 import gcounter.node.store.Survey;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
@@ -166,6 +168,16 @@ class ReleasedProgramsTest {
             kv.read("\"log\"", log -> roundTrips.add(clock.getAsLong() - start));
             incrementAndLog(backoff, roundTrips);
         }));
+    }
+
+    @Test
+    void aSlotCanNotBeUsedBeforeItsClaim() throws IOException {
+        Slot slot = new Slot(new Owner(kv, "n0", random), 0, null);
+
+        assertThatRuntimeException().isThrownBy(slot::total);
+        assertThatRuntimeException().isThrownBy(slot::rewrite);
+        assertThatRuntimeException().isThrownBy(() -> slot.commit(new SlotValue(7, 0), 1));
+        assertThat(sent()).isEmpty();
     }
 
     @Test
