@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +34,23 @@ class MutexCounterTest {
             counter.add(client, ++messageId, delta);
         }
         assertThat(String.join(" ", messagesUntilIdle(counter))).isEqualTo(expected);
+    }
+
+    @Test
+    void anAddIsRejectedOnlyIfTheCounterHasNoRoomForIt() throws IOException {
+        MutexCounter counter = new MutexCounter(new StreamOutbox(output), true);
+        counter.event(new Event.Init("n0", List.of("n0", "n1"), client, 0));
+        messagesUntilIdle(counter);
+        counter.event(new Event.PeerTotals("n1", JSON.createObjectNode().put("n1", Long.MAX_VALUE - 10)));
+        counter.add(client, 1, 4);
+        messagesUntilIdle(counter);
+
+        counter.add(client, 2, 5);
+        counter.add(client, 3, 2);
+        counter.add(client, 4, 1);
+
+        assertThat(messagesUntilIdle(counter)).containsSubsequence("error", "add_ok", "add_ok")
+                .containsOnlyOnce("error");
     }
 
     /** Confirms each CAS, and returns the types of all messages. */
