@@ -82,7 +82,9 @@ final class Restart {
                 .min(Comparator.comparingLong(ClientCall::end));
         Optional<ClientCall> lastRead = lastBefore(trace.readsAt(node), kill);
         long acknowledged = trace.acknowledgedSum(node, kill.time());
-        boolean fell = firstRead.isPresent() && firstRead.get().value() < valueBefore(trace, lastRead, acknowledged);
+        long known = Math.max(acknowledged, lastRead.map(ClientCall::value).orElse(0L));
+        boolean fell = firstRead.isPresent() && firstRead.get().value() < known
+                && (lastRead.isEmpty() || isNewLoss(trace, kill, lastRead.get(), firstRead.get()));
         boolean isFirstRead = firstRead.equals(Optional.of(read.call()));
         boolean unstored = isUnstored(trace, kill, acknowledged);
         boolean spansKill = read.contradicted() == null || read.contradicted().end() <= kill.time();
@@ -101,17 +103,31 @@ final class Restart {
         return Optional.of(new Cause(CauseKind.RESTART, finding, steps, advice));
     }
 
-    /**
-     * The least value that a node had at its kill. Its acknowledged adds show that value, unless its last read lacked
-     * some of them: then that loss is older than the kill.
-     */
-    private static long valueBefore(Trace trace, Optional<ClientCall> lastRead, long acknowledged) {
-        if (lastRead.isEmpty()) {
-            return acknowledged;
+    /** Whether the first read after a kill shows a loss that the last read before it did not. */
+    private static boolean isNewLoss(Trace trace, Downtime kill, ClientCall before, ClientCall after) {
+        if (after.value() < before.value()) {
+            return true;
         }
-        ClientCall read = lastRead.get();
-        boolean wasLow = read.value() < trace.acknowledgedSum(read.node(), read.begin());
-        return wasLow ? read.value() : Math.max(read.value(), acknowledged);
+        return shortfall(trace, after) > shortfall(trace, before) && !losesWithoutKill(trace, kill);
+    }
+
+    /** By how much a read is below the adds that its node had acknowledged. */
+    private static long shortfall(Trace trace, ClientCall read) {
+        return trace.acknowledgedSum(read.node(), read.begin()) - read.value();
+    }
+
+    /** Whether the last read before this kill, or before an earlier one, lacked more than kills could have erased. */
+    private static boolean losesWithoutKill(Trace trace, Downtime kill) {
+        String node = kill.node();
+        return trace.downtimes(node, kill.time()).stream().filter(Downtime::isKill)
+                .flatMap(each -> lastBefore(trace.readsAt(node), each).stream())
+                .anyMatch(read -> shortfall(trace, read) > erasableBefore(trace, read));
+    }
+
+    /** The sum of the adds that earlier processes of a read's node had acknowledged. */
+    private static long erasableBefore(Trace trace, ClientCall read) {
+        Optional<Downtime> kill = trace.lastKill(read.node(), read.begin());
+        return kill.map(last -> trace.acknowledgedSum(read.node(), last.time())).orElse(0L);
     }
 
     /**

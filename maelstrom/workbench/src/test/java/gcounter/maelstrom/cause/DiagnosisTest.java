@@ -300,6 +300,24 @@ class DiagnosisTest {
         assertThat(cause.steps()).extracting(Step::note).doesNotContain("the last read before the kill");
     }
 
+    /** The node's reads are low from its first kill on, so each later kill meets an older loss. */
+    @Test
+    void aNodeWithOnlyItsMemoryGetsTheRestartAsItsCauseAfterSeveralKills() throws IOException {
+        int killedTwice = 0;
+        for (int seed = 0; seed < 40; seed++) {
+            Simulation simulation = new Simulation(new Setup(Design.DELTAS, Set.of(), Set.of(FaultKind.KILL), seed),
+                    (node, number, delta, done) -> node.addAlone(delta, done));
+            simulation.run();
+            Trace trace = simulation.trace();
+            WrongRead read = WrongRead.named(trace).get(0);
+            if (trace.downtimes(read.node(), read.call().begin()).size() > 1) {
+                assertThat(Restart.find(trace, read)).as("seed %d", seed).isPresent();
+                killedTwice++;
+            }
+        }
+        assertThat(killedTwice).isPositive();
+    }
+
     /** The node sends many further messages together with the reply that breaks the check. */
     @ParameterizedTest
     @EnumSource(names = {"LATE_REPLIES", "SECOND_REPLIES", "UNKNOWN_REPLIES"})

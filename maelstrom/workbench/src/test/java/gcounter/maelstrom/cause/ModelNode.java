@@ -201,6 +201,12 @@ public final class ModelNode {
         done.run();
     }
 
+    /** Keeps the add in memory, and sends it nowhere. */
+    void addAlone(long delta, Runnable done) {
+        totals.merge(name, delta, Long::sum);
+        done.run();
+    }
+
     void addByCas(long delta, Runnable done) {
         addInStore(KEY, delta, body("add_ok"), reply -> done.run());
     }
