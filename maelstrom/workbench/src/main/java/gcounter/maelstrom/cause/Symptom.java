@@ -11,7 +11,6 @@ import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
-import gcounter.services.message.Names;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +63,11 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
         String node = violation.node();
         ClientCall call = violation.operation() == null ? null : trace.call(violation.operation());
         Check check = trace.workload().firstBroken().orElseThrow();
+        String note = "fails the check " + check;
+        // The journal may have ended, and it has no message to a client that never existed.
+        Step unrecorded = new Step(violation.time(), null, node + " → " + violation.client(), "a reply", note);
         Step rejection = trace.sentBy(node).stream().filter(packet -> isRejected(packet, violation, check, call))
-                .findFirst().map(reply -> Steps.of(reply, "fails the check " + check))
-                .orElse(new Step(violation.time(), null, node, "fails a check", check.toString()));
+                .findFirst().map(reply -> Steps.of(reply, note)).orElse(unrecorded);
         return new Symptom(Kind.REJECTED_REPLY, node, node + " sent the first reply that a check rejected", call,
                 rejection, null);
     }
@@ -74,7 +75,7 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
     /** Whether a node's message is the reply of a violation. One write may hold that reply and many right ones. */
     private static boolean isRejected(Packet message, Violation violation, Check check, ClientCall call) {
         long time = Math.max(0, message.sent()); // a violation from before the first operation has the time 0
-        if (time != violation.time() || !Names.isClient(message.dest())) {
+        if (time != violation.time() || !message.dest().equals(violation.client())) {
             return false;
         }
         Packet request = message.request();

@@ -127,6 +127,6 @@ final class ReadCheck implements History.Visitor {
         String why = history.value(row) < 0 ? "a counter that only grows is never below 0."
                 : String.format(Locale.ROOT, rule.why, node, broken, WrongSums.without(failedAdds));
         violations.add(() -> "Read " + row + " at " + node + " answered " + history.value(row) + ", though " + why,
-                node, history.completed(row), row, against, broken);
+                node, "c" + history.client(row), history.completed(row), row, against, broken);
     }
 }

@@ -13,9 +13,10 @@ import java.util.List;
  * @param operation the number of the operation that broke the rule; null for a reply that belongs to none
  * @param around    that operation and its nearest neighbours at the same node; null if there is no operation
  * @param node      the node that replied; it is not stored
+ * @param client    the receiver of that reply; it is not stored
  */
 public record Violation(String what, Long time, Long bound, Row against, Integer operation, List<Row> around,
-                        @JsonIgnore String node) {
+                        @JsonIgnore String node, @JsonIgnore String client) {
 
     /**
      * An operation, as in {@code history.jsonl}.

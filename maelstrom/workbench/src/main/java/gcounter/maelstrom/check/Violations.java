@@ -42,12 +42,13 @@ final class Violations {
      *
      * @param sentence describes it; called only for the first few
      * @param node     the node that replied
+     * @param client   the receiver of that reply
      * @param time     when it happened, in nanoseconds since the test began
      * @param row      the operation that broke the rule, or {@link #NO_ROW}
      * @param against  the operation that it contradicts, or {@link #NO_ROW}
      * @param bound    the bound that a read broke, or null
      */
-    void add(Supplier<String> sentence, String node, long time, int row, int against, Long bound) {
+    void add(Supplier<String> sentence, String node, String client, long time, int row, int against, Long bound) {
         count++;
         if (shown.size() == MOST_SHOWN) {
             return;
@@ -56,7 +57,7 @@ final class Violations {
         long micros = time / NANOS_PER_MICRO;
         Integer operation = row == NO_ROW ? null : row;
         List<Violation.Row> around = row == NO_ROW ? null : around(row);
-        shown.add(new Violation(sentence.get(), micros, bound, contradicted, operation, around, node));
+        shown.add(new Violation(sentence.get(), micros, bound, contradicted, operation, around, node, client));
     }
 
     private Violation.Row operation(int row) {

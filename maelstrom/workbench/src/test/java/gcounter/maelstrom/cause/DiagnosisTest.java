@@ -334,6 +334,9 @@ class DiagnosisTest {
         assertThat(last.note()).isEqualTo("fails the check " + check);
         assertThat(last.what()).isEqualTo("add_ok");
         assertThat(journal.get(last.message().intValue() + 1).body()).as("the next message").contains("filler");
+
+        Step withoutJournal = Iterables.getLast(simulation.diagnose(0).orElseThrow().steps());
+        assertThat(withoutJournal).isEqualTo(new Step(last.time(), null, last.who(), "a reply", last.note()));
     }
 
     private static void breakCheck(Check check, ModelNode node, Runnable done) {
