@@ -147,14 +147,15 @@ class VerdictsTest {
     }
 
     /** An earlier release did not record that it could not pin, and its results must stay usable as a reference. */
-    @Test
-    void nodesThatCouldNotBePinnedAreComparedWithStoredOnes() throws IOException {
-        List<JmhJson> stored = List.of(JmhJson.node(forks(2)).field("measurementIterations", 2));
-        List<JmhJson> now =
-                List.of(JmhJson.node(forks(2)).field("measurementIterations", 2).field("pinning", "impossible"));
+    @ParameterizedTest
+    @CsvSource({"2, true", "1, false"})
+    void nodesThatCouldNotBePinnedAreComparedWithStoredOnes(int nodes, boolean hasRemark) throws IOException {
+        JmhJson stored = JmhJson.node(forks(2)).field("measurementIterations", nodes);
+        JmhJson now = JmhJson.node(forks(2)).field("measurementIterations", nodes).field("pinning", "impossible");
 
-        assertThat(compare(stored, now)).isZero();
-        assertThat(output()).contains("Different pinning: unknown for old, impossible for new.");
+        assertThat(compare(List.of(stored), List.of(now))).isZero();
+        assertThat(output().contains("Different pinning: half of the processors for old, none for new."))
+                .as(output()).isEqualTo(hasRemark);
     }
 
     @Test

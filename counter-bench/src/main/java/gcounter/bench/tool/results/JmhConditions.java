@@ -27,7 +27,7 @@ public final class JmhConditions {
     static final String ITERATION_TIME = "measurementTime";
     private static final String WARM_UP_TIME = "warmupTime";
     private static final String NODES = "nodes per fork";
-    private static final String SEVERAL = "several";
+    private static final String PINNED = "half of the processors";
     /**
      * These conditions change the meaning of a figure, so results that differ in them are not compared. For example,
      * nodes that share a fork are pinned if possible, and a single one never is. Users change the other conditions to
@@ -52,15 +52,17 @@ public final class JmhConditions {
             int nodes = Math.max(1, entry.get(ITERATIONS).asInt() / iterations);
             values.put(ITERATIONS, Integer.toString(iterations));
             values.put(WARM_UPS, Integer.toString(entry.path(WARM_UPS).asInt() / nodes));
+            boolean couldPin = !Pinning.IMPOSSIBLE.equals(values.remove(Pinning.FIELD));
             if (!key.params().containsKey("cores")) {
-                values.put(NODES, nodes > 1 ? SEVERAL : "one");
+                values.put(NODES, nodes > 1 ? "several" : "one");
+                values.put(Pinning.FIELD, nodes > 1 && couldPin ? PINNED : "none");
             }
         }
         return SHARED.intern(new Conditions(values));
     }
 
     public static boolean isPinnedNode(Conditions conditions) {
-        return conditions.get(NODES).equals(SEVERAL) && !conditions.get(Pinning.FIELD).equals(Pinning.IMPOSSIBLE);
+        return conditions.get(Pinning.FIELD).equals(PINNED);
     }
 
     /** Adds to the label of a figure what was pinned while it was measured: "Slow store (20 ms), pinned". */
