@@ -225,6 +225,7 @@ class LauncherIT {
             .                        | --bin;my-node;--bin=lock=link                     | true
             .                        | --bin;lock= link                                  | true
             .                        | @baseline.args                                    | true
+            .                        | @outer.args                                       | true
             a checkout/counter-bench | --bin;mutex-node                                  | true
             a checkout/maelstrom     | --bin;lock=../counter-bench/mutex-node            | true
             .                        | --bin;mutex-node                                  | false
@@ -240,7 +241,8 @@ class LauncherIT {
         Files.createSymbolicLink(directory.resolve("link"), mutex);
         Files.createFile(directory.resolve("mutex-node"));
         Files.writeString(directory.resolve("baseline.args"), "# mine\r\n--bin \"" + mutex + "\"\r\n");
-        Files.writeString(directory.resolve("own.args"), "--bin mutex-node # link\n");
+        Files.writeString(directory.resolve("own.args"), "--bin mutex-node # link\n@own.args\n");
+        Files.writeString(directory.resolve("outer.args"), "--name it's\n--node-args 'a #1' @baseline.args#mine\n");
         Programs.write(root.resolve(".mvn/build"), "#!/bin/sh\necho \"$*\"\nexit 1\n");
 
         Process process = launch(directory.resolve(workingDirectory), root.resolve("maelstrom/maelstrom"),
