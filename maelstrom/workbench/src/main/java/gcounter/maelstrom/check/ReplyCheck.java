@@ -20,7 +20,8 @@ record ReplyCheck(History history, List<String> nodes, UnsolicitedReplies unsoli
         for (UnsolicitedReply reply : first) {
             int row = kind == Kind.UNKNOWN ? Violations.NO_ROW : row(reply);
             String node = nodes.get(reply.node());
-            violations.add(() -> sentence(reply, row), node, reply.client(), reply.time(), row, Violations.NO_ROW, null);
+            violations.add(() -> sentence(reply, row), node, reply.client(), reply.time(), row, Violations.NO_ROW,
+                    null);
         }
         violations.addUndescribed(unsolicited.count(kind) - first.size());
         return violations.result(null, kind == Kind.LATE ? unsolicited.count(Kind.EXCUSED) : null);
