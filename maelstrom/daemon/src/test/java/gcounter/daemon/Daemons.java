@@ -28,6 +28,7 @@ public final class Daemons implements Closeable {
     private Function<Runnable, Backend> store = waker -> new MemoryStore(Duration.ofMinutes(10));
     private int clients = 50;
     private int idleSeconds = 60;
+    private int drainSeconds;
 
     /** So many nodes, none of them started. */
     public Daemons(int nodes) {
@@ -43,6 +44,11 @@ public final class Daemons implements Closeable {
 
     public Daemons idle(int seconds) {
         idleSeconds = seconds;
+        return this;
+    }
+
+    public Daemons drain(int seconds) {
+        drainSeconds = seconds;
         return this;
     }
 
@@ -79,7 +85,7 @@ public final class Daemons implements Closeable {
         Map<String, HostAndPort> peers = new LinkedHashMap<>(addresses);
         HostAndPort own = peers.remove(node);
         Daemon daemon = new Daemon(new DaemonOptions(node, cluster, peers, own, ANYWHERE, ANYWHERE, tls,
-                "memory", clients, 4096, idleSeconds, 0, 8),
+                "memory", clients, 4096, idleSeconds, drainSeconds, 8),
                 store, MemoryStore.SERVICE, new Log(told::add, node),
                 reason -> told.add(node + ": " + reason));
         daemon.start();

@@ -143,7 +143,7 @@ public final class Http {
 
         /** Closing HTTP/2 sends GOAWAY and waits for the streams. HTTP/1.1 uses a header of the next response. */
         @Override
-        public void drain() {
+        public void goAway() {
             Http2FrameCodec codec = channel.pipeline().get(Http2FrameCodec.class);
             if (codec != null) {
                 codec.gracefulShutdownTimeoutMillis(-1); // until the daemon ends; by default it does not wait at all

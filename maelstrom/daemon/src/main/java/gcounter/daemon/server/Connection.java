@@ -144,8 +144,8 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         }
     }
 
-    /** Tells the client that the daemon is shutting down, if the protocol allows it. */
-    public void drain() {
-        // Only HTTP/2 does.
+    /** Asks the client to send its next requests on a new connection, if the protocol has a message for that. */
+    public void goAway() {
+        // Only HTTP/2 has one.
     }
 }

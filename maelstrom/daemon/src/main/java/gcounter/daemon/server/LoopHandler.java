@@ -169,10 +169,19 @@ public final class LoopHandler {
         }
     }
 
-    /** Announces to clients that the daemon is about to end. */
+    /**
+     * Asks the present clients to leave. Later connections of HTTP/2 stay until {@link #endDrain}, because some clients
+     * drop a response that follows a GOAWAY, and would then fail at each request. JDK 17's client is one of them.
+     */
     public void drain() {
         draining = true;
-        List.copyOf(known).forEach(Connection::drain);
+        List.copyOf(known).forEach(Connection::goAway);
+    }
+
+    /** Asks all clients to leave, also those that have only probed or have not sent a request yet. */
+    public void endDrain() {
+        List.copyOf(known).forEach(Connection::goAway);
+        List.copyOf(unknown).forEach(Connection::goAway);
     }
 
     /** Any thread. */

@@ -57,19 +57,22 @@ final class Http2Client implements AutoCloseable {
         }).connect(address.getHost(), address.getPort()).sync().channel();
     }
 
-    /** Asks on a stream of its own; the answer is its status and its body. */
+    /** Asks on a stream of its own; the answer is its status and its body. A closed connection gives none. */
     CompletableFuture<String> ask(HttpMethod method, String path, String body) throws InterruptedException {
         CompletableFuture<String> answer = new CompletableFuture<>();
         FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, path,
                 Unpooled.copiedBuffer(body, StandardCharsets.UTF_8));
         request.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/json").set(HttpHeaderNames.HOST, "here");
-        new Http2StreamChannelBootstrap(channel).handler(new ChannelInitializer<>() {
+        Channel opened = new Http2StreamChannelBootstrap(channel).handler(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel stream) {
                 stream.pipeline().addLast(new Http2StreamFrameToHttpObjectCodec(false),
                         new HttpObjectAggregator(1 << 20), new Receiver(answer));
             }
-        }).open().sync().getNow().writeAndFlush(request);
+        }).open().await().getNow();
+        if (opened != null) {
+            opened.writeAndFlush(request);
+        }
         return answer.orTimeout(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
