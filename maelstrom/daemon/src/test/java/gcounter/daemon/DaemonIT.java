@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 class DaemonIT {
     private static final String READ = "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"read\",\"msg_id\":1}}\n";
+    private static final String ADD = "{\"src\":\"c1\",\"body\":{\"type\":\"add\",\"delta\":1,\"msg_id\":1}}";
 
     private final Daemons daemons = new Daemons(1);
     private final List<Socket> silent = new ArrayList<>();
@@ -169,6 +170,30 @@ class DaemonIT {
         try (Talker bad = talker()) {
             bad.send("{\"src\":\"me\",\"body\":" + "[".repeat(1001) + "\n");
             assertThat(bad.line()).contains("nesting depth (1001) exceeds the maximum allowed (1000)");
+        }
+    }
+
+    @Test
+    void nothingCountsOnALineWithTwoMessages() throws Exception {
+        daemons.start("n0");
+        try (Talker bad = talker(); Talker good = talker()) {
+            bad.send(ADD + ADD + "\n");
+            assertThat(bad.line()).contains("\"code\":12", "a newline (\\\\n) is missing");
+            assertThat(bad.line()).isNull();
+            assertThat(good.add("me", 5).path("type").asText()).isEqualTo("add_ok");
+            assertThat(good.read("me")).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void aMessageCountsWhateverElseFollowsIt() throws Exception {
+        daemons.start("n0");
+        try (Talker client = talker()) {
+            for (String rest : List.of("\r", ",", " {}")) {
+                client.send(ADD + rest + "\n");
+                assertThat(client.line()).contains("add_ok");
+            }
+            assertThat(client.read("me")).isEqualTo(3);
         }
     }
 

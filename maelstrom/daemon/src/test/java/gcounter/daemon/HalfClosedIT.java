@@ -98,6 +98,14 @@ class HalfClosedIT {
     }
 
     @Test
+    void rejectsTwoMessagesOnALineAfterManyOfTheSameShape() throws IOException {
+        HostAndPort lines = daemons.address("n0");
+        assertThat(exchange(lines, LINE.repeat(1500) + LINE.strip() + LINE))
+                .hasLineCount(1501).containsOnlyOnce("is missing between two messages");
+        assertThat(exchange(lines, LINE.replace("add", "read"))).contains("\"value\":1500");
+    }
+
+    @Test
     void ignoresWhiteSpaceAfterTheLastNewline() throws IOException {
         assertThat(exchange(daemons.address("n0"), LINE + " \r")).hasLineCount(1).contains("add_ok");
     }

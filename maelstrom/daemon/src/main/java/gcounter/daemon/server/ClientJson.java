@@ -1,6 +1,7 @@
 package gcounter.daemon.server;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Parses and quotes the JSON of clients within limits, so that it can't take much memory. Stateless. */
@@ -34,8 +36,15 @@ public final class ClientJson {
      * @throws StreamConstraintsException if they exceed a limit, as a number does whose exponent overflows an int
      */
     public static JsonNode read(ObjectMapper mapper, byte[] bytes, int offset, int length) throws IOException {
+        try (JsonParser parser = mapper.createParser(bytes, offset, length)) {
+            return read(mapper, parser);
+        }
+    }
+
+    /** Parses the next value in the same way. It is missing if the input has ended. */
+    static JsonNode read(ObjectMapper mapper, JsonParser parser) throws IOException {
         try {
-            return mapper.readTree(bytes, offset, length);
+            return Objects.requireNonNullElse(mapper.readTree(parser), mapper.missingNode());
         } catch (NumberFormatException e) {
             throw new StreamConstraintsException("a number's exponent is beyond about 2 billion, up or down");
         }

@@ -2,7 +2,7 @@ package gcounter.daemon.server;
 
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ClientTable;
 import gcounter.node.wire.ErrorCode;
@@ -25,11 +25,10 @@ import java.util.function.Supplier;
 /**
  * A connection that carries Maelstrom's messages, one per line, from any number of clients or from a peer. Plain
  * requests are scanned straight from the bytes, and Jackson parses the others. It also parses a sample of the plain
- * ones, to find fields that the scanner ignores. A line that is not a message closes the connection. Runs on the
+ * ones, to find fields that the scanner ignores. A line that is not one message closes the connection. Runs on the
  * connection's event loop.
  */
 public final class LineConnection extends Connection implements LineSplitter.Receiver, RequestSink {
-    private static final ObjectMapper JSON = ClientJson.mapper();
     private static final byte[] NOTHING = {};
     private static final Set<String> ADD_FIELDS = Set.of("type", "msg_id", "delta", "key");
     private static final Set<String> READ_FIELDS = Set.of("type", "msg_id", "fresh");
@@ -88,7 +87,7 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     /** Logs the fields of a plain request that the scanner has skipped. */
     private void inspect(byte[] bytes, int offset, int length) {
         try {
-            logIgnoredFields(ClientJson.read(JSON, bytes, offset, length).path("body"));
+            logIgnoredFields(ParsedLine.of(bytes, offset, length).value().path("body"));
         } catch (IOException e) {
             // The line exceeds a limit of Jackson's, which does not apply to plain requests.
         }
@@ -156,10 +155,15 @@ public final class LineConnection extends Connection implements LineSplitter.Rec
     }
 
     private void parse(byte[] bytes, int offset, int length) {
-        JsonNode message = JSON.missingNode();
+        JsonNode message = MissingNode.getInstance();
         String problem = "this is not a message with \"src\" and a \"body\" that has a \"type\"";
         try {
-            message = ClientJson.read(JSON, bytes, offset, length);
+            ParsedLine line = ParsedLine.of(bytes, offset, length);
+            if (line.hasSecondMessage()) {
+                problem = "a newline (\\n) is missing between two messages, so nothing on this line counts";
+            } else {
+                message = line.value();
+            }
         } catch (StreamConstraintsException e) {
             problem = ClientJson.exceeded(e);
         } catch (IOException e) {
