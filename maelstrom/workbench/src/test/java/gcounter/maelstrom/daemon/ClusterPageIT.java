@@ -31,6 +31,7 @@ class ClusterPageIT {
     private static final Path README = Path.of("../daemon/README.md");
     private static final Path CLUSTER_PAGE = README.resolveSibling("doc/cluster.md");
     private static final Path OPERATING_PAGE = README.resolveSibling("doc/operating.md");
+    private static final Path GITIGNORE = Path.of("../../.gitignore").toAbsolutePath();
     private static final String SET_UP = "Setting up";
     private static final String CHECK = "Checking the cluster";
     private static final String REPLACE = "Replacing a member of etcd";
@@ -84,6 +85,7 @@ class ClusterPageIT {
         Needs.program("etcd");
         Needs.program("etcdctl");
         Needs.program("openssl");
+        Needs.program("git");
         pages = new PageCommands(CLUSTER_PAGE, OPERATING_PAGE);
 
         setUp();
@@ -201,8 +203,16 @@ class ClusterPageIT {
     }
 
     private void deleteOldData() {
+        assertGitIgnoresAllFiles(); // first, so that it sees the old data too
         onEach(pages.take(RESTORE, "rm -rf"));
         assertThat(onOne(LIST_DATA)).isEqualTo(LIVE_DATA);
+    }
+
+    /** The pages run in a checkout, where {@code git add .} must not take a key, a password or a backup. */
+    private void assertGitIgnoresAllFiles() {
+        String untracked = "git init -q && git ls-files --others --exclude=/" + OperatorShell.OWN_FILES;
+        assertThat(onOne(untracked).lines()).contains("ca.key", "etcd.password", "counter.db");
+        assertThat(onOne(untracked + " --exclude-from='" + GITIGNORE + "'")).as("files that git would add").isEmpty();
     }
 
     private void killAndRestartEtcd(OperatorShell machine) {

@@ -18,6 +18,9 @@ import java.util.List;
  * test. {@code sudo} does nothing, and the launchers run this build's classes.
  */
 final class OperatorShell implements AutoCloseable {
+    /** The subdirectory with the launchers and the transcripts. All other files come from the commands. */
+    static final String OWN_FILES = "maelstrom";
+
     private static final String DONE = "[done]\n";
     private static final String FAILED = "[failed]\n";
 
@@ -30,10 +33,10 @@ final class OperatorShell implements AutoCloseable {
     OperatorShell(Path directory) throws IOException {
         writeLauncher(directory, "counterd", Counterd.class);
         writeLauncher(directory, "maelstrom", Main.class);
-        transcript = Files.createTempFile(directory, "shell", ".txt");
+        transcript = Files.createTempFile(directory.resolve(OWN_FILES), "shell", ".txt");
         ProcessBuilder builder = new ProcessBuilder("sh", "-e").directory(directory.toFile())
                 .redirectErrorStream(true).redirectOutput(transcript.toFile());
-        builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy|ETCD.*"));
+        builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy|ETCD.*|GIT_.*"));
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         shell = builder.start();
         // A shell that has failed waits for its programs, so that close() still finds them.
@@ -41,7 +44,7 @@ final class OperatorShell implements AutoCloseable {
     }
 
     private static void writeLauncher(Path directory, String name, Class<?> main) throws IOException {
-        Path launcher = Files.createDirectories(directory.resolve("maelstrom")).resolve(name);
+        Path launcher = Files.createDirectories(directory.resolve(OWN_FILES)).resolve(name);
         Jvm.script(launcher, "-Xmx256m", main.getName());
     }
 
