@@ -14,7 +14,6 @@ import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http2.Http2FrameCodec;
-import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
@@ -126,7 +125,7 @@ public final class Http {
         }
 
         void useHttp2() {
-            Http2FrameCodec codec = Http2FrameCodecBuilder.forServer().initialSettings(Http2Settings.defaultSettings()
+            Http2FrameCodec codec = new Http2CodecBuilder().initialSettings(Http2Settings.defaultSettings()
                     .maxConcurrentStreams(MOST_STREAMS).maxHeaderListSize(LONGEST_HEADERS)).build();
             add(new Http2HalfClose(codec, this), codec,
                     new Http2MultiplexHandler(new ChannelInitializer<>() {

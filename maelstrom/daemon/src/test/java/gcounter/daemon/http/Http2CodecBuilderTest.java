@@ -1,0 +1,83 @@
+package gcounter.daemon.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameCodec;
+import io.netty.handler.codec.http2.Http2FrameWriter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The client here only writes frames, so it never sees the server's GOAWAY. */
+class Http2CodecBuilderTest {
+    private static final Http2Headers ADD = new DefaultHttp2Headers().method("POST").scheme("https").path("/add");
+
+    private final Http2FrameCodec codec = new Http2CodecBuilder().build();
+    private final EmbeddedChannel server = new EmbeddedChannel(codec);
+    private final EmbeddedChannel client = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+    private final ChannelHandlerContext context = client.pipeline().firstContext();
+    private final Http2FrameWriter frames = new DefaultHttp2FrameWriter();
+
+    @BeforeEach
+    void connect() {
+        client.write(Http2CodecUtil.connectionPrefaceBuf());
+        frames.writeSettings(context, new Http2Settings(), client.newPromise());
+        deliver();
+    }
+
+    @AfterEach
+    void close() {
+        server.finishAndReleaseAll();
+        client.finishAndReleaseAll();
+    }
+
+    @Test
+    void aRequestThatCrossesTheGoAwayHarmsNoEarlierOne() {
+        sendHeaders(1);
+        codec.gracefulShutdownTimeoutMillis(-1);
+        server.pipeline().close();
+
+        sendHeaders(3);
+        sendBody(3);
+        sendBody(1);
+
+        assertThat(server.isOpen()).isTrue();
+        assertThat(codec.connection().stream(1).state()).isEqualTo(Http2Stream.State.HALF_CLOSED_REMOTE);
+        assertThat(codec.connection().stream(3)).isNull();
+    }
+
+    @Test
+    void aBodyWithoutHeadersIsAnErrorBeforeTheGoAway() {
+        assertThatThrownBy(() -> sendBody(1)).isInstanceOf(Http2Exception.class);
+        assertThat(server.isOpen()).isFalse();
+    }
+
+    private void sendHeaders(int stream) {
+        frames.writeHeaders(context, stream, ADD, 0, false, client.newPromise());
+        deliver();
+    }
+
+    private void sendBody(int stream) {
+        frames.writeData(context, stream, Unpooled.wrappedBuffer(new byte[1]), 0, true, client.newPromise());
+        deliver();
+    }
+
+    private void deliver() {
+        client.flush();
+        while (!client.outboundMessages().isEmpty()) {
+            server.writeInbound(client.outboundMessages().remove());
+        }
+    }
+}
