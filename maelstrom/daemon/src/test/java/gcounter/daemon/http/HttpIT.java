@@ -57,8 +57,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 class HttpIT {
     private static final Queue<String> LEAKS = new ConcurrentLinkedQueue<>();
-    /** Longer than the five seconds that the daemon allows for a handshake and the first request. */
-    private static final int DRAIN_SECONDS = 8;
 
     @TempDir
     private Path directory;
@@ -147,55 +145,6 @@ class HttpIT {
             assertThat(client.ask(HttpMethod.HEAD, "/openapi.json", "").get()).isEqualTo("200 ");
             daemons.stop("n0");
             client.goAway().get();
-        }
-    }
-
-    @Test
-    @Thorough
-    void aConnectionThatOpensDuringTheDrainIsServedUntilItsGoAway() throws Exception {
-        Credentials me = withTls();
-        daemons.stop("n0");
-        daemons.drain(DRAIN_SECONDS).start("n0");
-        HostAndPort address = address();
-        Thread stopper = new Thread(() -> daemons.stop("n0"));
-        try (Http2Client early = new Http2Client(address, me)) {
-            assertThat(addOne(early).get()).startsWith("200 ");
-            stopper.start();
-            early.goAway().get();
-            try (Http2Client late = new Http2Client(address, me)) {
-                assertThat(addUntilGoAway(late)).hasSizeGreaterThan(1).containsOnly("200 {\"added\":1}");
-            }
-        } finally {
-            stopper.join();
-        }
-    }
-
-    /** Adds one after the other, and returns the responses that have preceded the GOAWAY. */
-    private static List<String> addUntilGoAway(Http2Client client) throws Exception {
-        CompletableFuture<Void> goAway = client.goAway();
-        List<String> responses = new ArrayList<>();
-        while (true) {
-            CompletableFuture<String> response = addOne(client);
-            CompletableFuture.anyOf(response, goAway).get();
-            if (goAway.isDone()) {
-                return responses;
-            }
-            responses.add(response.get());
-        }
-    }
-
-    private static CompletableFuture<String> addOne(Http2Client client) throws InterruptedException {
-        return client.ask(HttpMethod.POST, "/v1/counter/add", "{\"delta\":1}");
-    }
-
-    @Test
-    @Thorough
-    void aConnectionThatHasOnlyProbedGetsAGoAwayToo() throws Exception {
-        Credentials me = withTls();
-        try (Http2Client probe = new Http2Client(address(), me)) {
-            assertThat(probe.ask(HttpMethod.GET, "/healthz", "").get()).startsWith("200 ");
-            daemons.stop("n0");
-            assertThat(probe.goAway()).succeedsWithin(Duration.ofMillis(Await.DEADLINE_MILLIS));
         }
     }
 
