@@ -84,6 +84,12 @@ public final class Http {
         }
     }
 
+    static Http2FrameCodec http2Codec() {
+        Http2Settings limits = Http2Settings.defaultSettings().maxConcurrentStreams(MOST_STREAMS)
+                .maxHeaderListSize(LONGEST_HEADERS);
+        return new Http2CodecBuilder().initialSettings(limits).build();
+    }
+
     /** A connection of either version. */
     private final class HttpConnection extends Connection {
         private final Set<Route> routes;
@@ -125,8 +131,7 @@ public final class Http {
         }
 
         void useHttp2() {
-            Http2FrameCodec codec = new Http2CodecBuilder().initialSettings(Http2Settings.defaultSettings()
-                    .maxConcurrentStreams(MOST_STREAMS).maxHeaderListSize(LONGEST_HEADERS)).build();
+            Http2FrameCodec codec = http2Codec();
             add(new Http2HalfClose(codec, this), codec,
                     new Http2MultiplexHandler(new ChannelInitializer<>() {
                         @Override

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class Http2CodecBuilderTest {
     private static final Http2Headers ADD = new DefaultHttp2Headers().method("POST").scheme("https").path("/add");
 
-    private final Http2FrameCodec codec = new Http2CodecBuilder().build();
+    private final Http2FrameCodec codec = Http.http2Codec();
     private final EmbeddedChannel server = new EmbeddedChannel(codec);
     private final EmbeddedChannel client = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
     private final ChannelHandlerContext context = client.pipeline().firstContext();
