@@ -17,13 +17,20 @@ record Setup(Design design, Set<Mistake> mistakes, Set<FaultKind> faults, long s
         return new Setup(mistakes[0].design, ImmutableSet.copyOf(mistakes), faults, seed);
     }
 
-    /** The adds of other nodes would hide that a read lacks one of its own node. */
+    /**
+     * Returns three nodes, or one if it acknowledges adds early. That mistake shows as a read below what the node has
+     * acknowledged. With three nodes, the adds of the other two would raise the read above that bound.
+     */
     List<String> nodes() {
         boolean acknowledgesEarly = mistakes.stream().anyMatch(mistake -> mistake.kind == CauseKind.EARLY_ACK);
         return acknowledgesEarly ? List.of("n0") : List.of("n0", "n1", "n2");
     }
 
-    /** Polls and the requests for other clients together would hide whether a node retries. */
+    /**
+     * Returns the number of all clients: one or four for each node, by the seed. A node that polls the store and lets
+     * operations time out always gets one. With more, its requests for other clients would look like retries, and
+     * {@link NoTimeout} could not show that it never retries.
+     */
     int clients() {
         boolean failsWhileItPolls = design == Design.POLLED_KEYS && availability() != null;
         return nodes().size() * (seed % 2 == 0 || failsWhileItPolls ? 1 : 4);
@@ -33,7 +40,10 @@ record Setup(Design design, Set<Mistake> mistakes, Set<FaultKind> faults, long s
         return seed % 4 >= 2;
     }
 
-    /** Correct nodes share seq-kv with a busy neighbour, so that they often fall out of its ring. */
+    /**
+     * Whether another client writes bursts to seq-kv. The store keeps only its latest states, so a node's reads can
+     * then go backwards. Correct nodes get this store, to show that the workbench does not blame them for it.
+     */
     boolean hasBusyStore() {
         return mistakes.isEmpty();
     }
@@ -43,7 +53,10 @@ record Setup(Design design, Set<Mistake> mistakes, Set<FaultKind> faults, long s
         return mistakes.stream().anyMatch(Mistake::costsAvailability) ? Double.valueOf(1) : null;
     }
 
-    /** Only nodes that expect losses have timeouts, so that a slow machine gives the others no further mistake. */
+    /**
+     * Whether the node's requests time out. They do only if messages can be lost and a missing timeout is not the
+     * mistake under test. Otherwise a timeout that expires for a slow reply could act as a second mistake.
+     */
     boolean hasTimeouts() {
         boolean losesMessages = faults.contains(FaultKind.LOSS) || faults.contains(FaultKind.KV_OUTAGE)
                 || design == Design.ASKS_PEERS || mistakes.contains(Mistake.RESENDS_OLD_TOTAL);
