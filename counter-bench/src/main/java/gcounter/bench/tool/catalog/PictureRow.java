@@ -79,7 +79,7 @@ public record PictureRow(Step step, String label, Question question, String figu
                     .row("128 adds, store 1 ms away", Questions.STORE, STORE_AT_1_MS),
             EXTRA_SLOTS.titled("Pipelining: several CAS in flight")
                     .row("Store 20 ms away", Questions.ARRIVAL, STORE_AT_20_MS),
-            FLAT_COMBINING.titled("Flat combining").row("Low rate", Questions.COLD, Map.of()),
+            FLAT_COMBINING.titled("Flat combining").row("A new node's first requests", Questions.COLD, Map.of()),
             RINGS_ALONE.titled(RING_BUFFERS).row("4 handlers, with replies", Questions.ADD_PATH, FOUR_HANDLERS),
             RINGS.titled(RING_BUFFERS).row("Whole node, flood", Questions.FLOOD, ALL_CORES),
             RINGS.titled(RING_BUFFERS).row("The same, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
