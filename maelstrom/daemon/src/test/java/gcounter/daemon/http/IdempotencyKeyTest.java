@@ -7,8 +7,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * An add counts under its key and under its alias. The alias is the key that earlier releases store: the whole header,
- * without quotation marks if it has them at both ends.
+ * The daemon stores an add's key and its alias, and either marks a repeat. The alias is the key that earlier releases
+ * store: the whole header, without quotation marks if it has them at both ends.
  */
 class IdempotencyKeyTest {
     @ParameterizedTest(name = "{0}")

@@ -18,8 +18,8 @@ record Setup(Design design, Set<Mistake> mistakes, Set<FaultKind> faults, long s
     }
 
     /**
-     * Returns three nodes, or one if it acknowledges adds early. That mistake shows as a read below what the node has
-     * acknowledged. With three nodes, the adds of the other two would raise the read above that bound.
+     * Returns three nodes, or only one if the mistake is an early acknowledgement. That shows as a read below what the
+     * node has acknowledged. With three nodes, the adds of the other two would raise the read above that bound.
      */
     List<String> nodes() {
         boolean acknowledgesEarly = mistakes.stream().anyMatch(mistake -> mistake.kind == CauseKind.EARLY_ACK);
@@ -29,7 +29,7 @@ record Setup(Design design, Set<Mistake> mistakes, Set<FaultKind> faults, long s
     /**
      * Returns the number of all clients: one or four for each node, by the seed. A node that polls the store and lets
      * operations time out always gets one. With more, its requests for other clients would look like retries, and
-     * {@link NoTimeout} could not show that it never retries.
+     * {@link NoTimeout} could not tell whether it retries.
      */
     int clients() {
         boolean failsWhileItPolls = design == Design.POLLED_KEYS && availability() != null;
