@@ -1,5 +1,8 @@
 package gcounter.bench.published;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
+import static gcounter.bench.published.MaelstromSeries.sideBySide;
+import static gcounter.bench.published.MaelstromSeries.wholeTests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.document.plot.DotPlot;
@@ -13,37 +16,78 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holds the table and the chart of the rates under Jepsen's Maelstrom to their raw data. */
 class HighRatesTest {
     private static final Path PAGE = Repository.path("maelstrom/doc/high-rates.md");
+    private static final String RATE = "ok-per-second";
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            our node           | counter,,0,3n                                  |
-            `mutex-node`       | mutex-node,,0,3n                               | counter,,0,3n
-            `cas-per-add-node` | cas-per-add-node,,0,3n                         | counter,,0,3n
-            `floor-node`       | floor-node,,0,3n                               | counter,,0,3n
-            interval 100`      | counter,--ack local --commit-interval 100,0,3n | counter,,0,3n
-            default collector  | counter,,0,30n,default                         | counter,,0,3n
-            our node           | counter,,10,4n                                 |
-            `mutex-node`       | mutex-node,,10,4n                              | counter,,10,4n
-            `cas-per-add-node` | cas-per-add-node,,10,4n                        | counter,,10,4n
-            our node           | counter,,10,30n                                |
-            `mutex-node`       | mutex-node,,10,30n                             | counter,,10,30n
-            `cas-per-add-node` | cas-per-add-node,,10,30n                       | counter,,10,30n
+    @CsvSource(delimiter = ';', textBlock = """
+            0 | `3n` | our node;                            none,counter,,0,3n
+            0 | `3n` | `mutex-node`;                        none,mutex-node,,0,3n
+            0 | `3n` | `cas-per-add-node`;                  none,cas-per-add-node,,0,3n
+            0 | `3n` | `floor-node`;                        none,floor-node,,0,3n
+            0 | `30n` | the command;                        none,counter,--commit-interval 25,0,30n
+            0 | `30n` | the command, `--nemesis partition`; partition,counter,--commit-interval 25,0,30n
+            10 | `1n` | our node;                           none,counter,,10,1n
+            10 | `2n` | our node;                           none,counter,,10,2n
+            10 | `3n` | our node;                           none,counter,,10,3n
+            10 | `4n` | our node;                           none,counter,,10,4n
+            10 | `4n` | ours with `--slots 1`;              none,counter,--slots 1,10,4n
+            10 | `4n` | `mutex-node`;                       none,mutex-node,,10,4n
+            10 | `4n` | `cas-per-add-node`;                 none,cas-per-add-node,,10,4n
+            10 | `30n` | our node;                          none,counter,,10,30n
+            10 | `30n` | `mutex-node`;                      none,mutex-node,,10,30n
+            10 | `30n` | `cas-per-add-node`;                none,cas-per-add-node,,10,30n
+            10 | `30n` | the command;                       none,counter,--commit-interval 25,10,30n
             """)
-    void eachRowHasTheFiguresOfTheRawData(String endOfLabel, String command, String ours) throws IOException {
-        MaelstromSeries series = MaelstromSeries.read(command);
-        assertThat(series.column("round")).containsExactly("1", "2", "3", "4", "5", "6");
+    void eachRowHasTheFiguresOfItsWholeTests(String label, String command) throws IOException {
+        MaelstromSeries series = wholeTests(command);
+        List<Double> rates = series.figures(RATE);
+        String valid = Collections.frequency(series.column("valid"), "true") + " of " + rates.size();
+        double messages = series.mean("messages-between-servers") / series.mean("operations");
 
-        String valid = Collections.frequency(series.column("valid"), "true") + " of 6";
-        String range = rounded(Collections.min(series.rates())) + " to " + rounded(Collections.max(series.rates()));
-        String ratio = ours == null ? "" : MaelstromSeries.read(ours).dividedBy(series);
-        double messages = series.sum("messages-between-servers") / series.sum("operations");
+        assertThat(tableRow(label)).contains(String.format(Locale.ROOT, "| %s | %s | %s | %.1f | %.2f |",
+                valid, rounded(series.mean(RATE)), range(rates), series.mean("add-p50-ms"), messages));
+    }
 
-        assertThat(Files.readString(PAGE)).contains(String.format(Locale.ROOT, "%s | %s | %s | %s | %s | %.2f |",
-                endOfLabel, valid, rounded(series.meanRate()), range, ratio, messages));
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            0 | `3n` | `mutex-node`;       no-latency,counter;  no-latency,mutex
+            0 | `3n` | `cas-per-add-node`; no-latency,counter;  no-latency,cas-per-add
+            0 | `3n` | `floor-node`;       no-latency,counter;  no-latency,floor
+            0 | `30n` | the command;       no-latency,counter;  no-latency,command
+            10 | `4n` | `mutex-node`;      latency,counter-4n;  latency,mutex-4n
+            10 | `30n` | `mutex-node`;     latency,counter-30n; latency,mutex-30n
+            10 | `30n` | the command;      latency,counter-30n; latency,command
+            """)
+    void theRatiosComeFromRoundsSideBySide(String label, String ours, String theirs) throws IOException {
+        String ratio = sideBySide(ours).dividedBy(sideBySide(theirs), RATE);
+
+        assertThat(tableRow(label)).endsWith("| " + ratio + " |");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4n", "30n"})
+    void withLatencyTheUsualSolutionsRatioComesFromWholeTests(String clients) throws IOException {
+        MaelstromSeries ours = wholeTests("none,counter,,10," + clients);
+        MaelstromSeries theirs = wholeTests("none,cas-per-add-node,,10," + clients);
+        String ratio = ours.dividedBy(theirs, RATE);
+
+        assertThat(tableRow("10 | `" + clients + "` | `cas-per-add-node`")).endsWith("| " + ratio + " |");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            jvm,command;        jvm,no-options;     ok-per-second
+            jvm,command;        jvm,collector-only; ok-per-second
+            jvm,command;        jvm,collector-only; ok-per-second-in-last-third
+            no-latency,counter; no-latency,control; ok-per-second
+            """)
+    void theTextHasTheRatiosOfTheJvmOptionsAndTheControl(String ours, String theirs, String figure) throws IOException {
+        assertThat(Files.readString(PAGE)).contains(sideBySide(ours).dividedBy(sideBySide(theirs), figure));
     }
 
     @ParameterizedTest
@@ -58,6 +102,12 @@ class HighRatesTest {
         assertThat(PAGE.resolveSibling(file)).as("a copy of %s", drawn.toAbsolutePath()).hasSameTextualContentAs(drawn);
     }
 
+    private static String tableRow(String label) throws IOException {
+        return Files.readAllLines(PAGE).stream()
+                .filter(line -> line.startsWith("| " + label + " |"))
+                .collect(onlyElement());
+    }
+
     private static void addGroup(DotPlot chart, String heading, String load) throws IOException {
         chart.add(heading, row("our node", "blue", "counter,," + load));
         chart.add(heading, row("a mutex", "orange", "mutex-node,," + load));
@@ -65,10 +115,14 @@ class HighRatesTest {
     }
 
     private static DotPlot.Row row(String label, String color, String command) throws IOException {
-        MaelstromSeries series = MaelstromSeries.read(command);
-        double mean = series.meanRate();
-        List<Double> rates = series.rates();
+        MaelstromSeries series = wholeTests("none," + command);
+        double mean = series.mean(RATE);
+        List<Double> rates = series.figures(RATE);
         return new DotPlot.Row(label, color, 0, mean, mean, rates, rounded(mean)); // the line from 0 serves as a bar
+    }
+
+    private static String range(List<Double> rates) {
+        return rates.size() == 1 ? "" : rounded(Collections.min(rates)) + " to " + rounded(Collections.max(rates));
     }
 
     private static String rounded(double rate) {

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
@@ -15,11 +14,20 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 record MaelstromSeries(List<String> columns, List<List<String>> tests) {
     private static final Splitter CELLS = Splitter.on(',');
 
-    /** @param command the cells that follow the round in the CSV file, such as {@code counter,,10,4n} */
-    static MaelstromSeries read(String command) throws IOException {
-        List<String> lines = Files.readAllLines(Repository.path(Readmes.RESULTS).resolve("real-maelstrom.csv"));
+    /** @param cells neighbouring cells that select the tests, such as {@code none,counter,,10,4n} */
+    static MaelstromSeries wholeTests(String cells) throws IOException {
+        return read("real-maelstrom.csv", cells);
+    }
+
+    /** @param cells the set and the side, such as {@code latency,mutex-4n} */
+    static MaelstromSeries sideBySide(String cells) throws IOException {
+        return read("real-maelstrom-side-by-side.csv", cells);
+    }
+
+    private static MaelstromSeries read(String file, String cells) throws IOException {
+        List<String> lines = Files.readAllLines(Repository.path(Readmes.RESULTS).resolve(file));
         List<List<String>> tests = lines.stream()
-                .filter(line -> line.contains("," + command + ","))
+                .filter(line -> line.contains("," + cells + ","))
                 .map(CELLS::splitToList)
                 .toList();
         return new MaelstromSeries(CELLS.splitToList(lines.get(0)), tests);
@@ -29,28 +37,21 @@ record MaelstromSeries(List<String> columns, List<List<String>> tests) {
         return tests.stream().map(test -> test.get(columns.indexOf(name))).toList();
     }
 
-    double sum(String name) {
-        return column(name).stream().mapToDouble(Double::parseDouble).sum();
+    List<Double> figures(String name) {
+        return column(name).stream().map(Double::valueOf).toList();
     }
 
-    /** Returns the successful operations per second of each test. */
-    List<Double> rates() {
-        return IntStream.range(0, tests.size()).mapToObj(this::rate).toList();
+    double mean(String name) {
+        return figures(name).stream().mapToDouble(Double::doubleValue).average().orElseThrow();
     }
 
-    private double rate(int round) {
-        return Double.parseDouble(column("ok").get(round)) / Double.parseDouble(column("seconds").get(round));
-    }
-
-    double meanRate() {
-        return sum("ok") / sum("seconds");
-    }
-
-    /** Returns the geometric mean of the rounds' ratios, with Student's 95 % interval. */
-    String dividedBy(MaelstromSeries other) {
+    /** Returns the geometric mean of the rounds' ratios of a figure, with Student's 95 % interval. */
+    String dividedBy(MaelstromSeries other, String figure) {
+        List<Double> dividends = figures(figure);
+        List<Double> divisors = other.figures(figure);
         SummaryStatistics logs = new SummaryStatistics();
         for (int round = 0; round < tests.size(); round++) {
-            logs.addValue(Math.log(rate(round) / other.rate(round)));
+            logs.addValue(Math.log(dividends.get(round) / divisors.get(round)));
         }
         double t = new TDistribution(tests.size() - 1).inverseCumulativeProbability(0.975);
         double spread = Math.exp(t * logs.getStandardDeviation() / Math.sqrt(tests.size()));
