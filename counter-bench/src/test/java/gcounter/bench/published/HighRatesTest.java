@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,23 +26,23 @@ class HighRatesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            0 | `3n` | our node;                            none,counter,,0,3n
-            0 | `3n` | `mutex-node`;                        none,mutex-node,,0,3n
-            0 | `3n` | `cas-per-add-node`;                  none,cas-per-add-node,,0,3n
-            0 | `3n` | `floor-node`;                        none,floor-node,,0,3n
-            0 | `30n` | the command;                        none,counter,--commit-interval 25,0,30n
-            0 | `30n` | the command, `--nemesis partition`; partition,counter,--commit-interval 25,0,30n
-            10 | `1n` | our node;                           none,counter,,10,1n
-            10 | `2n` | our node;                           none,counter,,10,2n
-            10 | `3n` | our node;                           none,counter,,10,3n
-            10 | `4n` | our node;                           none,counter,,10,4n
-            10 | `4n` | ours with `--slots 1`;              none,counter,--slots 1,10,4n
-            10 | `4n` | `mutex-node`;                       none,mutex-node,,10,4n
-            10 | `4n` | `cas-per-add-node`;                 none,cas-per-add-node,,10,4n
-            10 | `30n` | our node;                          none,counter,,10,30n
-            10 | `30n` | `mutex-node`;                      none,mutex-node,,10,30n
-            10 | `30n` | `cas-per-add-node`;                none,cas-per-add-node,,10,30n
-            10 | `30n` | the command;                       none,counter,--commit-interval 25,10,30n
+            0 | `3n` | our node;                              none,counter,,0,3n
+            0 | `3n` | `mutex-node`;                          none,mutex-node,,0,3n
+            0 | `3n` | `cas-per-add-node`;                    none,cas-per-add-node,,0,3n
+            0 | `3n` | `floor-node`;                          none,floor-node,,0,3n
+            0 | `30n` | ours with `--commit-interval 25`;     none,counter,--commit-interval 25,0,30n
+            0 | `30n` | the same, with `--nemesis partition`; partition,counter,--commit-interval 25,0,30n
+            10 | `1n` | our node;                             none,counter,,10,1n
+            10 | `2n` | our node;                             none,counter,,10,2n
+            10 | `3n` | our node;                             none,counter,,10,3n
+            10 | `4n` | our node;                             none,counter,,10,4n
+            10 | `4n` | ours with `--slots 1`;                none,counter,--slots 1,10,4n
+            10 | `4n` | `mutex-node`;                         none,mutex-node,,10,4n
+            10 | `4n` | `cas-per-add-node`;                   none,cas-per-add-node,,10,4n
+            10 | `30n` | our node;                            none,counter,,10,30n
+            10 | `30n` | `mutex-node`;                        none,mutex-node,,10,30n
+            10 | `30n` | `cas-per-add-node`;                  none,cas-per-add-node,,10,30n
+            10 | `30n` | ours with `--commit-interval 25`;    none,counter,--commit-interval 25,10,30n
             """)
     void eachRowHasTheFiguresOfItsWholeTests(String label, String command) throws IOException {
         MaelstromSeries series = wholeTests(command);
@@ -55,13 +56,13 @@ class HighRatesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            0 | `3n` | `mutex-node`;       no-latency,counter;  no-latency,mutex
-            0 | `3n` | `cas-per-add-node`; no-latency,counter;  no-latency,cas-per-add
-            0 | `3n` | `floor-node`;       no-latency,counter;  no-latency,floor
-            0 | `30n` | the command;       no-latency,counter;  no-latency,command
-            10 | `4n` | `mutex-node`;      latency,counter-4n;  latency,mutex-4n
-            10 | `30n` | `mutex-node`;     latency,counter-30n; latency,mutex-30n
-            10 | `30n` | the command;      latency,counter-30n; latency,command
+            0 | `3n` | `mutex-node`;                       no-latency,counter;  no-latency,mutex
+            0 | `3n` | `cas-per-add-node`;                 no-latency,counter;  no-latency,cas-per-add
+            0 | `3n` | `floor-node`;                       no-latency,counter;  no-latency,floor
+            0 | `30n` | ours with `--commit-interval 25`;  no-latency,counter;  no-latency,command
+            10 | `4n` | `mutex-node`;                      latency,counter-4n;  latency,mutex-4n
+            10 | `30n` | `mutex-node`;                     latency,counter-30n; latency,mutex-30n
+            10 | `30n` | ours with `--commit-interval 25`; latency,counter-30n; latency,command
             """)
     void theRatiosComeFromRoundsSideBySide(String label, String ours, String theirs) throws IOException {
         String ratio = sideBySide(ours).dividedBy(sideBySide(theirs), RATE);
@@ -81,13 +82,24 @@ class HighRatesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            jvm,command;        jvm,no-options;     ok-per-second
-            jvm,command;        jvm,collector-only; ok-per-second
-            jvm,command;        jvm,collector-only; ok-per-second-in-last-third
-            no-latency,counter; no-latency,control; ok-per-second
+            Together they gain;       jvm,command;        jvm,no-options;     ok-per-second
+            This option alone gains;  jvm,command;        jvm,collector-only; ok-per-second
+            in their last third only; jvm,command;        jvm,collector-only; ok-per-second-in-last-third
+            That ratio is;            no-latency,counter; no-latency,control; ok-per-second
             """)
-    void theTextHasTheRatiosOfTheJvmOptionsAndTheControl(String ours, String theirs, String figure) throws IOException {
-        assertThat(Files.readString(PAGE)).contains(sideBySide(ours).dividedBy(sideBySide(theirs), figure));
+    void theTextHasTheRatiosOfTheJvmOptionsAndTheControl(String words, String ours, String theirs, String figure)
+            throws IOException {
+        String ratio = sideBySide(ours).dividedBy(sideBySide(theirs), figure);
+
+        assertThat(Files.readString(PAGE)).contains(words + " " + ratio);
+    }
+
+    @Test
+    void theReadmesTestWithPartitionsIsValidWith3And25Nodes() throws IOException {
+        MaelstromSeries series = wholeTests("partition,counter,,0,1n");
+
+        assertThat(series.column("node-count")).containsExactly("3", "25");
+        assertThat(series.column("valid")).containsOnly("true");
     }
 
     @ParameterizedTest

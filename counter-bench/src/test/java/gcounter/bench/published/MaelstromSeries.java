@@ -1,5 +1,7 @@
 package gcounter.bench.published;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.base.Splitter;
 import gcounter.bench.tool.readme.Readmes;
 import gcounter.testkit.Repository;
@@ -14,12 +16,12 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 record MaelstromSeries(List<String> columns, List<List<String>> tests) {
     private static final Splitter CELLS = Splitter.on(',');
 
-    /** @param cells neighbouring cells that select the tests, such as {@code none,counter,,10,4n} */
+    /** @param cells the nemesis, the node, its arguments, the latency and the clients: {@code none,counter,,10,4n} */
     static MaelstromSeries wholeTests(String cells) throws IOException {
         return read("real-maelstrom.csv", cells);
     }
 
-    /** @param cells the set and the side, such as {@code latency,mutex-4n} */
+    /** @param cells the set of tests that ran at once, and one side of it: {@code latency,mutex-4n} */
     static MaelstromSeries sideBySide(String cells) throws IOException {
         return read("real-maelstrom-side-by-side.csv", cells);
     }
@@ -47,6 +49,7 @@ record MaelstromSeries(List<String> columns, List<List<String>> tests) {
 
     /** Returns the geometric mean of the rounds' ratios of a figure, with Student's 95 % interval. */
     String dividedBy(MaelstromSeries other, String figure) {
+        assertThat(other.column("round")).isEqualTo(column("round"));
         List<Double> dividends = figures(figure);
         List<Double> divisors = other.figures(figure);
         SummaryStatistics logs = new SummaryStatistics();
