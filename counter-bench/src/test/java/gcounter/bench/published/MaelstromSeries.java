@@ -3,6 +3,7 @@ package gcounter.bench.published;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Streams;
 import gcounter.bench.tool.readme.Readmes;
 import gcounter.testkit.Repository;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 /** The tests of one command under Jepsen's Maelstrom, in the order of their rounds. */
 record MaelstromSeries(List<String> columns, List<List<String>> tests) {
     private static final Splitter CELLS = Splitter.on(',');
+    private static final List<String> ROUNDS = List.of("1", "2", "3", "4", "5", "6");
 
     /** @param cells the nemesis, the node, its arguments, the latency and the clients: {@code none,counter,,10,4n} */
     static MaelstromSeries wholeTests(String cells) throws IOException {
@@ -43,13 +45,19 @@ record MaelstromSeries(List<String> columns, List<List<String>> tests) {
         return column(name).stream().map(Double::valueOf).toList();
     }
 
+    /** Returns a count of each test, divided by that test's seconds. */
+    List<Double> perSecond(String count) {
+        return Streams.zip(figures(count).stream(), figures("seconds").stream(), (n, seconds) -> n / seconds).toList();
+    }
+
     double mean(String name) {
         return figures(name).stream().mapToDouble(Double::doubleValue).average().orElseThrow();
     }
 
     /** Returns the geometric mean of the rounds' ratios of a figure, with Student's 95 % interval. */
     String dividedBy(MaelstromSeries other, String figure) {
-        assertThat(other.column("round")).isEqualTo(column("round"));
+        assertThat(column("round")).isEqualTo(ROUNDS);
+        assertThat(other.column("round")).isEqualTo(ROUNDS);
         List<Double> dividends = figures(figure);
         List<Double> divisors = other.figures(figure);
         SummaryStatistics logs = new SummaryStatistics();
