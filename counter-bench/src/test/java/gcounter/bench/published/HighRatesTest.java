@@ -50,6 +50,7 @@ class HighRatesTest {
         String valid = Collections.frequency(series.column("valid"), "true") + " of " + rates.size();
         double messages = series.mean("messages-between-servers") / series.mean("operations");
 
+        assertThat(series.column("round")).as("the rounds of %s", command).isIn(MaelstromSeries.ROUNDS, List.of("1"));
         assertThat(rates).as("%s, against ok and seconds", RATE).isEqualTo(series.perSecond("ok"));
         assertThat(tableRow(label)).contains(String.format(Locale.ROOT, "| %s | %s | %s | %.1f | %.2f |",
                 valid, rounded(series.mean(RATE)), range(rates), series.mean("add-p50-ms"), messages));

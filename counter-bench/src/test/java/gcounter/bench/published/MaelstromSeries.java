@@ -15,8 +15,9 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /** The tests of one command under Jepsen's Maelstrom, in the order of their rounds. */
 record MaelstromSeries(List<String> columns, List<List<String>> tests) {
+    static final List<String> ROUNDS = List.of("1", "2", "3", "4", "5", "6");
+
     private static final Splitter CELLS = Splitter.on(',');
-    private static final List<String> ROUNDS = List.of("1", "2", "3", "4", "5", "6");
 
     /** @param cells the nemesis, the node, its arguments, the latency and the clients: {@code none,counter,,10,4n} */
     static MaelstromSeries wholeTests(String cells) throws IOException {
@@ -56,8 +57,8 @@ record MaelstromSeries(List<String> columns, List<List<String>> tests) {
 
     /** Returns the geometric mean of the rounds' ratios of a figure, with Student's 95 % interval. */
     String dividedBy(MaelstromSeries other, String figure) {
-        assertThat(column("round")).isEqualTo(ROUNDS);
-        assertThat(other.column("round")).isEqualTo(ROUNDS);
+        assertThat(column("round")).as("the rounds of %s", tests).isEqualTo(ROUNDS);
+        assertThat(other.column("round")).as("the rounds of %s", other.tests).isEqualTo(ROUNDS);
         List<Double> dividends = figures(figure);
         List<Double> divisors = other.figures(figure);
         SummaryStatistics logs = new SummaryStatistics();
