@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * the stall, so the meter subtracts that difference. For example, an add waits 20 ms for a stall to end, and the node
  * answers it in 6 ms. The last add before the stall took 1 ms, so the issue delay is 15 ms.
  *
- * <p>If a node sleeps only during a stall, its answers don't show that. The whole delay then counts as the workbench's.
+ * <p>If a node sleeps or would fall behind only during a stall, its answers don't show that. The whole delay then
+ * counts as the workbench's, so the lower bound does not hold in that case.
  *
  * <p>Times are nanoseconds on the clock of {@link Clients}. Conductor's thread only.
  */

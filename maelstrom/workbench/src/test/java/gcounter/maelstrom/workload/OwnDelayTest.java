@@ -42,6 +42,10 @@ class OwnDelayTest {
     private static final long END = 3000 * MILLI;
     private static final LongPredicate NEVER = now -> false;
     private static final LongPredicate STOP = now -> now >= STOP_BEGIN && now < STOP_END;
+    /** The meter finds the tail by classes of latency, so it may take slightly other operations. */
+    private static final double TAIL_ERROR = 0.01;
+    /** The share of a stop by which {@link TimedNode#PACED} may fall behind unseen, on this test's schedule. */
+    private static final double UNSEEN_BACKLOG = 0.015;
 
     private record Answer(long ready, Reply reply) {
     }
@@ -152,15 +156,25 @@ class OwnDelayTest {
     void theShareNeverExceedsWhatTheFloorOfTheNodeLeaves(TimedNode kind) {
         long seed = Long.getLong("seed", System.nanoTime());
         Random random = new Random(seed);
+        double tolerance = kind == TimedNode.PACED ? TAIL_ERROR + UNSEEN_BACKLOG : TAIL_ERROR;
         for (int round = 0; round < TestSize.of(6, 60); round++) {
             int workers = List.of(1, 10, 500).get(round % 3);
             workbenchStalls = round % 2 == 0 ? shortStalls(random) : oneStop(random);
 
             double share = run(kind, workers).tailShare();
 
-            // The meter finds the tail by classes of latency, so it may take slightly other operations.
-            assertThat(share).as("-Dseed=%d, round %d", seed, round).isLessThan(shareAboveFloor(kind) + 0.01);
+            assertThat(share).as("-Dseed=%d, round %d", seed, round).isLessThan(shareAboveFloor(kind) + tolerance);
         }
+    }
+
+    /** The node answers the slowest operations at once. Without the stop, they would have waited up to 5 ms for it. */
+    @Test
+    void aBacklogThatComesAndGoesWithinAStopCountsAsTheWorkbenchs() {
+        workbenchStalls = now -> now >= 34 * MILLI && now < 234 * MILLI;
+
+        double excess = run(TimedNode.PACED, 500).tailShare() - shareAboveFloor(TimedNode.PACED);
+
+        assertThat(excess).isBetween(TAIL_ERROR, UNSEEN_BACKLOG);
     }
 
     @Test
@@ -284,6 +298,21 @@ class OwnDelayTest {
         assertThat(meter.delays().issue().getMaxValue()).isZero();
         assertThat(meter.delays().reply().getMaxValue()).isCloseTo(5 * MILLI, within(MILLI / 100));
         assertThat(meter.delays().tailShare()).isCloseTo(0.1, within(1e-9));
+    }
+
+    @Test
+    void anAddAfterAStallIsComparedWithTheLastAddAndNotTheLastRead() {
+        OwnDelayMeter meter = new OwnDelayMeter(1);
+        meter.onIssued(0, 0, 0);
+        meter.onSuccess(0, true, 0, 5 * MILLI);
+        meter.onIssued(0, 5 * MILLI, 5 * MILLI);
+        meter.onSuccess(0, false, 5 * MILLI, 6 * MILLI);
+        meter.onStall(new Stall(10 * MILLI, 30 * MILLI, 0));
+        meter.onIssued(0, 10 * MILLI, 30 * MILLI);
+
+        meter.onSuccess(0, true, 10 * MILLI, 35 * MILLI);
+
+        assertThat(meter.delays().issue().getMaxValue()).isCloseTo(20 * MILLI, within(MILLI / 10));
     }
 
     @Test
