@@ -1,5 +1,6 @@
 package gcounter.node.exploration;
 
+import gcounter.node.NodeRig;
 import gcounter.node.flusher.FlusherSettings;
 import java.util.List;
 
@@ -24,21 +25,17 @@ record Bounds(FlusherSettings settings, int adds, int reads, int lives, boolean 
     static final int MAIN_CLAIMED = 5;
     /** After so many, it has claimed both slots, and answers requests. */
     static final int CLAIMED = 10;
+    /** No step is prompt, so faults may hit the first claims too. */
+    static final int UNCLAIMED = 0;
 
-    /** Bounds within which nodes use their main slots alone. */
-    Bounds(FlusherSettings settings, int adds, int reads, int lives, boolean zombies, int calls, int repeats, int waits,
-            List<Integer> pauses, int races) {
-        this(settings, adds, reads, lives, zombies, calls, repeats, waits, pauses, races, 1, 0);
+    /** Starts bounds for nodes with the default reads. */
+    static Builder view() {
+        return new Builder(NodeRig.DURABLE);
     }
 
-    /**
-     * Bounds within which n0 uses two slots. A process may send eight messages to claim them, one for each add, two
-     * when time passes, and four for each fresh read.
-     */
-    static Bounds twoSlots(FlusherSettings settings, int adds, int reads, int lives, boolean zombies, int waits,
-            int prompt) {
-        int calls = 8 + adds + 2 * waits + (settings.readFresh() ? 4 * reads : 0);
-        return new Bounds(settings.withSlots(2), adds, reads, lives, zombies, calls, 0, waits, List.of(), 0, 2, prompt);
+    /** Starts bounds for nodes with fresh reads. */
+    static Builder fresh() {
+        return new Builder(NodeRig.FRESH);
     }
 
     @Override
@@ -47,5 +44,83 @@ record Bounds(FlusherSettings settings, int adds, int reads, int lives, boolean 
                 + " slots=%s prompt=%s",
                 settings.readFresh() ? "fresh" : "view", adds, reads, lives, zombies, calls, repeats, waits, pauses,
                 races, slots, prompt);
+    }
+
+    /** Names the values of bounds. Node n0 has one life, and nothing happens that is not named. */
+    static final class Builder {
+        private final FlusherSettings settings;
+        private int adds;
+        private int reads;
+        private int lives = 1;
+        private boolean zombies;
+        private int calls;
+        private int repeats;
+        private int waits;
+        private List<Integer> pauses = List.of();
+        private int races;
+
+        private Builder(FlusherSettings settings) {
+            this.settings = settings;
+        }
+
+        Builder adds(int count) {
+            adds = count;
+            return this;
+        }
+
+        Builder reads(int count) {
+            reads = count;
+            return this;
+        }
+
+        Builder lives(int count) {
+            lives = count;
+            return this;
+        }
+
+        Builder zombies() {
+            zombies = true;
+            return this;
+        }
+
+        Builder calls(int count) {
+            calls = count;
+            return this;
+        }
+
+        Builder repeats(int count) {
+            repeats = count;
+            return this;
+        }
+
+        Builder waits(int count) {
+            waits = count;
+            return this;
+        }
+
+        Builder pauseMillis(int millis) {
+            pauses = List.of(millis);
+            return this;
+        }
+
+        Builder races(int count) {
+            races = count;
+            return this;
+        }
+
+        /** Bounds within which nodes use their main slots alone. */
+        Bounds oneSlot() {
+            return new Bounds(settings, adds, reads, lives, zombies, calls, repeats, waits, pauses, races, 1, 0);
+        }
+
+        /**
+         * Bounds within which n0 uses two slots. In place of {@link #calls}, a process may send eight messages to claim
+         * them, one for each add, two when time passes, and four for each fresh read.
+         */
+        Bounds twoSlots(int prompt) {
+            int needed = 8 + adds + 2 * waits + (settings.readFresh() ? 4 * reads : 0);
+            return new Bounds(settings.withSlots(2), adds, reads, lives, zombies, needed, repeats, waits, pauses, races,
+                    2, prompt);
+        }
     }
 }

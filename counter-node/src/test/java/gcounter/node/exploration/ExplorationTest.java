@@ -3,7 +3,6 @@ package gcounter.node.exploration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.MutatedNode;
-import gcounter.node.NodeRig;
 import gcounter.testkit.TestSize;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
@@ -29,42 +28,42 @@ class ExplorationTest {
     private static final long MOST_STATES = 40_000_000;
 
     private static final List<Bounds> SMALL = List.of(
-            new Bounds(NodeRig.DURABLE, 1, 1, 2, false, 4, 1, 0, List.of(), 0),
-            new Bounds(NodeRig.FRESH, 1, 1, 1, false, 6, 1, 0, List.of(), 0),
-            new Bounds(NodeRig.DURABLE, 1, 0, 2, true, 4, 0, 0, List.of(), 0),
-            new Bounds(NodeRig.DURABLE, 1, 0, 1, false, 3, 0, 1, List.of(4000), 1));
+            Bounds.view().adds(1).reads(1).lives(2).calls(4).repeats(1).oneSlot(),
+            Bounds.fresh().adds(1).reads(1).calls(6).repeats(1).oneSlot(),
+            Bounds.view().adds(1).lives(2).zombies().calls(4).oneSlot(),
+            Bounds.view().adds(1).calls(3).waits(1).pauseMillis(4000).races(1).oneSlot());
 
     private static final List<Bounds> ORDINARY = List.of(
             // A kill at any moment, and adds to either process.
-            new Bounds(NodeRig.DURABLE, 2, 1, 2, false, 6, 1, 0, List.of(), 0),
-            new Bounds(NodeRig.FRESH, 1, 1, 2, false, 6, 1, 0, List.of(), 0),
-            new Bounds(NodeRig.DURABLE, 1, 0, 3, false, 5, 1, 0, List.of(), 0),
+            Bounds.view().adds(2).reads(1).lives(2).calls(6).repeats(1).oneSlot(),
+            Bounds.fresh().adds(1).reads(1).lives(2).calls(6).repeats(1).oneSlot(),
+            Bounds.view().adds(1).lives(3).calls(5).repeats(1).oneSlot(),
             // The process before goes on.
-            new Bounds(NodeRig.DURABLE, 1, 0, 2, true, 5, 1, 0, List.of(), 0),
-            new Bounds(NodeRig.DURABLE, 2, 0, 2, true, 5, 0, 0, List.of(), 0),
+            Bounds.view().adds(1).lives(2).zombies().calls(5).repeats(1).oneSlot(),
+            Bounds.view().adds(2).lives(2).zombies().calls(5).oneSlot(),
             // Timers, and a pause after which all of them are due.
-            new Bounds(NodeRig.DURABLE, 1, 1, 1, false, 4, 0, 1, List.of(4000), 0),
+            Bounds.view().adds(1).reads(1).calls(4).waits(1).pauseMillis(4000).oneSlot(),
             // The handler publishes between the start of the flusher's turn and its drain.
-            new Bounds(NodeRig.DURABLE, 2, 1, 1, false, 4, 0, 0, List.of(), 1));
+            Bounds.view().adds(2).reads(1).calls(4).races(1).oneSlot());
 
     private static final List<Bounds> MORE = List.of(
-            new Bounds(NodeRig.DURABLE, 3, 1, 2, false, 6, 1, 0, List.of(), 0),
-            new Bounds(NodeRig.DURABLE, 1, 1, 2, false, 5, 1, 1, List.of(), 0),
-            new Bounds(NodeRig.FRESH, 1, 1, 2, true, 5, 1, 0, List.of(), 0),
-            new Bounds(NodeRig.DURABLE, 2, 1, 2, true, 6, 1, 0, List.of(), 0));
+            Bounds.view().adds(3).reads(1).lives(2).calls(6).repeats(1).oneSlot(),
+            Bounds.view().adds(1).reads(1).lives(2).calls(5).repeats(1).waits(1).oneSlot(),
+            Bounds.fresh().adds(1).reads(1).lives(2).zombies().calls(5).repeats(1).oneSlot(),
+            Bounds.view().adds(2).reads(1).lives(2).zombies().calls(6).repeats(1).oneSlot());
 
     /** Node n0 has two slots. Its first process has claimed both, or its main slot alone. */
     private static final List<Bounds> TWO_SLOTS = List.of(
-            Bounds.twoSlots(NodeRig.DURABLE, 3, 0, 2, false, 0, Bounds.CLAIMED),
-            Bounds.twoSlots(NodeRig.DURABLE, 3, 0, 1, false, 1, Bounds.CLAIMED),
-            Bounds.twoSlots(NodeRig.FRESH, 2, 1, 1, false, 0, Bounds.CLAIMED),
-            Bounds.twoSlots(NodeRig.DURABLE, 2, 0, 2, true, 0, Bounds.MAIN_CLAIMED));
+            Bounds.view().adds(3).lives(2).twoSlots(Bounds.CLAIMED),
+            Bounds.view().adds(3).waits(1).twoSlots(Bounds.CLAIMED),
+            Bounds.fresh().adds(2).reads(1).twoSlots(Bounds.CLAIMED),
+            Bounds.view().adds(2).lives(2).zombies().twoSlots(Bounds.MAIN_CLAIMED));
 
     private static final List<Bounds> SMALL_OF_TWO_SLOTS = List.of(
-            Bounds.twoSlots(NodeRig.DURABLE, 2, 0, 2, false, 0, Bounds.CLAIMED));
+            Bounds.view().adds(2).lives(2).twoSlots(Bounds.CLAIMED));
 
     private static final List<Bounds> MORE_OF_TWO_SLOTS = List.of(
-            Bounds.twoSlots(NodeRig.DURABLE, 2, 1, 2, true, 0, Bounds.MAIN_CLAIMED));
+            Bounds.view().adds(2).reads(1).lives(2).zombies().twoSlots(Bounds.MAIN_CLAIMED));
 
     @TempDir
     private Path directory;

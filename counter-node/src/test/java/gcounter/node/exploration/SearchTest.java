@@ -3,19 +3,18 @@ package gcounter.node.exploration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gcounter.node.NodeRig;
 import gcounter.testkit.TestSize;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SearchTest {
     private static final List<Bounds> TINY = List.of(
-            new Bounds(NodeRig.DURABLE, 1, 1, 2, false, 3, 1, 0, List.of(), 0));
+            Bounds.view().adds(1).reads(1).lives(2).calls(3).repeats(1).oneSlot());
     private static final List<Bounds> SMALL = List.of(
-            new Bounds(NodeRig.DURABLE, 1, 1, 2, false, 5, 1, 0, List.of(), 0),
-            new Bounds(NodeRig.DURABLE, 1, 1, 2, true, 3, 1, 0, List.of(), 0),
-            new Bounds(NodeRig.DURABLE, 1, 1, 1, false, 3, 1, 1, List.of(4000), 1),
-            new Bounds(NodeRig.FRESH, 1, 1, 1, false, 6, 1, 0, List.of(), 0));
+            Bounds.view().adds(1).reads(1).lives(2).calls(5).repeats(1).oneSlot(),
+            Bounds.view().adds(1).reads(1).lives(2).zombies().calls(3).repeats(1).oneSlot(),
+            Bounds.view().adds(1).reads(1).calls(3).repeats(1).waits(1).pauseMillis(4000).races(1).oneSlot(),
+            Bounds.fresh().adds(1).reads(1).calls(6).repeats(1).oneSlot());
 
     @Test
     void visitsEveryStateWithFewerSteps() {
