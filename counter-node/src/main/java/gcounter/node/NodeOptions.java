@@ -78,8 +78,8 @@ final class NodeOptions {
     int gossipMillis = FlusherSettings.GOSSIP_MILLIS;
 
     @Option(names = "--lookup-interval", paramLabel = "MILLIS", description = {
-        "The shortest time between two reads of the peers' slots in seq-kv. It is 8 times as long when nothing"
-            + " changes."})
+        "The shortest time between two look-ups. A look-up reads one peer's main slot in seq-kv, and also its extra"
+            + " slots if its total has stopped growing. The time is 8 times as long when nothing changes."})
     int lookupMillis = FlusherSettings.LOOKUP_MILLIS;
 
     @Option(names = "--rehearsal", paramLabel = "MILLIS", description = {

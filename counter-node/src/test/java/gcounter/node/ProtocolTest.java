@@ -64,6 +64,11 @@ public abstract class ProtocolTest {
         return found("{\"owner\":\"" + owner + "\",\"total\":" + total + "}");
     }
 
+    /** The answer to a read of a peer's main slot that announces so many slots. */
+    protected static String announcing(long total, int slots) {
+        return found("{\"owner\":\"p\",\"atLeast\":" + total + ",\"slots\":" + slots + "}");
+    }
+
     protected static String request(String type, long messageId, String fields) {
         return NodeRig.line("c1", "{\"type\":\"" + type + "\",\"msg_id\":" + messageId + fields + "}");
     }

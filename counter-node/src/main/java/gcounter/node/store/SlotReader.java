@@ -16,6 +16,9 @@ public interface SlotReader {
     /** Does the same for the other entries of the counter. This process must have changed the store just before. */
     void readOthers(Runnable done);
 
-    /** Merges what one call brings, however stale, and reports whether it was news. Silent if there are no others. */
+    /**
+     * Merges the totals of one peer or more, however stale, and reports whether they were news. Repeated look-ups reach
+     * every peer, and the extra slots of a peer that has died. Silent if there are no others.
+     */
     void lookUp(Consumer<Boolean> onAnswer);
 }

@@ -22,6 +22,8 @@ public final class Survey implements SlotReader {
     private final Slot main;
     /** How many slots each peer announced when last read. */
     private final Map<String, Integer> announced = new HashMap<>();
+    /** The counter's totals at the latest look-up, whichever peer that was for. */
+    private Map<String, Long> totalsAtLookUp = Map.of();
     private long rounds;
     /** The position of the latest look-up among the peers. It starts at random, so that nodes ask for other slots. */
     private int lookedUp;
@@ -67,16 +69,46 @@ public final class Survey implements SlotReader {
         round.onRead(owner.node(), 0);
     }
 
-    /** {@inheritDoc} It reads one main slot, because each takes its node's newest total before long. */
+    /**
+     * {@inheritDoc} It reads one peer's main slot, which takes the newest total before long if the peer runs. If the
+     * peer's total has not grown since the previous look-up, the peer may be dead, and its last adds may be in an extra
+     * slot alone. Only then are its announced slots read too, because that would cost a busy cluster many messages.
+     */
     @Override
     public void lookUp(Consumer<Boolean> onAnswer) {
         List<String> peers = peers();
         if (!peers.isEmpty()) {
             lookedUp = (lookedUp + 1) % peers.size();
             String peer = peers.get(lookedUp);
-            owner.kv().read(SlotKeys.key(peer, 0),
-                    answer -> onAnswer.accept(counter.merge(peer, SlotValue.totalOf(answer.value()))));
+            owner.kv().read(SlotKeys.key(peer, 0), answer -> onLookedUp(peer, answer.value(), onAnswer));
         }
+    }
+
+    private void onLookedUp(String peer, JsonNode mainValue, Consumer<Boolean> onAnswer) {
+        boolean isNews = counter.merge(peer, SlotValue.totalOf(mainValue));
+        @Safeguard("a dead peer's extra slots are looked up")
+        boolean mayBeDead = counter.total(peer) == totalsAtLookUp.getOrDefault(peer, 0L);
+        totalsAtLookUp = counter.totals();
+
+        int slots = announcedBy(mainValue);
+        if (mayBeDead && slots > 1) {
+            lookUpExtraSlots(peer, slots, onAnswer);
+        } else {
+            onAnswer.accept(isNews);
+        }
+    }
+
+    private void lookUpExtraSlots(String peer, int slots, Consumer<Boolean> onAnswer) {
+        long known = counter.total(peer);
+        Round round = new Round(() -> onAnswer.accept(counter.total(peer) > known));
+        round.readExtraSlots(peer, 1, slots);
+        round.onRead(peer, known); // stands for the main slot, which is read already
+    }
+
+    /** How many slots a main slot announces; 0 if the value is not a slot's. */
+    private static int announcedBy(JsonNode mainValue) {
+        boolean isSlot = SlotValue.totalOf(mainValue) != SlotValue.NO_TOTAL;
+        return isSlot ? SlotValue.slotsOf(mainValue) : 0;
     }
 
     /** One round of reads. */
@@ -99,8 +131,7 @@ public final class Survey implements SlotReader {
         /** @param known how many slots of the peer are being read already */
         private void readMain(String peer, int known) {
             read(peer, 0, value -> {
-                boolean isSlot = SlotValue.totalOf(value) != SlotValue.NO_TOTAL;
-                int slots = isSlot ? SlotValue.slotsOf(value) : 0;
+                int slots = announcedBy(value);
                 announced.put(peer, slots);
                 readExtraSlots(peer, known, slots);
             });

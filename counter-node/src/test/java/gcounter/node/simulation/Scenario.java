@@ -19,7 +19,9 @@ enum Scenario {
      * Each node has eight slots and three to eight clients, and a round trip takes more than 5 ms. Once a node has
      * used an extra slot, it is killed, and further faults follow.
      */
-    FEW_CLIENTS(NodeRig.DURABLE, 1);
+    FEW_CLIENTS(NodeRig.DURABLE, 1),
+    /** The same, but in the end that node dies for good, at a moment when an extra slot is ahead of its main slot. */
+    DEAD_NODE(NodeRig.DURABLE, 1);
 
     final FlusherSettings settings;
     /** A build runs so many times fewer schedules of this scenario. */
@@ -28,6 +30,21 @@ enum Scenario {
     Scenario(FlusherSettings settings, int rarity) {
         this.settings = settings;
         this.rarity = rarity;
+    }
+
+    /** Whether the nodes have all their slots, a slow store and no commit interval, so that they use extra slots. */
+    boolean pipelines() {
+        return this == FEW_CLIENTS || this == DEAD_NODE;
+    }
+
+    /** Draws the number of nodes. A node that stays dead needs a survivor. */
+    int nodes(Random random) {
+        return this == DEAD_NODE ? random.nextInt(2, 6) : 1 + random.nextInt(5);
+    }
+
+    /** Draws the number of a node's plain clients. */
+    int clients(Random random) {
+        return pipelines() ? random.nextInt(3, 9) : 1 + random.nextInt(random.nextBoolean() ? 3 : 8);
     }
 
     /** Draws a commit interval. Half are 0, and the others reach from 0.1 ms to the longest that a node accepts. */

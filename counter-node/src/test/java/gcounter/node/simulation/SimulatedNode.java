@@ -38,6 +38,7 @@ final class SimulatedNode {
     private final Agenda agenda;
     private NodeRig rig;
     private boolean paused;
+    private boolean staysDead;
     /** The messages in the pipe of a stopped process. */
     private List<Runnable> inbox = new ArrayList<>();
     /** The messages that the handler reads next. */
@@ -60,7 +61,7 @@ final class SimulatedNode {
     }
 
     void start() {
-        if (rig != null) {
+        if (rig != null || staysDead) {
             return;
         }
         if (simulation.settings.listsSlots() && process > 0 && simulation.random.nextInt(3) == 0) {
@@ -87,6 +88,16 @@ final class SimulatedNode {
         arriving.clear();
         taken = 0;
         paused = false;
+    }
+
+    void killForGood() {
+        kill();
+        simulation.note(() -> id + " stays dead");
+        staysDead = true;
+    }
+
+    boolean staysDead() {
+        return staysDead;
     }
 
     void pause() {

@@ -88,11 +88,19 @@ final class StaleStore {
         long total = 0;
         for (Map.Entry<String, JsonNode> entry : snapshot().entrySet()) {
             if (entry.getKey().equals(key) || entry.getKey().matches(Pattern.quote(key) + "/[0-9]+")) {
-                JsonNode slot = entry.getValue();
-                total = Math.max(total, slot.path("total").asLong(slot.path("atLeast").longValue()));
+                total = Math.max(total, totalOf(entry.getValue()));
             }
         }
         return total;
+    }
+
+    private static long totalOf(JsonNode slot) {
+        return slot.path("total").asLong(slot.path("atLeast").longValue());
+    }
+
+    /** Whether an extra slot of the node holds more than its main slot. The node has claimed that. */
+    boolean isAheadInAnExtraSlot(String node) {
+        return total(node) > totalOf(snapshot().get("g-counter/" + node));
     }
 
     /** The total in the main slot, as a version finds it that reads no other; -1 if it rejects the value. */
