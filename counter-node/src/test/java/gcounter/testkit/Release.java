@@ -25,7 +25,8 @@ public enum Release {
     R6F5429A1("6f5429a1"),
     E903BB3E("e903bb3e"),
     R69B79AA5("69b79aa5"),
-    R102FB3BB("102fb3bb");
+    R102FB3BB("102fb3bb"),
+    EA9E9672("ea9e9672");
 
     private static final Path RECORDS = Repository.path("maelstrom/src/test/released");
 
