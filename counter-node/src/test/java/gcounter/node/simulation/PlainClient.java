@@ -65,7 +65,7 @@ final class PlainClient implements SimulatedCluster.Receiver {
     }
 
     private void next() {
-        simulation.agenda.in(simulation.random.nextInt(60), this::invoke);
+        simulation.agenda.in(simulation.scenario.pauseMillis(simulation.random), this::invoke);
     }
 
     @Override

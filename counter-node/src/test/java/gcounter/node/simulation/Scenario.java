@@ -21,7 +21,9 @@ enum Scenario {
      */
     FEW_CLIENTS(NodeRig.DURABLE, 1),
     /** The same, but in the end that node dies for good, at a moment when an extra slot is ahead of its main slot. */
-    DEAD_NODE(NodeRig.DURABLE, 1);
+    DEAD_NODE(NodeRig.DURABLE, 1),
+    /** Like {@link #FEW_CLIENTS}, with two clients for each node that hardly pause between their requests. */
+    TWO_CLIENTS(NodeRig.DURABLE, 1);
 
     final FlusherSettings settings;
     /** A build runs so many times fewer schedules of this scenario. */
@@ -34,7 +36,7 @@ enum Scenario {
 
     /** Whether the nodes have all their slots, a slow store and no commit interval, so that they use extra slots. */
     boolean pipelines() {
-        return this == FEW_CLIENTS || this == DEAD_NODE;
+        return this == FEW_CLIENTS || this == DEAD_NODE || this == TWO_CLIENTS;
     }
 
     /** Draws the number of nodes. A node that stays dead needs a survivor. */
@@ -44,7 +46,16 @@ enum Scenario {
 
     /** Draws the number of a node's plain clients. */
     int clients(Random random) {
-        return pipelines() ? random.nextInt(3, 9) : 1 + random.nextInt(random.nextBoolean() ? 3 : 8);
+        return switch (this) {
+            case TWO_CLIENTS -> 2;
+            case FEW_CLIENTS, DEAD_NODE -> random.nextInt(3, 9);
+            default -> 1 + random.nextInt(random.nextBoolean() ? 3 : 8);
+        };
+    }
+
+    /** Draws the milliseconds between a plain client's reply and its next request. */
+    int pauseMillis(Random random) {
+        return random.nextInt(this == TWO_CLIENTS ? 3 : 60);
     }
 
     /** Draws a commit interval. Half are 0, and the others reach from 0.1 ms to the longest that a node accepts. */

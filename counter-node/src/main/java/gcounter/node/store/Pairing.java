@@ -1,0 +1,32 @@
+package gcounter.node.store;
+
+/**
+ * Counts whether two adds keep meeting, as those of two clients do that each wait for their reply. On a quiet node, two
+ * adds also meet by chance, and an extra slot would only cost messages. So one meeting is not enough. Flusher.
+ */
+final class Pairing {
+    /** How many adds are a pair. */
+    static final int ADDS = 2;
+    /** From this count on, two adds have met at most of the recent commits. */
+    private static final int STEADY = 8;
+    /** Leaves room for some commits of a single add, and lets the count fall soon after one client has left. */
+    private static final int MOST = 2 * STEADY;
+
+    private int count;
+
+    /** Notes how many adds wait when a commit ends, its own included. */
+    void onCommitted(int waiting) {
+        if (waiting > ADDS) {
+            count = 0; // more clients get extra slots anyway, and further commits for two of them gain little
+        } else if (waiting == ADDS) {
+            count = Math.min(count + 1, MOST);
+        } else {
+            count = Math.max(count - 1, 0);
+        }
+    }
+
+    /** Whether two adds keep meeting, and no third one comes. */
+    boolean isSteady() {
+        return count >= STEADY;
+    }
+}
