@@ -32,9 +32,9 @@ import java.util.function.LongSupplier;
 /**
  * A digest of a node's state. Two nodes with the same digest respond alike to every input. It visits all objects that
  * the node holds, and adds each field to the digest, so it needs to know little about the node. A call's callback is a
- * lambda; its class and the variables that it has captured are included. Four things are not: absolute times (they
- * count from now), caches and buffers that are empty between turns, fields that each batch or turn renews
- * before it uses them, and statistics. The test fails on any type that this class does not know.
+ * lambda; its class and the variables that it has captured are included. Five things are not: absolute times (they
+ * count from now), caches and buffers that are empty between turns, fields that each batch or turn renews before it
+ * uses them, statistics, and the count of {@code Pairing}. The test fails on any type that this class does not know.
  */
 final class Fingerprint {
     /** Clocks start here, so that times differ from all other numbers. */
@@ -46,6 +46,8 @@ final class Fingerprint {
             Set.of("Reads.count", "GroupCommit.commits", "SeqKv.sent", "SeqKv.resent", "SeqKv.rollback",
                     "Backoff.since", "Submitter.requests");
     private static final Set<String> RENEWED = Set.of("Submitter.credit", "Deadlines.nextTurn");
+    /** It matters only after eight meetings of two adds, and an exploration has too few adds for that. */
+    private static final String PAIRING = "Pairing.count";
     private static final Map<Class<?>, Field[]> FIELDS = new ConcurrentHashMap<>();
 
     private final long now;
@@ -171,7 +173,7 @@ final class Fingerprint {
             for (Field field : c.getDeclaredFields()) {
                 String name = c.getSimpleName() + '.' + field.getName();
                 if (!Modifier.isStatic(field.getModifiers()) && !STATISTICS.contains(name)
-                        && !RENEWED.contains(name)) {
+                        && !RENEWED.contains(name) && !name.equals(PAIRING)) {
                     field.setAccessible(true);
                     fields.add(field);
                 }
