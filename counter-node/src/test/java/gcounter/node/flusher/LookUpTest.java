@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a look-up reads the extra slots of a peer. */
@@ -19,13 +21,14 @@ class LookUpTest extends ProtocolTest {
     @Test
     void readsTheExtraSlotsOfAPeerWhoseTotalHasStoppedGrowing() {
         claim();
-        assertThat(lookUp(announcing(5, 3))).isEmpty();
+        assertThat(lookUp(announcing(5, 4))).isEmpty();
 
-        List<JsonNode> reads = lookUp(announcing(5, 3));
+        List<JsonNode> reads = lookUp(announcing(5, 4));
 
-        assertThat(keys(reads)).containsExactly(PEER + "/1", PEER + "/2");
-        reply(reads.get(0), found("p", 9));
-        reply(reads.get(1), found("p", 7));
+        assertThat(keys(reads)).containsExactly(PEER + "/1", PEER + "/2", PEER + "/3");
+        reply(reads.get(0), error(20));
+        reply(reads.get(1), found("p", 9));
+        reply(reads.get(2), found("p", 7));
         assertThat(value()).isEqualTo(9);
     }
 
@@ -90,16 +93,34 @@ class LookUpTest extends ProtocolTest {
         assertThat(millisOfALookUp(found("p", 5))).isEqualTo(LONGEST_INTERVAL_MILLIS);
 
         millisOfALookUp(found("p", 9));
-        lookUp(announcing(5, 2)); // keeps its time
+        lookUp(announcing(5, 2)); // was scheduled before the news
 
         assertThat(millisOfALookUp(found("p", 9))).isEqualTo(1_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 8000", "1, 1000"})
+    void looksUpMoreOftenOnlyIfTheMainSlotHadNews(long growth, long interval) {
+        claim();
+        for (int i = 0; i < 5; i++) {
+            lookUp(found("p", i * growth));
+        }
+        long start = clock.getAsLong();
+
+        lookUp(found("p", 5 * growth));
+
+        assertThat(millisSince(start)).isEqualTo(interval);
     }
 
     /** Waits for a look-up of a dead peer with this answer for its extra slot, and returns how long that took. */
     private long millisOfALookUp(String extraSlot) {
         long start = clock.getAsLong();
         reply(lookUp(announcing(5, 2)).get(0), extraSlot);
-        return (clock.getAsLong() - start) / 1_000_000;
+        return millisSince(start);
+    }
+
+    private long millisSince(long start) {
+        return TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - start);
     }
 
     /** Waits for the next look-up, answers its read of a main slot, and returns the calls that follow. */

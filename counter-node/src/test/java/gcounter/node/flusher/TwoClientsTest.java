@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when two waiting adds get a second slot. */
 class TwoClientsTest extends ProtocolTest {
@@ -34,12 +35,18 @@ class TwoClientsTest extends ProtocolTest {
         start(VIEW);
         meet(ANNOUNCED);
 
-        JsonNode claim = call(SECOND, addDuringTheCommit());
-        JsonNode check = call(MAIN, reply(claim, ok()));
-        JsonNode beside = call(SECOND, reply(check, found(commit.get("from"))));
+        JsonNode beside = commitToTheSecondSlot();
 
         assertThat(total(beside)).isEqualTo(adds);
         assertThat(acknowledged(reply(beside, ok()))).containsExactly(adds - 1, adds);
+    }
+
+    @Test
+    void givesASingleAddNoExtraSlotBesideAnOvertakenCommit() {
+        start(VIEW);
+        meet(ANNOUNCED);
+        reply(commitToTheSecondSlot(), ok());
+        assertThat(allTo("seq-kv", addDuringTheCommit())).isEmpty();
     }
 
     @Test
@@ -70,11 +77,22 @@ class TwoClientsTest extends ProtocolTest {
     }
 
     @Test
-    void countsAgainAfterAThirdAdd() {
+    void needsNoMoreMeetingsAfterALongTimeWithOneClient() {
+        start(VIEW);
+        commitAlone(10 * ENOUGH);
+        meet(ENOUGH + 1);
+        assertThat(announces()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void countsAgainAfterMoreThanTwoAdds(int waiting) {
         start(VIEW);
         meet(2 * ENOUGH);
-        nextAdd();
-        meet(1); // of three adds
+        for (int i = 1; i < waiting; i++) {
+            nextAdd();
+        }
+        commit = call(MAIN, endTheCommit());
         endTheCommit();
         settle();
 
@@ -144,6 +162,13 @@ class TwoClientsTest extends ProtocolTest {
         commit = call(MAIN, node.turn());
         assertThat(announces()).isFalse();
         endTheCommit();
+    }
+
+    /** An add arrives during the main slot's commit. Returns its commit, which follows the second slot's claim. */
+    private JsonNode commitToTheSecondSlot() {
+        JsonNode claim = call(SECOND, addDuringTheCommit());
+        JsonNode check = call(MAIN, reply(claim, ok()));
+        return call(SECOND, reply(check, found(commit.get("from"))));
     }
 
     private List<JsonNode> endTheCommit() {

@@ -98,7 +98,7 @@ final class StaleStore {
         return slot.path("total").asLong(slot.path("atLeast").longValue());
     }
 
-    /** Whether an extra slot of the node holds more than its main slot. The node has claimed that. */
+    /** Whether an extra slot of the node holds more than its main slot. The main slot has to exist. */
     boolean isAheadInAnExtraSlot(String node) {
         return total(node) > totalOf(snapshot().get("g-counter/" + node));
     }
