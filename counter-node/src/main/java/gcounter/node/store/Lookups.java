@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Reads slots in the store now and then, so that the cluster converges during a partition too. After a read with news,
- * the next one keeps its time, and the one after it follows at the shortest interval. Otherwise the interval doubles.
- * A stale answer does no harm, because merging keeps the larger total. Times are nanoseconds.
+ * Reads slots in the store now and then, so that the cluster converges during a partition too. After a look-up with
+ * news, the next one keeps its time, and the one after it follows at the shortest interval. Otherwise the interval
+ * doubles. A stale answer does no harm, because merging keeps the larger total. Times are nanoseconds.
  */
 public final class Lookups implements Timer, Consumer<Boolean> {
     /** The longest interval, as a multiple of the shortest. */
@@ -22,7 +22,7 @@ public final class Lookups implements Timer, Consumer<Boolean> {
     private long next;
     private boolean inFlight;
 
-    /** @param shortest the interval between reads while they bring news */
+    /** @param shortest the interval between look-ups while they bring news */
     public Lookups(SlotReader reader, Gossip gossip, long shortest, LongSupplier clock) {
         this.reader = reader;
         this.gossip = gossip;
@@ -32,7 +32,7 @@ public final class Lookups implements Timer, Consumer<Boolean> {
         this.next = clock.getAsLong() + shortest;
     }
 
-    /** Starts a read if one is due and none is in flight; returns how many it started. */
+    /** Starts a look-up if one is due and none is in flight; returns how many it started. */
     @Override
     public int tick(long now) {
         if (inFlight || now < next) {
@@ -51,7 +51,7 @@ public final class Lookups implements Timer, Consumer<Boolean> {
         return inFlight ? Long.MAX_VALUE : next - now;
     }
 
-    /** Takes the result of a read. */
+    /** Takes the result of a look-up. */
     @Override
     public void accept(Boolean isNews) {
         inFlight = false;

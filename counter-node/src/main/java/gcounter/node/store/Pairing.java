@@ -1,13 +1,13 @@
 package gcounter.node.store;
 
 /**
- * Counts whether two adds keep meeting, as those of two clients do that each wait for their reply. On a quiet node, two
- * adds also meet by chance, and an extra slot would only cost messages. So one meeting is not enough. Flusher.
+ * Counts how often two adds <em>meet</em>: both wait when a commit ends. The adds of two busy clients keep meeting. On
+ * a quiet node, adds meet by chance, and an extra slot would only cost messages. So one meeting is not enough. Flusher.
  */
 final class Pairing {
     /** How many adds are a pair. */
     static final int ADDS = 2;
-    /** From this count on, two adds have met at most of the recent commits. */
+    /** From this count on, two adds have met at a clear majority of the recent commits. */
     private static final int STEADY = 8;
     /** Leaves room for some commits of a single add, and lets the count fall soon after one client has left. */
     private static final int MOST = 2 * STEADY;
@@ -17,7 +17,7 @@ final class Pairing {
     /** Notes how many adds wait when a commit ends, its own included. */
     void onCommitted(int waiting) {
         if (waiting > ADDS) {
-            count = 0; // more clients get extra slots anyway, and further commits for two of them gain little
+            count = 0; // otherwise three clients send a quarter more messages, and with constant latency gain nothing
         } else if (waiting == ADDS) {
             count = Math.min(count + 1, MOST);
         } else {

@@ -72,7 +72,7 @@ public final class Survey implements SlotReader {
     /**
      * {@inheritDoc} It reads one peer's main slot, which takes the newest total before long if the peer runs. If the
      * peer's total has not grown since the previous look-up, the peer may be dead, and its last adds may be in an extra
-     * slot alone. Only then are its announced slots read too, because that would cost a busy cluster many messages.
+     * slot alone. So its announced slots are read too. To read them always would cost a busy cluster many messages.
      */
     @Override
     public void lookUp(Consumer<Boolean> onAnswer) {
