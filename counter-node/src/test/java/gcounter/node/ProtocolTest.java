@@ -3,6 +3,7 @@ package gcounter.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.wire.Client;
 import java.util.List;
 
@@ -14,6 +15,23 @@ public abstract class ProtocolTest {
     /** The node starts, and claims its slot. */
     protected void claim() {
         reply(call(init()), ok());
+    }
+
+    /**
+     * A new node starts, and claims its slot in a store that answers after so many milliseconds.
+     *
+     * @param peer the value of n1's main slot, if the store lists its keys
+     */
+    protected void claimSlowly(FlusherSettings settings, int roundTrip, String peer) {
+        node = new NodeRig(clock, 1, settings);
+        JsonNode claim = call(init());
+        clock.advanceMillis(roundTrip);
+        List<JsonNode> afterClaim = reply(claim, ok());
+        if (settings.listsSlots()) {
+            clock.advanceMillis(roundTrip);
+            reply(call(afterClaim), "\"type\":\"read_all_ok\",\"value\":{\"g-counter/n0\":" + claim.get("to")
+                    + ",\"g-counter/n1\":" + peer + "}");
+        }
     }
 
     protected List<JsonNode> init() {

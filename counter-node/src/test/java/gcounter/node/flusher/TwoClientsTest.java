@@ -3,7 +3,6 @@ package gcounter.node.flusher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -128,15 +127,7 @@ class TwoClientsTest extends ProtocolTest {
 
     /** Starts a node, and the commit of its first add. */
     private void start(FlusherSettings settings) {
-        node = new NodeRig(clock, 1, settings);
-        JsonNode claim = call(init());
-        clock.advanceMillis(roundTripMillis);
-        List<JsonNode> afterClaim = reply(claim, ok());
-        if (settings.listsSlots()) {
-            clock.advanceMillis(roundTripMillis);
-            reply(call(afterClaim), "\"type\":\"read_all_ok\",\"value\":{\"" + MAIN + "\":" + claim.get("to")
-                    + ",\"g-counter/n1\":{\"owner\":\"p\",\"total\":0,\"slots\":1}}");
-        }
+        claimSlowly(settings, roundTripMillis, "{\"owner\":\"p\",\"total\":0,\"slots\":1}");
         commit = call(nextAdd());
     }
 
