@@ -50,6 +50,7 @@
         <include>counter-bench/results/plots/*</include>
         <!-- The pages link these sources for their javadoc. -->
         <include>counter-node/src/main/java/gcounter/node/store/Pacing.java</include>
+        <include>counter-node/src/main/java/gcounter/node/store/Pairing.java</include>
         <include>counter-node/src/main/java/gcounter/node/store/RoundTripTimer.java</include>
         <include>maelstrom/daemon/src/main/java/gcounter/daemon/http/IdempotencyKey.java</include>
         <include>maelstrom/lab/src/main/java/gcounter/lab/report/SummaryRows.java</include>
