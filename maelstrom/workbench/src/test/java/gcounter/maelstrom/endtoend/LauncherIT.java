@@ -13,6 +13,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,7 +52,7 @@ class LauncherIT {
     private Path checkout() throws IOException {
         Path root = directory.resolve("a checkout");
         for (String module : List.of("counter-node", "maelstrom/services", "maelstrom/lab", "maelstrom/workbench",
-                "maelstrom/daemon")) {
+                "maelstrom/daemon", "counter-bench")) {
             Files.createDirectories(root.resolve(module).resolve("src/main"));
             Files.createDirectories(root.resolve(module).resolve("target"));
             Files.createFile(root.resolve(module).resolve("pom.xml"));
@@ -176,6 +179,42 @@ class LauncherIT {
             assertThat(Await.exit(process)).isZero();
         }
         assertThat(directory.resolve("builds")).content().isEqualTo("once\n");
+    }
+
+    /** The edit is newer than the jars that the row names as old, and older than the others. */
+    @ParameterizedTest
+    @CsvSource({
+        "counter-bench/src/main,       counter-node maelstrom/workbench, false",
+        "maelstrom/workbench/src/main, counter-node counter-bench,       false",
+        "maelstrom/lab/pom.xml,        counter-node,                     false",
+        "counter-bench/src/main,       counter-bench,                    true",
+        "maelstrom/workbench/pom.xml,  maelstrom/workbench,              true",
+        "maelstrom/lab/src/main,       counter-bench,                    true",
+        "maelstrom/services/src/main,  maelstrom/workbench,              true",
+        "counter-node/src/main,        counter-bench,                    true",
+        "counter-node/src/main,        counter-node,                     true",
+        "pom.xml,                      counter-node,                     true"})
+    void comparesEachJarWithItsOwnSourcesAndThoseOfItsDependencies(String edited, String oldJars, boolean builds)
+            throws Exception {
+        Path root = checkout();
+        Instant edit = Instant.now().plus(Duration.ofHours(1));
+        Files.createFile(root.resolve("counter-bench/target/counter-bench-app.jar"));
+        Files.setLastModifiedTime(root.resolve(edited), FileTime.from(edit));
+        for (String module : List.of("counter-node", "maelstrom/workbench", "counter-bench")) {
+            String jar = module + "/target/" + module.replace("/workbench", "") + "-app.jar";
+            Instant built = edit.plusSeconds(oldJars.contains(module) ? -60 : 60);
+            Files.setLastModifiedTime(root.resolve(jar), FileTime.from(built));
+        }
+        Path mvn = Files.createDirectory(directory.resolve("maven")).resolve("mvn");
+        Programs.write(mvn, "#!/bin/sh\n");
+        ProcessBuilder builder = launch(directory, root.resolve(".mvn/build"), "maelstrom", "counter-node",
+                "maelstrom/services", "maelstrom/lab", "maelstrom/workbench", "counter-bench");
+        builder.environment().merge("PATH", mvn.getParent().toString(), (path, first) -> first + ":" + path);
+
+        Process process = builder.start();
+
+        assertThat(output(process).startsWith("maelstrom: building")).isEqualTo(builds);
+        assertThat(Await.exit(process)).isZero();
     }
 
     /** The second release starts just when the first has put its copy into the cache, and has not locked it yet. */
