@@ -14,6 +14,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code --by} decides which results are compared, and which of them is the reference. */
 class ChoiceOfVariantsTest extends AbstractReportTest {
+    @ParameterizedTest
+    @CsvSource({"jdkVersion, jdkVersion", "jdkVersion, jdkVersion=17", "vmVersion, vmVersion", "jvmArgs, jvmArgs"})
+    void aConditionOfJoinedRunsLeadsToCompare(String condition, String by) throws IOException {
+        List<JmhJson> joined =
+                List.of(result("B.c: 10 ns").field(condition, "17"), result("B.c: 8 ns").field(condition, "21"));
+
+        assertThat(report("--by " + by, joined)).isEqualTo(BAD_ARGUMENTS);
+        assertThat(output()).contains("--by " + condition + " is not possible", "bench compare OLD NEW");
+    }
+
+    @Test
+    void aParameterMayHaveTheNameOfACondition() throws IOException {
+        assertThat(report("--by jvm", List.of(result("B.c jvm=a: 10 ns").field("jvm", "java"))))
+                .isEqualTo(BAD_ARGUMENTS);
+        assertThat(output()).contains("measure a benchmark with two values of a parameter");
+    }
+
     @Test
     void theWholeFileHasOneReference() throws IOException {
         List<JmhJson> results = results(

@@ -15,6 +15,7 @@ import gcounter.lab.experiment.Variant;
 import gcounter.lab.measurement.Coordinate;
 import gcounter.lab.measurement.Coordinates;
 import gcounter.services.flags.OptionRules;
+import gcounter.services.shell.Launcher;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -206,7 +207,7 @@ public final class Axes {
     /**
      * Rejects a {@code --by} that finds no pair, or whose reference does not exist.
      *
-     * @throws OptionRules.InvalidOptionException that names the choices
+     * @throws OptionRules.InvalidOptionException that names the choices, or the command that compares runs
      */
     public static void check(List<Score> scores, Criteria criteria) {
         if (criteria.by().isEmpty()) {
@@ -214,6 +215,9 @@ public final class Axes {
         }
         String name = criteria.coordinate();
         List<String> choices = choices(scores);
+        OptionRules.require(choices.contains(name) || !isCondition(name, scores),
+                "--by " + name + " is not possible, because that is a condition of a run, and not a parameter;"
+                + " keep each run in a file of its own, and use: " + Launcher.BENCH.command("compare", "OLD", "NEW"));
         String advice = choices.isEmpty() ? "measure a benchmark with two values of a parameter"
                 : "choose from " + String.join(", ", choices);
         OptionRules.require(choices.contains(name),
@@ -222,6 +226,12 @@ public final class Axes {
         criteria.reference().ifPresent(reference -> OptionRules.require(values.contains(reference), "--by " + name
                 + " has no value '" + reference + "'; choose from "
                 + ShortList.of(values.stream().filter(value -> !value.isEmpty()).toList())));
+    }
+
+    /** The labels of a joined file show its conditions like parameters, as in {@code jdkVersion=17}. */
+    private static boolean isCondition(String name, List<Score> scores) {
+        return scores.stream().anyMatch(score -> score.conditions().all().containsKey(name))
+                && scores.stream().noneMatch(score -> score.key().params().containsKey(name));
     }
 
     private static Set<String> values(Axis axis, List<Score> scores) {
