@@ -6,10 +6,13 @@ import gcounter.bench.tool.results.Criteria;
 import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
 import gcounter.lab.comparison.Case;
+import gcounter.lab.experiment.Explanation;
+import gcounter.lab.run.RunDirectory;
 import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.shell.Launcher;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -58,8 +61,18 @@ final class ReportCommand implements Callable<Integer> {
             throw new IOException("the report can't be written to " + target + ": " + FileErrors.describe(e)
                     + "; choose another directory with --out", e);
         }
+        remarkOnProfiles(stored.file(), target);
         context.printAnswer(target, report);
         return isGate ? report.findings().outcome().status() : 0;
+    }
+
+    /** A report uses the flame graphs in its own directory, so one in another directory lacks those of the run. */
+    private void remarkOnProfiles(Path file, Path target) throws IOException {
+        Path graphs = file.resolveSibling(RunDirectory.FLAME_GRAPHS);
+        boolean isBesideTheRun = Files.isSameFile(file.toAbsolutePath().getParent(), target);
+        if (!isBesideTheRun && !Explanation.plainGraphs(graphs).isEmpty()) {
+            context.err().println("bench: the profiles stay in " + graphs + "; only a report without --out has them");
+        }
     }
 
     private static void requireVariants(List<Score> scores, Criteria criteria) {

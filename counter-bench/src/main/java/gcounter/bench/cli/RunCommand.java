@@ -61,8 +61,8 @@ final class RunCommand implements Callable<Integer> {
     private final AlternationFlag alternate = new AlternationFlag();
 
     @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
-            description = "After the rounds, draw flame graphs of the variants and of their differences: cpu, alloc or"
-                + " lock. cpu also lists the functions that changed most. Default: none")
+            description = "After the rounds, draw flame graphs of the variants, and of the differences within one"
+                + " program: cpu, alloc or lock. cpu also lists the functions that changed most. Default: none")
     private Profile profile;
 
     @Option(names = "--bisect", description = OverallVerdict.BISECT_HELP)

@@ -143,6 +143,17 @@ public record ResultKey(Coordinates coordinates) {
         return param(baselines.param()).equals(baselines.ours());
     }
 
+    /**
+     * Names the program that a profile shows: a whole node, or else the benchmark's method. Our node in another mode is
+     * still our node.
+     */
+    public String program() {
+        if (!description().isWholeNode()) {
+            return benchmark();
+        }
+        return Baselines.isOwnOption(param(NODE)) ? Baselines.NODES.ours() : param(NODE);
+    }
+
     /** Returns the start of the names of its profiles. The hash keeps {@code HEAD^} and {@code HEAD^^} apart. */
     public String fileName() {
         String exact = benchmark() + mode() + new TreeMap<>(params());

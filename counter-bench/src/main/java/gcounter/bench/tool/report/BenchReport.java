@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The report on one run or on two: for a terminal, as a page, as Markdown and as JSON. The laboratory's
@@ -83,9 +82,10 @@ public final class BenchReport {
     /** Writes the report on a run. The flame graphs in the directory explain its differences. */
     public static BenchReport write(Results results, Criteria criteria, Path directory) throws IOException {
         ComparedResults compared = ComparedResults.of(results, criteria);
-        BenchReport report = new BenchReport(compared, Profiles.explain(compared, directory), criteria.listsAll());
+        Path graphs = directory.resolve(RunDirectory.FLAME_GRAPHS);
+        BenchReport report = new BenchReport(compared, Profiles.explain(compared, graphs), criteria.listsAll());
         report.writePlots(Files.createDirectories(directory.resolve("plots")));
-        report.linkFlameGraphs(directory.resolve(RunDirectory.FLAME_GRAPHS));
+        report.linkFlameGraphs(Explanation.plainGraphs(graphs));
         Files.writeString(directory.resolve(TEXT), report.title() + "\n\n" + TextRenderer.render(report.blocks) + "\n");
         report.write(directory.resolve(PAGE), directory.resolve(MARKDOWN), directory.resolve(JSON));
         return report;
@@ -216,13 +216,11 @@ public final class BenchReport {
         }
     }
 
-    private void linkFlameGraphs(Path graphs) throws IOException {
-        if (Files.isDirectory(graphs)) {
+    /** Only its explanation links a differential graph, because the directory may have others from earlier reports. */
+    private void linkFlameGraphs(List<String> plainGraphs) {
+        if (!plainGraphs.isEmpty()) {
             add(new Block.Heading("Flame graphs"));
-            try (Stream<Path> files = Files.list(graphs)) {
-                files.map(file -> file.getFileName().toString()).sorted()
-                        .forEach(name -> add(new Block.Link(name, RunDirectory.FLAME_GRAPHS + "/" + name)));
-            }
+            plainGraphs.forEach(name -> add(new Block.Link(name, RunDirectory.FLAME_GRAPHS + "/" + name)));
         }
     }
 

@@ -12,6 +12,7 @@ import gcounter.bench.tool.results.Labels;
 import gcounter.bench.tool.results.Score;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Pair;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.measurement.Quantity;
@@ -190,6 +191,16 @@ public final class ChartData {
         return variants().stream().flatMap(other -> comparison(other, caseName).stream()).toList();
     }
 
+    /** The sides of all {@link #comparisons}, case by case. */
+    Stream<Pair> pairs() {
+        return cases().stream().flatMap(caseName -> variants().stream()
+                .filter(other -> comparison(other, caseName).isPresent()).map(other -> pair(other, caseName)));
+    }
+
+    private Pair pair(String other, String caseName) {
+        return cells.get(caseName).pair(subject(), other);
+    }
+
     /** Returns the full name of a case, with what was pinned: "Slow store (20 ms), pinned". */
     String title(String caseName) {
         Score first = cells.get(caseName).first();
@@ -208,7 +219,7 @@ public final class ChartData {
 
     /** The subject against another variant; empty if either was not measured. */
     Optional<Comparison> comparison(String other, String caseName) {
-        Comparison comparison = cells.get(caseName).pair(subject(), other).compare(figure(caseName));
+        Comparison comparison = pair(other, caseName).compare(figure(caseName));
         boolean exists = !other.equals(subject()) && comparison.hasBothSides();
         return exists ? Optional.of(comparison.in(Phase.UNNAMED)) : Optional.empty();
     }

@@ -4,62 +4,68 @@ import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.bench.tool.results.ComparedResults;
-import gcounter.bench.tool.results.Score;
-import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Pair;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Finds the flame graphs that explain the differences in a run. Stateless. */
+/** Finds the flame graphs that explain the verdicts of a run. Stateless. */
 final class Profiles {
     private static final String NO_FIGURE = "";
 
     private Profiles() {}
 
-    /** @param directory the report's directory */
-    static List<Explanation> explain(ComparedResults compared, Path directory) throws IOException {
+    /** @param graphs the directory of the flame graphs, which need not exist */
+    static List<Explanation> explain(ComparedResults compared, Path graphs) throws IOException {
+        if (!Files.isDirectory(graphs)) {
+            return List.of();
+        }
         List<Explanation> explanations = new ArrayList<>();
-        for (Case<Score> one : compared.cases()) {
-            String context = compared.cases().size() > 1 ? compared.labels().of(one.coordinates()) + ": " : "";
-            for (Pair pair : pairs(one)) {
-                String title = context + pair.variant().name() + " against " + pair.reference().name();
-                for (Profile profile : Profile.values()) {
-                    explain(title, pair, profile, directory).ifPresent(explanations::add);
-                }
+        for (Pair pair : pairs(compared)) {
+            String caseName = compared.cases().size() > 1 ? compared.findings().label(pair) : "";
+            for (Profile profile : Profile.values()) {
+                explain(caseName, pair, profile, graphs).ifPresent(explanations::add);
             }
         }
         return explanations;
     }
 
-    /** The graph of a baseline shows what it does beyond the product. */
-    private static List<Pair> pairs(Case<Score> one) {
-        if (one.hasVariants()) {
-            return one.pairs().stream().filter(Pair::isComplete).toList();
-        }
-        return one.measurements().stream().skip(1)
-                .map(baseline -> one.pair(one.axis().valueOf(baseline), one.axis().valueOf(one.first()))).toList();
+    /** Returns the pairs on which the report has verdicts, each once: those with baselines, and those of variants. */
+    private static List<Pair> pairs(ComparedResults compared) {
+        Stream<Pair> withBaselines = ChartData.of(compared.scoresToChart()).stream().flatMap(ChartData::pairs);
+        Stream<Pair> ofVariants = compared.cases().stream().flatMap(one -> one.pairs().stream());
+        Set<List<Object>> seen = new HashSet<>();
+        return Stream.concat(withBaselines, ofVariants).filter(Pair::isComplete)
+                .filter(pair -> seen.add(List.of(pair.inCase().coordinates(), key(pair.variant()),
+                        key(pair.reference())))).toList();
     }
 
-    private static Optional<Explanation> explain(String title, Pair pair, Profile profile, Path directory)
+    private static ResultKey key(Pair.Member side) {
+        return new ResultKey(side.measurement().coordinates());
+    }
+
+    private static Optional<Explanation> explain(String caseName, Pair pair, Profile profile, Path graphs)
             throws IOException {
-        ResultKey reference = new ResultKey(pair.reference().measurement().coordinates());
-        ResultKey variant = new ResultKey(pair.variant().measurement().coordinates());
+        ResultKey reference = key(pair.reference());
+        ResultKey variant = key(pair.variant());
         Comparison cpu = cpuTime(pair, variant.description());
-        Optional<Explanation> found =
-                Explanation.find(title, cpu, profile, directory, reference.fileName(), variant.fileName());
-        String oldReference = reference.fileNameWithoutHash();
-        String oldVariant = variant.fileNameWithoutHash();
-        if (found.isPresent() || oldReference.equals(oldVariant)) {
-            return found;
-        }
-        return Explanation.find(title, cpu, profile, directory, oldReference, oldVariant);
+        boolean hasOldNames = !Files.exists(graphs.resolve(profile.file(variant.fileName())))
+                && !reference.fileNameWithoutHash().equals(variant.fileNameWithoutHash());
+        Function<ResultKey, String> name = hasOldNames ? ResultKey::fileNameWithoutHash : ResultKey::fileName;
+        return Explanation.find(caseName, cpu, profile,
+                new Explanation.Side(reference.program(), graphs.resolve(profile.file(name.apply(reference)))),
+                new Explanation.Side(variant.program(), graphs.resolve(profile.file(name.apply(variant)))));
     }
 
     /** Returns the CPU time that a profile covers, if the benchmark measures it. A cold node's includes its start. */

@@ -6,13 +6,18 @@ import gcounter.bench.tool.results.ComparedResults;
 import gcounter.bench.tool.results.Criteria;
 import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Sample;
+import gcounter.bench.tool.results.Score;
 import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.document.Browser;
+import gcounter.lab.experiment.Stacks;
+import gcounter.lab.profile.Profile;
+import gcounter.lab.run.RunDirectory;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 
 /** Opens each kind of report in Chromium. */
@@ -80,6 +86,24 @@ class ReportBrowserIT {
         browser.one("summary").click();
         browser.one(By.partialLinkText("Batching")).click();
         assertThat(browser.one("h2:target").getText()).startsWith("Batching");
+    }
+
+    @Test
+    void aPhoneShowsTheChangeOfEachFunction() throws IOException {
+        Path run = Files.createDirectory(directory.resolve("profiled"));
+        Results results = new Sample(1, 0.05).variant("before", 100_000)
+                .variant("--read fresh --flusher thread --idle yield", 9_000).results(run.resolve("a.json"));
+        Stacks stacks = new Stacks(Map.of("p/VarHandleByteArrayAsLongs$ArrayHandle.compareAndExchange_[j]", 1.0));
+        for (Score score : results.scores()) {
+            stacks.draw("", run.resolve(RunDirectory.FLAME_GRAPHS).resolve(Profile.cpu.file(score.key().fileName())));
+        }
+        BenchReport.write(results, Criteria.USUAL, run);
+
+        browser.openReport(run.resolve("report.html"), 390, "light");
+
+        Rectangle change = browser.one(By.xpath("//th[.='change']")).getRect();
+        assertThat(change.getX() + change.getWidth()).isLessThanOrEqualTo(390);
+        assertThat(browser.flaws()).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.QualityGate;
 import gcounter.lab.comparison.TwoSides;
+import gcounter.lab.document.Page;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.report.ComparisonReport;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ExplanationTest {
     @TempDir
@@ -45,8 +48,29 @@ class ExplanationTest {
     }
 
     private Explanation explain(Phase phase) throws IOException {
+        return explain(phase, Profile.cpu, "node", "node");
+    }
+
+    private Explanation explain(Phase phase, Profile profile, String referenceProgram, String variantProgram)
+            throws IOException {
         Comparison cpu = findings(phase, 1.2).all().get(0).comparison();
-        return Explanation.of("<b> against a", cpu, Profile.cpu, graph("a", 20, 80), graph("b", 400, 800));
+        return Explanation.find("", cpu, profile, new Explanation.Side(referenceProgram, graph("a", 20, 80)),
+                new Explanation.Side(variantProgram, graph("b", 400, 800))).orElseThrow();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Profile.class)
+    void twoProgramsKeepTheirPlainGraphs(Profile profile) throws IOException {
+        Explanation why = explain(Phase.WARM, profile, "mutex-node", "counter");
+        Page page = new Page("");
+        why.addTo(page);
+
+        assertThat(why.text()).endsWith("Flame graph of <b>: " + directory.resolve("b.html")
+                + "\nFlame graph of a: " + directory.resolve("a.html"));
+        assertThat(why.text().contains("Scanner.scan")).isEqualTo(profile == Profile.cpu);
+        assertThat(page.body().text()).contains("<a href=\"flame-graphs/b.html\">flame graph of &lt;b&gt;</a>, "
+                + "<a href=\"flame-graphs/a.html\">flame graph of a</a>");
+        assertThat(directory).isDirectoryNotContaining("glob:**/difference-*");
     }
 
     @Test
@@ -54,7 +78,8 @@ class ExplanationTest {
         Explanation why = explain(Phase.WARM);
         assertThat(why.text().replaceAll(" {2,}", " | ")).containsSubsequence("µs per operation once warm | a | <b>",
                 "Scanner.scan | 0.100 | 0.200 | +0.100", "In.read | 0.400 | 0.400").doesNotContain("compiling");
-        assertThat(why.graph()).content().contains("&lt;b&gt; against a").doesNotContain("<b> against");
+        assertThat(why.graphs()).hasSize(1);
+        assertThat(why.graphs().get(0).file()).content().contains("&lt;b&gt; against a").doesNotContain("<b> against");
     }
 
     @Test

@@ -13,6 +13,7 @@ import gcounter.lab.run.Environment;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,16 +104,19 @@ public final class Sweep {
                             + ": only a node on a JVM writes one.");
                 }
             }
-            AtRate group = new AtRate(rate);
-            for (Series series : group.compared()) {
-                SeriesComparison comparison = group.comparison(series);
-                String context = grid.hasOneRate() ? "" : "At " + Numbers.format(rate) + "/s: ";
-                String title = context + comparison.series() + " against " + comparison.first();
-                Explanation.find(title, comparison.cpu(), profile, tests.store().directory(),
-                        grid.point(group.reference(series), rate, 0).id(), grid.point(series, rate, 0).id())
-                        .ifPresent(explanations::add);
+            String caseName = grid.hasOneRate() ? "" : "At " + Numbers.format(rate) + "/s";
+            for (SeriesComparison comparison : SeriesComparison.at(rate, grid, finished)) {
+                Explanation.find(caseName, comparison.cpu(), profile, side(comparison.first(), rate, profile),
+                        side(comparison.series(), rate, profile)).ifPresent(explanations::add);
             }
         }
+    }
+
+    /** A program goes by the name of its file, because each revision of it is in another directory. */
+    private Explanation.Side side(String label, double rate, Profile profile) {
+        Series series = grid.series().stream().filter(one -> grid.label(one).equals(label)).findFirst().orElseThrow();
+        Path graph = tests.store().run().flameGraphs().resolve(profile.file(grid.point(series, rate, 0).id()));
+        return new Explanation.Side(series.bin().getFileName().toString(), graph);
     }
 
     /** Returns the report on the tests that have finished so far, or null if none has. */

@@ -7,6 +7,7 @@ import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.endtoend.TestNode;
 import gcounter.testkit.Await;
 import gcounter.testkit.Jvm;
+import gcounter.testkit.Programs;
 import gcounter.testkit.Repository;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
@@ -103,6 +104,20 @@ class SweepIT {
         assertThat(sweep.resolve("002-small-100-1/store/latest/profile")).doesNotExist();
         assertThat(sweep.resolve("report.html")).content().contains(" against now",
                 "href=\"002-small-100-1/store/latest/\"");
+    }
+
+    @Test
+    @Thorough
+    void explainsTwoProgramsWithTheirPlainGraphs() throws Exception {
+        Path other = directory.resolve("other");
+        Programs.write(other, "#!/bin/sh\nexec '" + bin + "' \"$@\"\n");
+
+        assertThat(sweep("--bin", other.toString(), "--name", "two", "--rate", "100", "--profile", "cpu", "--",
+                "correct")).isZero();
+
+        assertThat(out.toString()).doesNotContain("Differential").containsSubsequence("may be noise",
+                "other against good", "everything else", "Flame graph of other: ", "002-other-100-1-cpu.html",
+                "Flame graph of good: ", "001-good-100-1-cpu.html");
     }
 
     @Test
