@@ -28,8 +28,8 @@ record ParsedLine(JsonNode value, String rest) {
         }
     }
 
-    /** Whether a message follows the first value. It looks for a body, because any text may stand between the two. */
+    /** Whether one message follows another. It looks for their bodies, because any text may stand between the two. */
     boolean hasSecondMessage() {
-        return BODY.matcher(rest).find();
+        return value.has("body") && BODY.matcher(rest).find();
     }
 }

@@ -34,6 +34,12 @@ class ParsedLineTest {
         assertThat(line.hasSecondMessage()).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"     1\t", "1799000000.25 ", "[7] ", "\"sent\" ", "{\"time\":7} "})
+    void aMessageAfterAnotherValueIsNoSecondOne(String prefix) throws IOException {
+        assertThat(parse(prefix + ADD).hasSecondMessage()).isFalse();
+    }
+
     @Test
     void aMessageInsideTheFirstIsNoSecondOne() throws IOException {
         assertThat(parse(ADD.replace("\"src\"", "\"cause\":" + ADD + ",\"src\"")).hasSecondMessage()).isFalse();
