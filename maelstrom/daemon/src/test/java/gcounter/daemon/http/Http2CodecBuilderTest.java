@@ -16,9 +16,12 @@ import io.netty.handler.codec.http2.Http2FrameWriter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The client here only writes frames, so it never sees the server's GOAWAY. */
 class Http2CodecBuilderTest {
@@ -58,6 +61,36 @@ class Http2CodecBuilderTest {
         assertThat(codec.connection().stream(3)).isNull();
     }
 
+    @ParameterizedTest
+    @CsvSource({"keep-alive, timeout=5", "connection, close", "te, gzip", "Upper-Case, 1", ":unknown, 1"})
+    void aMalformedRequestHarmsNoOther(String name, String value) {
+        sendHeaders(1);
+
+        sendHeaders(3, new DefaultHttp2Headers(false).add(ADD).add(name, value));
+        sendBody(3);
+        sendHeaders(5);
+        sendBody(5);
+        sendBody(1);
+
+        assertThat(server.isOpen()).isTrue();
+        assertThat(codec.connection().stream(3)).isNull();
+        assertThat(List.of(1, 5)).map(stream -> codec.connection().stream(stream).state())
+                .containsOnly(Http2Stream.State.HALF_CLOSED_REMOTE);
+    }
+
+    @Test
+    void aRequestBeyondTheNumberOfStreamsHarmsNoOther() {
+        frames.writeSettingsAck(context, client.newPromise());
+        for (int stream = 1; stream <= 201; stream += 2) {
+            sendHeaders(stream);
+            sendBody(stream);
+        }
+
+        assertThat(server.isOpen()).isTrue();
+        assertThat(codec.connection().numActiveStreams()).isEqualTo(100);
+        assertThat(codec.connection().stream(201)).isNull();
+    }
+
     @Test
     void aBodyWithoutHeadersIsAnErrorBeforeTheGoAway() {
         assertThatThrownBy(() -> sendBody(1)).isInstanceOf(Http2Exception.class);
@@ -65,7 +98,11 @@ class Http2CodecBuilderTest {
     }
 
     private void sendHeaders(int stream) {
-        frames.writeHeaders(context, stream, ADD, 0, false, client.newPromise());
+        sendHeaders(stream, ADD);
+    }
+
+    private void sendHeaders(int stream, Http2Headers headers) {
+        frames.writeHeaders(context, stream, headers, 0, false, client.newPromise());
         deliver();
     }
 
