@@ -12,13 +12,21 @@ import io.netty.handler.codec.http.HttpVersion;
  * @param isComplete false for a malformed or oversized request, of which more may arrive
  * @param readAt     nanoseconds
  */
-record PendingRequest(Route route, HttpVersion version, boolean isHead, boolean isComplete, long delta, boolean hasKey,
-                      long readAt) {
+record PendingRequest(Route route, HttpVersion version, HttpMethod method, boolean isComplete, long delta,
+                      boolean hasKey, long readAt) {
     static PendingRequest of(Request request) {
         HttpRequest message = request.message();
-        return new PendingRequest(request.route(), message.protocolVersion(), message.method().equals(HttpMethod.HEAD),
+        return new PendingRequest(request.route(), message.protocolVersion(), message.method(),
                 message.decoderResult().isSuccess(),
                 ClientJson.isCount(request.delta()) ? request.delta().longValue() : 0,
                 !request.key().isMissingNode(), System.nanoTime());
+    }
+
+    boolean isHead() {
+        return method.equals(HttpMethod.HEAD);
+    }
+
+    boolean isOptions() {
+        return method.equals(HttpMethod.OPTIONS);
     }
 }

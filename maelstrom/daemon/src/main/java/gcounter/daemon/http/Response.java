@@ -52,7 +52,8 @@ record Response(HttpResponseStatus status, AsciiString type, String body, Mark m
                 .setInt(HttpHeaderNames.CONTENT_LENGTH, bytes.length)
                 .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
                 .set(HttpHeaderNames.DATE, Date.from(Instant.now()));
-        if (status.equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
+        boolean answersOptions = request.isOptions() && status.equals(HttpResponseStatus.OK);
+        if (answersOptions || status.equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
             headers.set(HttpHeaderNames.ALLOW, request.route().allowed());
         } else if (status.equals(HttpResponseStatus.SERVICE_UNAVAILABLE)) {
             headers.setInt(HttpHeaderNames.RETRY_AFTER, RETRY_SECONDS);

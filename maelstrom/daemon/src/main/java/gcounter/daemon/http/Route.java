@@ -1,5 +1,6 @@
 package gcounter.daemon.http;
 
+import com.google.common.collect.ImmutableList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -8,15 +9,15 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The paths of the HTTP interface, with their methods. A route for GET also allows HEAD. */
+/** The paths of the HTTP interface, with their methods. Health checks take OPTIONS, because HAProxy asks with it. */
 enum Route {
     ADD("/v1/counter/add", "POST"),
-    COUNTER("/v1/counter", "GET"),
-    CLUSTER("/v1/cluster", "GET"),
-    HEALTH("/healthz", "GET"),
-    READINESS("/readyz", "GET"),
-    METRICS("/metrics", "GET"),
-    OPENAPI("/openapi.json", "GET");
+    COUNTER("/v1/counter", "GET", "HEAD"),
+    CLUSTER("/v1/cluster", "GET", "HEAD"),
+    HEALTH("/healthz", "GET", "HEAD", "OPTIONS"),
+    READINESS("/readyz", "GET", "HEAD", "OPTIONS"),
+    METRICS("/metrics", "GET", "HEAD"),
+    OPENAPI("/openapi.json", "GET", "HEAD");
 
     static final Set<Route> ALL = Collections.unmodifiableSet(EnumSet.allOf(Route.class));
     /** These are answered however many clients there are: a probe must not restart a busy daemon. */
@@ -26,11 +27,11 @@ enum Route {
             .collect(Collectors.toUnmodifiableMap(Route::path, Function.identity()));
 
     private final String path;
-    private final String method;
+    private final ImmutableList<String> methods;
 
-    Route(String path, String method) {
+    Route(String path, String... methods) {
         this.path = path;
-        this.method = method;
+        this.methods = ImmutableList.copyOf(methods);
     }
 
     /** The route to a path; null when there is none. */
@@ -43,11 +44,11 @@ enum Route {
     }
 
     boolean allows(String asked) {
-        return method.equals(asked) || method.equals("GET") && asked.equals("HEAD");
+        return methods.contains(asked);
     }
 
     /** The value of the header {@code Allow}. */
     String allowed() {
-        return method.equals("GET") ? "GET, HEAD" : method;
+        return String.join(", ", methods);
     }
 }

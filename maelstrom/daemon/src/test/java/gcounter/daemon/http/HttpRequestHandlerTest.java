@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpRequestHandlerTest {
@@ -264,7 +265,24 @@ class HttpRequestHandlerTest {
         assertThat(answer.status()).isEqualTo(405);
         assertThat(answer.allow()).isEqualTo("POST");
         assertThat(server.send("POST /healthz HTTP/1.1\r\nHost: here\r\nContent-Length: 2\r\n\r\nhi").answer().allow())
-                .isEqualTo("GET, HEAD");
+                .isEqualTo("GET, HEAD, OPTIONS");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /healthz        | 200 | GET, HEAD, OPTIONS
+            /readyz         | 200 | GET, HEAD, OPTIONS
+            /metrics        | 405 | GET, HEAD
+            /openapi.json   | 405 | GET, HEAD
+            /v1/cluster     | 405 | GET, HEAD
+            /v1/counter     | 405 | GET, HEAD
+            /v1/counter/add | 405 | POST
+            """)
+    void onlyHealthChecksTakeOptions(String path, int status, String allowed) throws IOException {
+        Answer answer = server.send("OPTIONS " + path + " HTTP/1.1\r\nHost: here\r\n\r\n").turn().answer();
+
+        assertThat(answer.status()).isEqualTo(status);
+        assertThat(answer.allow()).isEqualTo(allowed);
     }
 
     @Test

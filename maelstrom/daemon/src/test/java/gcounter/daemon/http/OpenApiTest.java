@@ -75,6 +75,17 @@ class OpenApiTest {
             server.daemon.close();
             server.send(get("/readyz")).turn();
         });
+        for (String probe : List.of("/healthz", "/readyz")) {
+            situations.put("options " + probe + " 200", server -> server.send(options(probe)).turn());
+        }
+        situations.put("options /healthz 503", server -> {
+            server.daemon.stall(5);
+            server.send(options("/healthz"));
+        });
+        situations.put("options /readyz 503", server -> {
+            server.daemon.close();
+            server.send(options("/readyz")).turn();
+        });
         situations.put("get /metrics 200", server -> server.send(get("/metrics")).turn());
         situations.put("get /openapi.json 200", server -> server.send(get("/openapi.json")).turn());
         situations.put("get /v1/cluster 503", server -> {
@@ -91,6 +102,11 @@ class OpenApiTest {
             server.send(get("/v1/counter?read=fresh")).turn();
         });
         return situations;
+    }
+
+    /** The request of HAProxy's default check. */
+    private static String options(String path) {
+        return "OPTIONS " + path + " HTTP/1.0\r\n\r\n";
     }
 
     private static void crash(StillServer server, String request) throws IOException {
