@@ -10,6 +10,7 @@ import gcounter.maelstrom.cluster.process.Cluster;
 import gcounter.maelstrom.console.Text;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.regex.Pattern;
 /**
  * Selects lines from the nodes' stderr. Many nodes log each message, so it shows the end of a log only for a node that
  * has stopped. Of the errors in all logs it shows the rarest, because a frequent one is routine.
+ *
+ * <p>An error that ends in a colon has its text on the next line, as with Maelstrom's Go library or a panic in Rust.
  */
 final class NodeLogs {
     /** Of all logs together. The ends of larger ones are searched. */
@@ -28,17 +31,21 @@ final class NodeLogs {
     private static final int FRAMES = 3;
     private static final int WIDTH = 160;
     private static final Pattern ERROR = Pattern.compile("(?i)error|exception|failed|panic|fatal");
+    /** Go prints the body of a message byte by byte, as in <code>{0x7b, 0x7d}</code>. */
+    private static final Pattern BYTES = Pattern.compile("\\{0x[\\p{XDigit}x, ]++}");
 
-    /** How often each error occurs, by its {@linkplain Text#kind kind}. */
-    private final Multiset<String> counts = LinkedHashMultiset.create();
+    /** How often each error occurs, by the {@linkplain Text#kind kinds} of its lines. */
+    private final Multiset<List<String>> counts = LinkedHashMultiset.create();
     /** The first occurrence of each, with the nearest frames of its stack trace. */
-    private final Map<String, List<String>> excerpts = new HashMap<>();
+    private final Map<List<String>, List<String>> excerpts = new HashMap<>();
     private final Queue<String> end;
     private final String stopped;
     /** The indented lines since the last other line. Python prints the frames before the error. */
     private final Queue<String> frames = EvictingQueue.create(FRAMES);
     /** The excerpt of the last line that was not indented. Other languages print the frames after the error. */
     private List<String> excerpt = new ArrayList<>();
+    /** The lines of the error in that excerpt, until it is counted. Empty if it has none. */
+    private final List<String> error = new ArrayList<>();
 
     /** @param stopped a node that has crashed or fallen silent, or null */
     NodeLogs(Map<String, ByteSource> logs, String stopped, int lastLines) {
@@ -55,30 +62,53 @@ final class NodeLogs {
         } catch (IOException e) {
             take(node, "Error: the log can't be read: " + e.getMessage());
         }
+        countError();
     }
 
-    private void take(String node, String line) {
-        if (line.isBlank()) {
+    private void take(String node, String logged) {
+        if (logged.isBlank()) {
             return;
         }
+        String line = BYTES.matcher(logged).replaceAll("{…}");
         if (node.equals(stopped)) {
             end.add(line);
         }
         String labelled = node + ": " + line;
         if (Character.isWhitespace(line.charAt(0))) {
             frames.add(labelled);
+            if (excerpt.size() <= FRAMES) {
+                excerpt.add(labelled);
+            }
+        } else if (isTextOfError(line)) {
+            error.add(line);
+            excerpt.add(labelled);
         } else {
+            countError();
             excerpt = new ArrayList<>(frames);
             frames.clear();
+            excerpt.add(labelled);
             if (ERROR.matcher(withoutMessage(line)).find()) {
-                String kind = Text.kind(line, WIDTH);
-                counts.add(kind);
-                excerpts.putIfAbsent(kind, excerpt);
+                error.add(line);
             }
         }
-        if (excerpt.size() <= FRAMES) {
-            excerpt.add(labelled);
+    }
+
+    /** A line with a colon of its own begins something else, such as Python's "Traceback (most recent call last):". */
+    private boolean isTextOfError(String line) {
+        return error.size() == 1 && error.get(0).endsWith(":") && frames.isEmpty() && !line.endsWith(":");
+    }
+
+    private void countError() {
+        if (!error.isEmpty()) {
+            List<String> kinds = kinds(error);
+            counts.add(kinds);
+            excerpts.putIfAbsent(kinds, excerpt);
+            error.clear();
         }
+    }
+
+    private static List<String> kinds(Collection<String> lines) {
+        return lines.stream().map(line -> Text.kind(line, WIDTH)).toList();
     }
 
     /** Cuts off a message that the line quotes, because its type may be "error". */
@@ -94,10 +124,10 @@ final class NodeLogs {
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        List<String> inEnd = end.stream().map(line -> Text.kind(line, WIDTH)).toList();
-        counts.elementSet().stream().filter(error -> !inEnd.contains(error))
+        List<String> inEnd = kinds(end);
+        counts.elementSet().stream().filter(kinds -> !inEnd.containsAll(kinds))
                 .sorted(Comparator.comparingInt(counts::count)).limit(MOST_ERRORS)
-                .flatMap(error -> excerpts.get(error).stream()).forEach(line -> lines.add(printable(line)));
+                .flatMap(kinds -> excerpts.get(kinds).stream()).forEach(line -> lines.add(printable(line)));
         if (!lines.isEmpty()) {
             lines.add(0, "Errors in node-logs/:");
         }

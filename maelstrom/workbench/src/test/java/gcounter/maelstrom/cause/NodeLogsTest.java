@@ -60,6 +60,50 @@ class NodeLogsTest {
                 "  n0: gossip failed: context deadline exceeded", "  n0: error sending gossip");
     }
 
+    private static String goError(int bytes, String text) {
+        return "12:00:00 Exception handling maelstrom.Message{Src:\"n1\", Body:json.RawMessage{0x7b"
+                + ", 0x22".repeat(bytes) + "}}:\n" + text + "\n";
+    }
+
+    @Test
+    void showsEachTextOfTheGoLibraryOnceAndWithoutTheBytes() {
+        String log = goError(10, "totals differ") + ROUTINE + goError(100_000, "totals differ")
+                + goError(10, "unknown peer n7") + goError(20, "totals differ");
+        String heading = "  n0: 12:00:00 Exception handling maelstrom.Message{Src:\"n1\", Body:json.RawMessage{…}}:";
+
+        assertThat(lines(log, "", null)).containsExactly("Errors in node-logs/:",
+                heading, "  n0: unknown peer n7", heading, "  n0: totals differ");
+    }
+
+    @Test
+    void theTextOfAnErrorIsNoErrorOfItsOwn() {
+        assertThat(lines(goError(10, "cas failed") + ROUTINE, "", null)).hasSize(3).endsWith("  n0: cas failed");
+    }
+
+    @Test
+    void anErrorOfTwoLinesIsLeftOutOnlyIfTheEndOfTheLogHasBoth() {
+        String log = goError(10, "unknown peer") + ROUTINE + goError(10, "totals differ");
+
+        assertThat(lines(log, "", "n0")).contains("  n0: unknown peer").endsWith("  totals differ")
+                .doesNotContain("  n0: totals differ");
+    }
+
+    @Test
+    void showsTheTextOfAPanicInRust() {
+        String log = "thread 'main' panicked at src/main.rs:9:5:\nno such key\nnote: run with a backtrace\n";
+
+        assertThat(lines(log, "", null)).containsExactly("Errors in node-logs/:",
+                "  n0: thread 'main' panicked at src/main.rs:9:5:", "  n0: no such key");
+    }
+
+    @Test
+    void neitherATracebackNorAnotherLogIsTheTextOfAnError() {
+        assertThat(lines("Exception in thread spread:\n" + TRACEBACK, "", null))
+                .containsSequence("  n0: Exception in thread spread:", "  n0:   File \"node.py\", line 23, in spread")
+                .endsWith("  n0: KeyError: 'n3'").hasSize(6);
+        assertThat(lines("failed:\n", "started\n", null)).containsExactly("Errors in node-logs/:", "  n0: failed:");
+    }
+
     @Test
     void prefersARareErrorToRoutineOnes() {
         StringBuilder routine = new StringBuilder();
