@@ -18,6 +18,9 @@ import java.util.Arrays;
  * {@code id}.
  */
 public final class MessageParser {
+    /** The reason for a line that would be a message, if its {@code src} were not missing or null. */
+    public static final String NO_SOURCE = "no src";
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String node;
@@ -61,8 +64,8 @@ public final class MessageParser {
             JsonToken token = json.nextToken();
             switch (field) {
                 case "src" -> {
-                    require(token == JsonToken.VALUE_STRING, "src is not a string");
-                    src = json.getText();
+                    require(token == JsonToken.VALUE_STRING || token == JsonToken.VALUE_NULL, "src is not a string");
+                    src = json.getValueAsString();
                 }
                 case "dest" -> {
                     require(token == JsonToken.VALUE_STRING, "dest is not a string");
@@ -82,9 +85,9 @@ public final class MessageParser {
             }
         }
         require(json.nextToken() == null, "more than one JSON value on the line");
-        require(src != null, "no src");
         require(dest != null, "no dest");
         require(text != null, "no body");
+        require(src != null, NO_SOURCE);
         int client = Names.clientNumber(dest);
         return new Message(src, dest, body.path("type").asText(""), text,
                 client == Names.NO_CLIENT ? null : Reply.of(client, body));

@@ -71,6 +71,8 @@ class MessageParserTest {
         "[] | not a JSON object",
         "{\"src\":\"n1\",\"dest\":\"n2\" | has to be one line",
         "{\"dest\":\"n2\",\"body\":{}} | no src",
+        "{\"src\":null,\"dest\":\"n2\",\"body\":{}} | no src",
+        "{} | no dest",
         "{\"src\":\"n1\",\"body\":{}} | no dest",
         "{\"src\":\"n1\",\"dest\":\"n2\"} | no body",
         "{\"src\":1,\"dest\":\"n2\",\"body\":{}} | src is not a string",

@@ -90,8 +90,9 @@ record Symptom(Kind kind, String node, String sentence, ClientCall call, Step en
     /** Considers only the failures that decided the verdict. A correct node may have others, as in a partition. */
     private static Optional<Symptom> ofFailure(TestResults results, Trace trace) {
         if (results.stats().valid() == Verdict.INVALID) {
+            String named = results.stats().failedType().orElseThrow();
             return firstFailure(trace, "failed, as did all of its type",
-                    call -> results.stats().byF().get(call.operation().label()).okCount() == 0);
+                    call -> call.operation().label().equals(named));
         }
         if (results.availability().valid() == Verdict.INVALID) {
             return firstFailure(trace, "is the first that did not succeed", call -> true);

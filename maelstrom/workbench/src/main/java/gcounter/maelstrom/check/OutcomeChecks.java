@@ -22,17 +22,14 @@ public final class OutcomeChecks {
         }
         Arrays.setAll(all, outcome -> adds[outcome] + reads[outcome]);
         Map<String, StatsResult> functions = new LinkedHashMap<>();
-        String reason = null;
         for (Operation kind : new Operation[] {Operation.ADD, Operation.READ}) {
             long[] counts = kind == Operation.ADD ? adds : reads;
             if (Arrays.stream(counts).sum() > 0) {
                 boolean succeeded = counts[Outcome.OK.ordinal()] > 0;
                 functions.put(kind.label(), stats(Verdict.of(succeeded), null, counts, null));
-                if (!succeeded && reason == null) {
-                    reason = "Not one " + kind.label() + " succeeded.";
-                }
             }
         }
+        String reason = StatsResult.failedType(functions).map(type -> "Not one " + type + " succeeded.").orElse(null);
         return stats(Verdict.of(reason == null), reason, all, functions);
     }
 

@@ -12,6 +12,7 @@ import gcounter.maelstrom.workload.Clients;
 import gcounter.maelstrom.workload.ErrorReplies;
 import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
+import gcounter.services.message.MessageParser;
 import gcounter.services.message.Names;
 import gcounter.services.message.Reply;
 import java.util.EnumMap;
@@ -200,10 +201,18 @@ final class MessageRouter {
     }
 
     static String describe(NodeEvent.Unparsable unparsable) {
-        String advice = unparsable.isTolerated() ? "Maelstrom tolerates that, and so does --checks maelstrom"
-                : "Stdout is for messages only, so log to stderr";
         return "printed a line on stdout that is not a message: `" + unparsable.line() + "` ("
-                + unparsable.reason() + "). " + advice;
+                + unparsable.reason() + "). " + advice(unparsable);
+    }
+
+    private static String advice(NodeEvent.Unparsable unparsable) {
+        if (unparsable.isTolerated()) {
+            return "Maelstrom tolerates that, and so does --checks maelstrom";
+        }
+        if (unparsable.reason().equals(MessageParser.NO_SOURCE)) {
+            return "Wait for init, and use its node_id as the src of each message";
+        }
+        return "Stdout is for messages only, so log to stderr";
     }
 
     /** Counts a protocol error, and prints the first few of each kind. */
