@@ -7,7 +7,6 @@ import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.report.lamport.MessageLabels;
 import gcounter.maelstrom.results.CauseResult.Step;
-import gcounter.maelstrom.store.TimedMessage;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import java.util.Comparator;
@@ -42,7 +41,7 @@ final class Steps {
     /** A message at the time of its arrival. */
     static Step of(Delivery delivery, String note) {
         Packet packet = delivery.packet();
-        String label = MessageLabels.inText(packet.message().body());
+        String label = MessageLabels.inText(packet.message().body(), packet.newer());
         return new Step(delivery.time(), packet.id(), packet.src() + " → " + packet.dest(), label, note);
     }
 
@@ -105,16 +104,19 @@ final class Steps {
     }
 
     private static String fate(Packet packet) {
-        TimedMessage message = packet.message();
         if (!packet.isDelivered()) {
             return packet.isLost() ? "lost by --nemesis " + packet.lostBy() : "had not arrived when the test ended";
         } else if (packet.isRewind()) {
-            return "stale: older than " + MessageLabels.value(message.seen()) + ", which it had seen";
+            return "stale: older than " + newer(packet) + ", which it had seen";
         } else if (packet.isStale()) {
-            return "stale: the newest value is " + MessageLabels.value(message.newest());
-        } else if (message.received().size() > 1) {
+            return "stale: the newest value is " + newer(packet);
+        } else if (packet.message().received().size() > 1) {
             return "delivered twice";
         }
         return packet.isForwarded() ? "passed on by a node" : "";
+    }
+
+    private static String newer(Packet stale) {
+        return MessageLabels.value(stale.newer(), stale.field("value"));
     }
 }

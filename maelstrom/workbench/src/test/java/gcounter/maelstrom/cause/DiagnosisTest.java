@@ -2,6 +2,7 @@ package gcounter.maelstrom.cause;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
@@ -12,6 +13,7 @@ import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.TimedMessage;
 import gcounter.testkit.TestSize;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -171,6 +174,23 @@ class DiagnosisTest {
                 .isNotEmpty().doesNotContain(Iterables.getLast(lost));
         assertThat(String.join(" ", facts.lines()))
                 .contains(lost.size() + " messages lost by --nemesis partition: " + lost.size() + " plus.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | stale: the newest value is …"n1":9}}
+            true  | stale: older than …"n1":8}}, which it had seen
+            """)
+    void aStaleObjectAndItsNoteShowWhereTheyDiffer(boolean isRewind, String note) throws IOException {
+        IntFunction<JsonNode> counts = own -> LiveLog.parse("{\"counts\":{\"n0\":32,\"n1\":" + own + "}}");
+        TimedMessage stale = new TimedMessage(0, "seq-kv", "n0",
+                "{\"type\":\"read_ok\",\"value\":" + counts.apply(7) + "}", 1, List.of(2L), List.of(),
+                counts.apply(9), isRewind ? counts.apply(8) : null);
+
+        Step step = Steps.of(failed(Mistake.NO_BARRIER, 0).trace(List.of(stale)).packets().get(0));
+
+        assertThat(step.what()).isEqualTo("read_ok …\"n1\":7}}");
+        assertThat(step.note()).isEqualTo(note);
     }
 
     /** The node's stale answers between the first and the last line are either shown or counted. */

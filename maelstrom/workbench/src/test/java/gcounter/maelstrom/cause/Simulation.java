@@ -187,7 +187,11 @@ final class Simulation implements NodeControl {
     }
 
     Trace trace() {
-        return new Trace(results, history, journal(), log::isLost);
+        return trace(journal());
+    }
+
+    Trace trace(List<TimedMessage> messages) {
+        return new Trace(results, history, messages, log::isLost);
     }
 
     List<TimedMessage> journal() {
@@ -195,7 +199,7 @@ final class Simulation implements NodeControl {
     }
 
     private Optional<Diagnosis> diagnosis(List<TimedMessage> messages) {
-        return Diagnosis.of(results, new Trace(results, history, messages, log::isLost), Map.of(), "maelstrom test");
+        return Diagnosis.of(results, trace(messages), Map.of(), "maelstrom test");
     }
 
     /** Searches the journal, as if a peer's message had reached n0 just as the first wrong read began. */

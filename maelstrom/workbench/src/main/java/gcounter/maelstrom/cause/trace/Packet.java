@@ -1,6 +1,7 @@
 package gcounter.maelstrom.cause.trace;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.TimedMessage;
@@ -102,6 +103,14 @@ public final class Packet {
     /** Whether this stale answer is older than one that the store had given the same node. */
     public boolean isRewind() {
         return message.seen() != null;
+    }
+
+    /** The later value that the receiver of a stale answer had seen, or else the newest. Missing if it is not stale. */
+    public JsonNode newer() {
+        if (isRewind()) {
+            return message.seen();
+        }
+        return isStale() ? message.newest() : MissingNode.getInstance();
     }
 
     public boolean isBetweenNodes() {

@@ -3,14 +3,29 @@ package gcounter.maelstrom.report.lamport;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Strings;
+import java.io.UncheckedIOException;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Shortens a message's body to a label for its arrow, or for a line of text. Stateless. */
 public final class MessageLabels {
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** Two programs, or two hash maps, may write the same fields in different orders. */
+    private static final ObjectWriter SORTED = JSON.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
     private static final int LONGEST = 30;
     private static final int LONGEST_IN_TEXT = 60;
     private static final int LONGEST_VALUE = 20;
+    /** At most so many characters of a long value precede its difference from another. */
+    private static final int BEFORE_DIFFERENCE = 12;
+    private static final CharMatcher SEPARATOR = CharMatcher.anyOf("{[,");
+    /** A string that would vanish, in whole or in part, or pass for another JSON value. */
+    private static final Pattern NEEDS_QUOTES = Pattern.compile(
+            "(?s)|[\\s\\p{Z}\\p{Cf}\"\\[{].*|.*[\\s\\p{Z}\\p{Cf}]|true|false|null|-?\\d+(\\.\\d+)?([eE][+-]?\\d+)?");
     private static final String[] FIELDS = {"key", "delta", "value", "code"};
     private static final Set<String> ROUTINE = Set.of("type", "msg_id", "in_reply_to", "node_id", "node_ids");
 
@@ -19,16 +34,20 @@ public final class MessageLabels {
 
     /** The label of an arrow. */
     static String of(String body) {
-        return shorten(label(body, "→"), LONGEST);
+        return shorten(label(body, "→", MissingNode.getInstance()), LONGEST);
     }
 
-    /** A longer label, for a line of text. */
-    public static String inText(String body) {
-        return shorten(label(body, " → "), LONGEST_IN_TEXT);
+    /**
+     * A longer label, for a line of text.
+     *
+     * @param newer the value from which that of a stale answer differs; missing for other messages
+     */
+    public static String inText(String body, JsonNode newer) {
+        return shorten(label(body, " → ", newer), LONGEST_IN_TEXT);
     }
 
     /** The type, followed by the most informative fields. */
-    private static String label(String body, String arrow) {
+    private static String label(String body, String arrow, JsonNode newer) {
         JsonNode message;
         try {
             message = JSON.readTree(body);
@@ -38,16 +57,19 @@ public final class MessageLabels {
         StringBuilder label = new StringBuilder(message.path("type").asText("?"));
         int typeLength = label.length();
         for (String field : FIELDS) {
-            append(label, message.path(field));
+            if (message.has(field)) {
+                label.append(' ').append(value(message.get(field), newer));
+            }
         }
         if (message.has("from") && message.has("to")) {
-            append(label, changed(message.path("from"), message.path("to")));
-            label.append(arrow).append(value(changed(message.path("to"), message.path("from"))));
+            JsonNode from = changed(message.path("from"), message.path("to"));
+            JsonNode to = changed(message.path("to"), message.path("from"));
+            label.append(' ').append(value(from, to)).append(arrow).append(value(to, from));
         }
         if (label.length() == typeLength) { // a format of the node's own
             for (var field : message.properties()) {
                 if (!ROUTINE.contains(field.getKey())) {
-                    append(label, field.getValue());
+                    label.append(' ').append(value(field.getValue()));
                 }
             }
         }
@@ -66,15 +88,40 @@ public final class MessageLabels {
         return value;
     }
 
-    private static void append(StringBuilder label, JsonNode value) {
-        if (!value.isMissingNode()) {
-            label.append(' ').append(value(value));
-        }
-    }
-
     /** A JSON value in a few characters. */
     public static String value(JsonNode value) {
-        return shorten(value.isTextual() ? value.asText() : value.toString(), LONGEST_VALUE);
+        return shorten(value.isTextual() ? text(value) : value.toString(), LONGEST_VALUE);
+    }
+
+    /**
+     * A JSON value in a few characters, which show where it first differs from another. For example,
+     * <code>{"counts":{"n0":32,"n1":7}}</code> may become <code>…"n1":7}}</code>.
+     */
+    public static String value(JsonNode value, JsonNode other) {
+        if (other.isMissingNode() || value.equals(other)) {
+            return value(value);
+        }
+        String own = text(value);
+        String theirs = text(other);
+        String common = Strings.commonPrefix(own, theirs);
+        boolean bothFit = Math.max(own.length(), theirs.length()) <= LONGEST_VALUE;
+        if (bothFit || common.length() <= BEFORE_DIFFERENCE) {
+            return shorten(own, LONGEST_VALUE);
+        }
+        int start = Math.max(SEPARATOR.lastIndexIn(common) + 1, common.length() - BEFORE_DIFFERENCE);
+        return shorten("…" + own.substring(start), LONGEST_VALUE);
+    }
+
+    /** JSON with sorted fields, but an ordinary string without its quotes. */
+    private static String text(JsonNode value) {
+        if (value.isTextual() && !NEEDS_QUOTES.matcher(value.asText()).matches()) {
+            return value.asText();
+        }
+        try {
+            return value.isMissingNode() ? "" : SORTED.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Replaces control characters too, because neither a terminal nor SVG shows them as text. */

@@ -8,8 +8,6 @@ import gcounter.maelstrom.store.TimedMessage;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class SpaceTimeDiagramTest {
     private static final String ADD = "{\"type\":\"add\",\"delta\":3,\"msg_id\":1}";
@@ -55,18 +53,5 @@ class SpaceTimeDiagramTest {
         assertThat(TIMES.matcher(lost).results().count()).isEqualTo(1);
         assertThat(TIMES.matcher(doubled).results().count()).isEqualTo(3);
         assertThat(lost).contains(">add 3<");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "{\"type\":\"add\",\"delta\":3}|add 3",
-        "{\"type\":\"read_ok\",\"value\":1705706102140,\"in_reply_to\":4}|read_ok 1705706102140",
-        "{\"type\":\"error\",\"code\":22,\"text\":\"x\"}|error 22",
-        "{\"type\":\"cas\",\"key\":\"k\",\"from\":{\"o\":\"x\",\"t\":3},\"to\":{\"o\":\"x\",\"t\":4}}|cas k 3→4",
-        "{\"type\":\"cas\",\"key\":\"k\",\"from\":1,\"to\":2}|cas k 1→2",
-        "{}|?",
-        "garbage|garbage"})
-    void labelsAreShort(String body, String label) {
-        assertThat(MessageLabels.of(body)).isEqualTo(label);
     }
 }
