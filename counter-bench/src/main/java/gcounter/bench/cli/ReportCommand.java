@@ -12,7 +12,6 @@ import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.shell.Launcher;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -69,8 +68,8 @@ final class ReportCommand implements Callable<Integer> {
     /** A report uses the flame graphs in its own directory, so one in another directory lacks those of the run. */
     private void remarkOnProfiles(Path file, Path target) throws IOException {
         Path graphs = file.resolveSibling(RunDirectory.FLAME_GRAPHS);
-        boolean isBesideTheRun = Files.isSameFile(file.toAbsolutePath().getParent(), target);
-        if (!isBesideTheRun && !Explanation.plainGraphs(graphs).isEmpty()) {
+        boolean reportLacksGraphs = Explanation.plainGraphs(target.resolve(RunDirectory.FLAME_GRAPHS)).isEmpty();
+        if (reportLacksGraphs && !Explanation.plainGraphs(graphs).isEmpty()) {
             context.err().println("bench: the profiles stay in " + graphs + "; only a report without --out has them");
         }
     }

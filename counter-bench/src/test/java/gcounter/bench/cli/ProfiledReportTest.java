@@ -78,6 +78,13 @@ class ProfiledReportTest extends AbstractReportTest {
     }
 
     @Test
+    void variantsBesideBaselinesAreExplainedLast() throws IOException {
+        explain("--by mix", List.of(node("counter"), node("mutex"), node("counter").param("mix", "adds")));
+
+        assertThat(sides(TITLE)).containsExactly("counter against mutex", "adds against mixed");
+    }
+
+    @Test
     void ourExtraCostIsPositive() throws IOException {
         explain("", nodes("counter mutex"));
 

@@ -216,7 +216,7 @@ public final class BenchReport {
         }
     }
 
-    /** Only its explanation links a differential graph, because the directory may have others from earlier reports. */
+    /** Links the plain graphs. The directory may also hold the differential graphs of earlier reports. */
     private void linkFlameGraphs(List<String> plainGraphs) {
         if (!plainGraphs.isEmpty()) {
             add(new Block.Heading("Flame graphs"));

@@ -7,22 +7,30 @@ import gcounter.bench.tool.results.ComparedResults;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Pair;
 import gcounter.lab.experiment.Explanation;
+import gcounter.lab.measurement.Coordinates;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds the flame graphs that explain the verdicts of a run. Stateless. */
 final class Profiles {
     private static final String NO_FIGURE = "";
+
+    private record PairKey(Coordinates inCase, ResultKey variant, ResultKey reference) {
+        PairKey(Pair pair) {
+            this(pair.inCase().coordinates(), key(pair.variant()), key(pair.reference()));
+        }
+    }
 
     private Profiles() {}
 
@@ -41,14 +49,17 @@ final class Profiles {
         return explanations;
     }
 
-    /** Returns the pairs on which the report has verdicts, each once: those with baselines, and those of variants. */
-    private static List<Pair> pairs(ComparedResults compared) {
+    /**
+     * Returns the pairs on which the report has verdicts: those with baselines, and those of variants. A pair occurs
+     * once, though it may answer several questions, such as those on speed and on CPU time.
+     */
+    private static Collection<Pair> pairs(ComparedResults compared) {
         Stream<Pair> withBaselines = ChartData.of(compared.scoresToChart()).stream().flatMap(ChartData::pairs);
         Stream<Pair> ofVariants = compared.cases().stream().flatMap(one -> one.pairs().stream());
-        Set<List<Object>> seen = new HashSet<>();
-        return Stream.concat(withBaselines, ofVariants).filter(Pair::isComplete)
-                .filter(pair -> seen.add(List.of(pair.inCase().coordinates(), key(pair.variant()),
-                        key(pair.reference())))).toList();
+        Map<PairKey, Pair> distinct = new LinkedHashMap<>();
+        Stream.concat(withBaselines, ofVariants).filter(Pair::isComplete)
+                .forEach(pair -> distinct.putIfAbsent(new PairKey(pair), pair));
+        return distinct.values();
     }
 
     private static ResultKey key(Pair.Member side) {
