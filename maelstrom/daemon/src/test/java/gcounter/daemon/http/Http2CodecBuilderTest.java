@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The client here only writes frames, so it never sees the server's GOAWAY. */
 class Http2CodecBuilderTest {
     private static final Http2Headers ADD = new DefaultHttp2Headers().method("POST").scheme("https").path("/add");
+    private static final Http2Headers MALFORMED = new DefaultHttp2Headers(false).add(ADD).add("keep-alive", "1");
 
     private final Http2FrameCodec codec = Http.http2Codec();
     private final EmbeddedChannel server = new EmbeddedChannel(codec);
@@ -76,6 +77,28 @@ class Http2CodecBuilderTest {
         assertThat(codec.connection().stream(3)).isNull();
         assertThat(List.of(1, 5)).map(stream -> codec.connection().stream(stream).state())
                 .containsOnly(Http2Stream.State.HALF_CLOSED_REMOTE);
+    }
+
+    @Test
+    void theBodiesOfMalformedRequestsMayInterleave() {
+        sendHeaders(1, MALFORMED);
+        sendHeaders(3, MALFORMED);
+        sendBody(1);
+        sendBody(3);
+
+        assertThat(server.isOpen()).isTrue();
+    }
+
+    @Test
+    void theConnectionClosesAfterTwoHundredResets() {
+        for (int stream = 1; stream < 200; stream += 2) {
+            sendHeaders(stream, MALFORMED);
+            sendBody(stream);
+        }
+        assertThat(server.isOpen()).isTrue();
+
+        sendHeaders(201, MALFORMED);
+        assertThat(server.isOpen()).isFalse();
     }
 
     @Test
