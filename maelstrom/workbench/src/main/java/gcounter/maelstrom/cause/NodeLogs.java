@@ -3,6 +3,7 @@ package gcounter.maelstrom.cause;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.io.ByteSource;
@@ -32,11 +33,14 @@ final class NodeLogs {
     private static final int WIDTH = 160;
     private static final Pattern ERROR = Pattern.compile("(?i)error|exception|failed|panic|fatal");
     /** Go prints the body of a message byte by byte, as in <code>{0x7b, 0x7d}</code>. */
-    private static final Pattern BYTES = Pattern.compile("\\{0x[\\p{XDigit}x, ]++}");
+    private static final Pattern GO_BODY = Pattern.compile("RawMessage\\{0x[\\p{XDigit}x, ]++}");
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 
     /** How often each error occurs, by the {@linkplain Text#kind kinds} of its lines. */
     private final Multiset<List<String>> counts = LinkedHashMultiset.create();
-    /** The first occurrence of each, with the nearest frames of its stack trace. */
+    /** The same by the first line alone. It ranks first, so that the texts of a routine error hide no rare one. */
+    private final Multiset<String> firstLines = HashMultiset.create();
+    /** The first occurrence of each error, with the nearest frames of its stack trace. */
     private final Map<List<String>, List<String>> excerpts = new HashMap<>();
     private final Queue<String> end;
     private final String stopped;
@@ -66,42 +70,57 @@ final class NodeLogs {
     }
 
     private void take(String node, String logged) {
-        if (logged.isBlank()) {
+        String line = withoutNoise(logged);
+        if (line.isEmpty()) {
             return;
         }
-        String line = BYTES.matcher(logged).replaceAll("{…}");
         if (node.equals(stopped)) {
             end.add(line);
         }
         String labelled = node + ": " + line;
         if (Character.isWhitespace(line.charAt(0))) {
-            frames.add(labelled);
-            if (excerpt.size() <= FRAMES) {
-                excerpt.add(labelled);
-            }
-        } else if (isTextOfError(line)) {
+            takeFrame(labelled);
+            return;
+        }
+        if (isTextOfError(line)) {
             error.add(line);
-            excerpt.add(labelled);
         } else {
-            countError();
-            excerpt = new ArrayList<>(frames);
-            frames.clear();
+            beginExcerpt(line);
+        }
+        excerpt.add(labelled);
+    }
+
+    private static String withoutNoise(String line) {
+        String plain = COLOUR.matcher(line).replaceAll("");
+        return GO_BODY.matcher(plain).replaceAll("RawMessage{…}").stripTrailing();
+    }
+
+    private void takeFrame(String labelled) {
+        frames.add(labelled);
+        if (excerpt.size() < error.size() + FRAMES) {
             excerpt.add(labelled);
-            if (ERROR.matcher(withoutMessage(line)).find()) {
-                error.add(line);
-            }
         }
     }
 
-    /** A line with a colon of its own begins something else, such as Python's "Traceback (most recent call last):". */
+    /** A line that ends in a colon itself begins something else, as Python's "Traceback (most recent call last):". */
     private boolean isTextOfError(String line) {
         return error.size() == 1 && error.get(0).endsWith(":") && frames.isEmpty() && !line.endsWith(":");
+    }
+
+    private void beginExcerpt(String line) {
+        countError();
+        excerpt = new ArrayList<>(frames);
+        frames.clear();
+        if (ERROR.matcher(withoutMessage(line)).find()) {
+            error.add(line);
+        }
     }
 
     private void countError() {
         if (!error.isEmpty()) {
             List<String> kinds = kinds(error);
             counts.add(kinds);
+            firstLines.add(kinds.get(0));
             excerpts.putIfAbsent(kinds, excerpt);
             error.clear();
         }
@@ -117,16 +136,17 @@ final class NodeLogs {
         return brace >= 0 && line.indexOf("type", brace) >= 0 ? line.substring(0, brace) : line;
     }
 
-    /** Removes colours and control characters. */
+    /** Removes control characters. */
     private static String printable(String line) {
-        return "  " + Text.shorten(line.replaceAll("\\e\\[[0-9;]*m", ""), WIDTH).replaceAll("\\p{Cc}", " ");
+        return "  " + Text.shorten(line, WIDTH).replaceAll("\\p{Cc}", " ");
     }
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         List<String> inEnd = kinds(end);
-        counts.elementSet().stream().filter(kinds -> !inEnd.containsAll(kinds))
-                .sorted(Comparator.comparingInt(counts::count)).limit(MOST_ERRORS)
+        Comparator<List<String>> rarestFirst = Comparator
+                .<List<String>>comparingInt(kinds -> firstLines.count(kinds.get(0))).thenComparingInt(counts::count);
+        counts.elementSet().stream().filter(kinds -> !inEnd.containsAll(kinds)).sorted(rarestFirst).limit(MOST_ERRORS)
                 .flatMap(kinds -> excerpts.get(kinds).stream()).forEach(line -> lines.add(printable(line)));
         if (!lines.isEmpty()) {
             lines.add(0, "Errors in node-logs/:");

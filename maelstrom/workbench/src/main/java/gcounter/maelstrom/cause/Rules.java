@@ -40,8 +40,13 @@ record Rules(TestResults results, Trace trace) {
         return switch (symptom.kind()) {
             case CRASH -> Crash.find(trace, symptom.end());
             case REJECTED_REPLY -> ofRejectedReply(symptom);
-            case FAILED_OPERATION -> ofFailure(symptom.call());
+            case FAILED_OPERATION -> ofFailure(firstFailure(symptom));
         };
+    }
+
+    /** If all operations failed, the symptom is the first add. An earlier read may hold the proof. */
+    private ClientCall firstFailure(Symptom symptom) {
+        return results.stats().okCount() == 0 ? trace.call(0) : symptom.call();
     }
 
     private Optional<Cause> ofRejectedReply(Symptom symptom) {

@@ -76,6 +76,29 @@ class NodeLogsTest {
     }
 
     @Test
+    void theTextsOfOneErrorHideNoRarerOne() {
+        String log = goError(10, "timeout") + goError(10, "no such key") + goError(10, "deadline exceeded");
+
+        assertThat(lines(log + "error: the total fell\n", "", null))
+                .startsWith("Errors in node-logs/:", "  n0: error: the total fell");
+    }
+
+    @Test
+    void otherHexadecimalNumbersStay() {
+        String error = "error: []uint64{0x1, 0x5} != []uint64{0x1, 0x7}";
+
+        assertThat(lines(error, "", null)).endsWith("  n0: " + error);
+    }
+
+    @Test
+    void anErrorOfTwoLinesKeepsItsFramesWhateverFollowsItsColon() {
+        String log = "\u001b[31mhandler failed: \u001b[0m\nno such key\n\tat a\n\tat b\n\tat c\n\tat d\n";
+
+        assertThat(lines(log, "", null)).containsExactly("Errors in node-logs/:",
+                "  n0: handler failed:", "  n0: no such key", "  n0:  at a", "  n0:  at b", "  n0:  at c");
+    }
+
+    @Test
     void theTextOfAnErrorIsNoErrorOfItsOwn() {
         assertThat(lines(goError(10, "cas failed") + ROUTINE, "", null)).hasSize(3).endsWith("  n0: cas failed");
     }
@@ -101,6 +124,7 @@ class NodeLogsTest {
         assertThat(lines("Exception in thread spread:\n" + TRACEBACK, "", null))
                 .containsSequence("  n0: Exception in thread spread:", "  n0:   File \"node.py\", line 23, in spread")
                 .endsWith("  n0: KeyError: 'n3'").hasSize(6);
+        assertThat(lines("failed:\n  why\nstarted\n", "", null)).endsWith("  n0: failed:", "  n0:   why");
         assertThat(lines("failed:\n", "started\n", null)).containsExactly("Errors in node-logs/:", "  n0: failed:");
     }
 

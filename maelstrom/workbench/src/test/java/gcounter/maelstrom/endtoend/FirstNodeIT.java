@@ -28,6 +28,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Thorough
 class FirstNodeIT {
     private static final Path NODES = Path.of("..", "src", "test", "nodes", "first");
+    /** A branch for the node in Python. It takes a lock, tries it again and again, and then answers only errors. */
+    private static final String GIVES_UP = """
+            elif request["src"] != "seq-kv":
+                for total in range(total + 1, 14):
+                    lock = {"type": "cas", "key": "lock", "from": 0, "to": 1, "create_if_not_exists": True}
+                    print(json.dumps({"src": "n0", "dest": "seq-kv", "body": {**lock, "msg_id": total}}))
+                answer(request, {"type": "error", "code": 11})
+            """.indent(4);
 
     @TempDir
     private Path directory;
@@ -99,6 +107,10 @@ class FirstNodeIT {
                         "    if body[\"type\"] != \"init_ok\":\n        body = {\"type\": \"error\", \"code\": 13}\n"
                         + "    body[\"in_reply_to\"]", "Not one add succeeded.* → n0 add \\d operation [1-9]",
                         "--seed", "2"),
+                new Mistake("gives up on a lock in its first read", "py",
+                        "    elif request[\"body\"][\"type\"] == \"add\"", GIVES_UP + "    elif False",
+                        "Not one add succeeded.* Every recorded CAS on the key lock",
+                        "--seed", "2", "--keep-messages", "1000"),
                 new Mistake("throws an exception", "py", "request[\"body\"][\"delta\"]", "request[\"delta\"]",
                         "ended with exit status 1\\..*KeyError: 'delta'"),
                 new Mistake("ends after a message", "sh", "    esac", "    esac; exit",

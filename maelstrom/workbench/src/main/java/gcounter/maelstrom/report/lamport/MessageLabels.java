@@ -9,19 +9,21 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Shortens a message's body to a label for its arrow, or for a line of text. Stateless. */
 public final class MessageLabels {
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** Two programs, or two hash maps, may write the same fields in different orders. */
     private static final ObjectWriter SORTED = JSON.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
     private static final int LONGEST = 30;
     private static final int LONGEST_IN_TEXT = 60;
     private static final int LONGEST_VALUE = 20;
     /** At most so many characters of a long value precede its difference from another. */
     private static final int BEFORE_DIFFERENCE = 12;
+    private static final Pattern FIELD_NAME = Pattern.compile("\"[^\"]*+\":");
     private static final CharMatcher SEPARATOR = CharMatcher.anyOf("{[,");
     /** A string that would vanish, in whole or in part, or pass for another JSON value. */
     private static final Pattern NEEDS_QUOTES = Pattern.compile(
@@ -90,7 +92,7 @@ public final class MessageLabels {
 
     /** A JSON value in a few characters. */
     public static String value(JsonNode value) {
-        return shorten(value.isTextual() ? text(value) : value.toString(), LONGEST_VALUE);
+        return shorten(text(value), LONGEST_VALUE);
     }
 
     /**
@@ -101,8 +103,10 @@ public final class MessageLabels {
         if (other.isMissingNode() || value.equals(other)) {
             return value(value);
         }
-        String own = text(value);
-        String theirs = text(other);
+        // Hash maps may order their fields differently. Any other order is the node's choice, and stays.
+        boolean haveOneOrder = fieldNames(value).equals(fieldNames(other));
+        String own = haveOneOrder ? text(value) : sortedText(value);
+        String theirs = haveOneOrder ? text(other) : sortedText(other);
         String common = Strings.commonPrefix(own, theirs);
         boolean bothFit = Math.max(own.length(), theirs.length()) <= LONGEST_VALUE;
         if (bothFit || common.length() <= BEFORE_DIFFERENCE) {
@@ -112,13 +116,21 @@ public final class MessageLabels {
         return shorten("…" + own.substring(start), LONGEST_VALUE);
     }
 
-    /** JSON with sorted fields, but an ordinary string without its quotes. */
+    /** JSON, but a string has no escapes, and an ordinary one has no quotes. */
     private static String text(JsonNode value) {
-        if (value.isTextual() && !NEEDS_QUOTES.matcher(value.asText()).matches()) {
-            return value.asText();
+        if (!value.isTextual()) {
+            return value.toString();
         }
+        return NEEDS_QUOTES.matcher(value.asText()).matches() ? '"' + value.asText() + '"' : value.asText();
+    }
+
+    private static List<String> fieldNames(JsonNode value) {
+        return FIELD_NAME.matcher(value.toString()).results().map(MatchResult::group).toList();
+    }
+
+    private static String sortedText(JsonNode value) {
         try {
-            return value.isMissingNode() ? "" : SORTED.writeValueAsString(value);
+            return value.isContainerNode() ? SORTED.writeValueAsString(value) : text(value);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
