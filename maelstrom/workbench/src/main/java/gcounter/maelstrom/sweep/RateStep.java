@@ -38,12 +38,8 @@ record RateStep(double rate, List<TestFigures> tests) {
         return median(SweepFigure.P99);
     }
 
-    /** A percentile of the adds alone. The median of all operations is a read's, because most are reads. */
     double ofAdds(ToDoubleFunction<LatencyResult.Percentiles> percentile) {
-        return median(test -> {
-            LatencyResult latency = test.results().latency();
-            return latency == null ? Double.NaN : percentile.applyAsDouble(latency.add().orNaN());
-        });
+        return median(test -> percentile.applyAsDouble(test.adds()));
     }
 
     double p99Least() {

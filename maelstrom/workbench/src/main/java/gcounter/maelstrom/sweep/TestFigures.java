@@ -22,6 +22,12 @@ record TestFigures(TestResults results) {
         return column.figure().of(results);
     }
 
+    /** Returns the latencies of the adds alone. The median of all operations is a read's, because most are reads. */
+    LatencyResult.Percentiles adds() {
+        LatencyResult latency = results.latency();
+        return latency == null ? LatencyResult.Percentiles.UNMEASURED : latency.add().orNaN();
+    }
+
     Verdict valid() {
         return results.valid();
     }

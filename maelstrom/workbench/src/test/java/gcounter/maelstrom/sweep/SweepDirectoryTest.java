@@ -48,7 +48,8 @@ class SweepDirectoryTest {
         Files.writeString(test.resolve("history.jsonl"), "much");
         Files.writeString(test.resolve("results.json"), """
                 {"valid?": %s, "rate": {"asked": %s, "achieved": %s, "missing": %s, "limit": %s},
-                 "latency": {"all": {"count": %s, "p50": 1.5, "p95": 2, "p99": %s, "p99.9": 8, "max": 9}},
+                 "latency": {"all": {"count": %s, "p50": 1.5, "p95": 2, "p99": %s, "p99.9": 8, "max": 9},
+                             "add": {"count": %5$s, "p50": 2.5, "p99": 7}},
                  "stats": {"ok-count": 7, "fail-count": 1, "info-count": 2},
                  "net": {"servers": {"msgs-per-op": 0.5}},
                  "test": {"warm-up": 4, "time-limit": 10}%s}
@@ -147,7 +148,7 @@ class SweepDirectoryTest {
             """);
         assertThat(report.csv().lines()).hasSize(9).element(1).isEqualTo(
                 "\"one, 1 node, 0 ms latency\",/bin/one,--ack local,1,0,4n,1,1000,1000.0,0.0,,1.5,2.0,2.0,8.0,9.0,"
-                + "7,1,2,0.5,100.0,true,");
+                + "7,1,2,0.5,100.0,true,,2.5,7.0");
         report.write(directory.resolve("s"), "maelstrom sweep");
         assertThat(directory.resolve("s/sweep.json")).exists();
         assertThat(Files.readString(directory.resolve("s/report.html"))).contains("maelstrom sweep", "2,000");
@@ -162,8 +163,8 @@ class SweepDirectoryTest {
         SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
         assertThat(report.table().text().lines().toList().get(2)).startsWith("one ").contains("–")
                 .endsWith("no verdict, no latencies");
-        assertThat(report.csv().lines().toList().get(0)).endsWith(",valid,remark");
-        assertThat(report.csv().lines().toList().get(2)).contains(",,,,,").endsWith(",0.5,,unknown,no latencies");
+        assertThat(report.csv().lines().toList().get(0)).endsWith(",valid,remark,add-p50,add-p99");
+        assertThat(report.csv().lines().toList().get(2)).contains(",,,,,").endsWith(",0.5,,unknown,no latencies,,");
         report.write(directory.resolve("s"), "maelstrom sweep");
         assertThat(Files.readString(directory.resolve("s/report.html"))).contains("no latencies: one at 2,000/s");
         JsonNode step = new ObjectMapper().readTree(directory.resolve("s/sweep.json").toFile())
