@@ -130,7 +130,7 @@ jobs:
       - name: Run the README's commands
         run: |
           maelstrom/maelstrom test -w g-counter --bin maelstrom/counter \
-            --node-count 3 --rate 100 --time-limit 20 --nemesis partition
+            --node-count 3 --rate 100 --time-limit 20 --nemesis partition --nemesis-interval 2
           mvn --batch-mode --no-transfer-progress verify
       - *keep-reports
 
@@ -147,6 +147,6 @@ jobs:
       - name: Run the README's commands
         run: |
           maelstrom/maelstrom test -w g-counter --bin maelstrom/counter \
-            --node-count 3 --rate 100 --time-limit 20 --nemesis partition
+            --node-count 3 --rate 100 --time-limit 20 --nemesis partition --nemesis-interval 2
           mvn --batch-mode --no-transfer-progress verify
       - *keep-reports

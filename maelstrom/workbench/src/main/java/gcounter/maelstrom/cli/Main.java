@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
                 + "counter.",
         footer = {"", "For example:",
             "  maelstrom test -w g-counter --bin maelstrom/counter --node-count 3 \\",
-            "      --rate 100 --time-limit 20 --nemesis partition", "",
+            "      --rate 100 --time-limit 20 --nemesis partition --nemesis-interval 2", "",
             "Results and a report are written to store/g-counter/TIME/.", "store/latest links to them."})
 public final class Main implements Runnable {
     @Spec
