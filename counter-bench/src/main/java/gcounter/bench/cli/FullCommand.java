@@ -34,9 +34,11 @@ import picocli.CommandLine.Option;
         description = {"Every question, the workbench and the daemon: nearly two hours on two cores.",
             "Then writes the tables of the manual, and counter-bench/results."})
 final class FullCommand implements Callable<Integer> {
+    /** The report has these benchmarks, even if no page has their tables. */
+    private static final List<FigureTable> REPORTED = List.of(FigureTable.QUESTIONS, FigureTable.SINKS);
     /** The files of a run that are committed. */
     private static final List<String> KEPT = List.of(Results.FILE, "results.environment.json", "report.txt",
-            "report.html", "plots/contention.svg", "plots/add-path.svg", "plots/flood.svg", "plots/node.svg",
+            "report.html", "plots/contention.svg", "plots/flood.svg", "plots/node.svg",
             "workbench.json", "workbench.environment.json", "daemon.json", "daemon.environment.json");
 
     @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
@@ -63,7 +65,7 @@ final class FullCommand implements Callable<Integer> {
         List<FigureTable> tables = readmes.tables(List.of());
         RunDirectory directory = context.directory(wanted);
         List<Results> results = ReadmeCommand.measure(context, directory,
-                Stream.concat(Stream.of(FigureTable.QUESTIONS), tables.stream()).toList(),
+                Stream.concat(REPORTED.stream(), tables.stream()).toList(),
                 alternate.addTo(List.of("full", "--budget", budget.toSeconds() + "s")), StoppingRule.forMany(budget),
                 alternate.alternation());
         readmes.draw(tables.stream().filter(table -> table.isIn(results)).toList(), results,

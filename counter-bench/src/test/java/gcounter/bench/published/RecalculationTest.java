@@ -1,10 +1,12 @@
 package gcounter.bench.published;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
+import gcounter.bench.tool.readme.FigureTable;
 import gcounter.bench.tool.readme.Readmes;
 import gcounter.bench.tool.report.BenchReport;
 import gcounter.bench.tool.results.Criteria;
@@ -13,12 +15,15 @@ import gcounter.bench.tool.results.Score;
 import gcounter.testkit.Repository;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,7 +56,7 @@ class RecalculationTest {
             ColdBenchmark.requests cpu counter                          | own_thread
             """);
 
-    /** The rows of the README's table, in the same form. */
+    /** The rows of the table against the mutex, in the same form. */
     private static final List<List<String>> MUTEX = rows("""
             FloodBenchmark.requests mean counter cores=all compiler=    | mutex
             FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
@@ -76,17 +81,31 @@ class RecalculationTest {
     }
 
     @Test
-    void theReadmeHasTheRatiosOfTheRawData() throws IOException {
-        assertLabels(between("README.md", "mutex"), MUTEX);
+    void theMutexTableHasTheRatiosOfTheRawData() throws IOException {
+        assertLabels(between(FIGURES, "mutex"), MUTEX);
     }
 
     @Test
-    void theReadmeHasTheMeansOfTheRawData() throws IOException {
-        assertThat(table("README.md", "mutex")).zipSatisfy(MUTEX, (cells, row) -> {
+    void theMutexTableHasTheMeansOfTheRawData() throws IOException {
+        assertThat(table(FIGURES, "mutex")).zipSatisfy(MUTEX, (cells, row) -> {
             Sides sides = sides(row.get(0), row.get(1));
             String means = cells.get(2) + " " + cells.get(3);
             assertThat(shows(means, RawResults.mean(sides.ours), RawResults.mean(sides.theirs))).as(means).isTrue();
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            our node is %.2f times as fast  | FloodBenchmark.requests mean counter cores=all compiler=    | mutex
+            takes %.2f times the CPU time   | FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
+            add takes %.2f times as long    | ArrivalBenchmark.adds p50 counter storeMicros=20000         | mutex
+            %.2f times as fast as one lock  | ContentionBenchmark.handlers2 mean node burst=1             | lock
+            """)
+    void theReadmeHasTheRatiosOfTheRawData(String words, String ours, String theirs) throws IOException {
+        Sides sides = sides(ours, theirs);
+        double ratio = ExpectedRatio.of(sides.ours, sides.theirs).value();
+
+        assertThat(Repository.path("README.md")).content(UTF_8).contains(String.format(Locale.ROOT, words, ratio));
     }
 
     private void assertLabels(String text, List<List<String>> expected) {
@@ -105,11 +124,15 @@ class RecalculationTest {
     }
 
     @Test
-    void eachSinkHasTheRatiosOfTheRawData() throws IOException {
+    void eachSinkHasTheRatiosOfTheRawData(@TempDir Path home) throws IOException {
+        Path page = Files.writeString(home.resolve("README.md"), "<!-- figures: sinks -->\n<!-- end -->\n");
+        PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
         String ours = "AddPathBenchmark.handlers$1 mean node burst=$2 sink=";
         List<String> baselines = List.of("disruptor", "disruptor-rings", "adder+queue", "striped", "lock");
 
-        assertThat(table(FIGURES, "sinks")).hasSize(8).allSatisfy(row ->
+        new Readmes(home).draw(List.of(FigureTable.SINKS), List.of(Results.read(RESULTS)), silent);
+
+        assertThat(table(page.toString(), "sinks")).hasSize(8).allSatisfy(row ->
                 assertColumns(row, row.get(0).replaceFirst("(.*), (.*), (replies)?", ours), baselines));
     }
 

@@ -85,7 +85,7 @@ public record PictureRow(Step step, String label, Question question, String figu
             RINGS.titled(RING_BUFFERS).row("The same, optimising compiler", Questions.C2_FLOOD, ALL_CORES),
             NO_LOCK.titled("No lock between handler and flusher").row("Flood", Questions.FLOOD, ALL_CORES));
 
-    /** The rows of the README's table. */
+    /** The rows of the manual's table against the mutex. */
     public static final List<PictureRow> AGAINST_MUTEX = List.of(
             ALL_TOGETHER.row("a flood, all cores", Questions.FLOOD, ALL_CORES),
             ALL_TOGETHER.row("a flood, all cores", Questions.FLOOD_CPU, ALL_CORES),

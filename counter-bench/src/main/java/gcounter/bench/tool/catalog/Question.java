@@ -65,7 +65,7 @@ public record Question(String id, String heading, String label, Description benc
         return benchmark.baselines();
     }
 
-    /** Returns the baselines with which the section starts, whoever wins, because the README quotes them. */
+    /** Returns the baselines with which the section starts, whoever wins, because the manual quotes them. */
     public List<String> leadingBaselines() {
         if (benchmark.equals(Catalog.STORE)) {
             return List.of("no_groups", "mutex");

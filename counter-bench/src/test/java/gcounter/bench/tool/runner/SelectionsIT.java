@@ -28,7 +28,7 @@ class SelectionsIT {
 
     @ParameterizedTest
     @EnumSource(names = {"MUTEX", "QUESTIONS"})
-    void eachSideOfTheReadmesTableIsMeasuredOnce(FigureTable table) throws Exception {
+    void eachSideOfTheMutexTableIsMeasuredOnce(FigureTable table) throws Exception {
         List<ResultKey> keys = keys(table.selections());
         for (PictureRow row : PictureRow.AGAINST_MUTEX) {
             assertThat(keys).filteredOn(row::needs).as(row.label()).hasSize(2);
