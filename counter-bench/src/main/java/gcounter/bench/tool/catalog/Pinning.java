@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 /**
  * How a benchmark inside one JVM is pinned, if the system allows it. Each core has its own speed, and a single busy
  * thread stays on its core. So all forks have to put that thread on the same one.
+ *
+ * <p>A file without our {@link #FIELD}, such as one from plain JMH, gets a report that is silent on pinning. A resumed
+ * run keeps the record of its first round.
  */
 public enum Pinning {
     /** The runner pins an alternating fork that has no thread beside JMH's one. */

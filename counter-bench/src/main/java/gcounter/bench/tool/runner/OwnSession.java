@@ -12,7 +12,8 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
 
 /**
  * Starts an alternating fork with {@code setsid}, outside the user's job. When a shell exits, the system sends SIGHUP
- * to each of its jobs that has a stopped process, and that would end a run in the background.
+ * to each of its jobs that has a stopped process, and that would end a run in the background. In return, Ctrl-Z does
+ * not reach the fork that has the turn: it finishes the turn, and then idles.
  *
  * <p>It is a profiler, because JMH lets only those put a program before {@code java}. Stateless.
  */
