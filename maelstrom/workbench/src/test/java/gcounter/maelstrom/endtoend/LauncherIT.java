@@ -276,7 +276,7 @@ class LauncherIT {
     void buildsTheBaselinesOnlyIfAnArgumentNamesOne(String workingDirectory, String arguments, boolean buildsThem)
             throws Exception {
         Path root = checkout();
-        Path mutex = Files.createFile(Files.createDirectory(root.resolve("counter-bench")).resolve("mutex-node"));
+        Path mutex = Files.createFile(root.resolve("counter-bench/mutex-node"));
         Files.createSymbolicLink(directory.resolve("link"), mutex);
         Files.createFile(directory.resolve("mutex-node"));
         Files.writeString(directory.resolve("baseline.args"), "# mine\r\n--bin \"" + mutex + "\"\r\n");
