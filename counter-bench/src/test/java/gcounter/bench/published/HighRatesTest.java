@@ -17,7 +17,6 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holds the table and the chart of the rates under Jepsen's Maelstrom to their raw data. */
 class HighRatesTest {
@@ -32,9 +31,8 @@ class HighRatesTest {
             0 | `3n` | `floor-node`;                          none,floor-node,,0,3n
             0 | `30n` | ours with `--commit-interval 25`;     none,counter,--commit-interval 25,0,30n
             0 | `30n` | the same, with `--nemesis partition`; partition,counter,--commit-interval 25,0,30n
-            10 | `1n` | our node;                             none,counter,,10,1n
             10 | `2n` | our node;                             none,counter,,10,2n
-            10 | `3n` | our node;                             none,counter,,10,3n
+            10 | `2n` | `mutex-node`;                         none,mutex-node,,10,2n
             10 | `4n` | our node;                             none,counter,,10,4n
             10 | `4n` | ours with `--slots 1`;                none,counter,--slots 1,10,4n
             10 | `4n` | `mutex-node`;                         none,mutex-node,,10,4n
@@ -73,13 +71,13 @@ class HighRatesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4n", "30n"})
-    void withLatencyTheUsualSolutionsRatioComesFromWholeTests(String clients) throws IOException {
+    @CsvSource({"2n, mutex-node", "4n, cas-per-add-node", "30n, cas-per-add-node"})
+    void theOtherRatiosComeFromWholeTests(String clients, String node) throws IOException {
         MaelstromSeries ours = wholeTests("none,counter,,10," + clients);
-        MaelstromSeries theirs = wholeTests("none,cas-per-add-node,,10," + clients);
+        MaelstromSeries theirs = wholeTests("none," + node + ",,10," + clients);
         String ratio = ours.dividedBy(theirs, RATE);
 
-        assertThat(tableRow("10 | `" + clients + "` | `cas-per-add-node`")).endsWith("| " + ratio + " |");
+        assertThat(tableRow("10 | `" + clients + "` | `" + node + "`")).endsWith("| " + ratio + " |");
     }
 
     @ParameterizedTest

@@ -30,8 +30,8 @@ class PublishedFiguresTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"counter-bench/doc/figures.md", "counter-bench/doc/statistics.md", "maelstrom/doc/limits.md",
-        "maelstrom/daemon/doc/limits.md"})
+    @ValueSource(strings = {"counter-bench/doc/figures.md", "counter-bench/doc/statistics.md",
+        "maelstrom/doc/limits.md", "maelstrom/daemon/doc/limits.md"})
     void eachRowOfAPageHasSixRounds(String page) throws IOException {
         List<String> tables = FIGURES.matcher(Files.readString(Repository.path(page))).results()
                 .map(MatchResult::group).toList();
