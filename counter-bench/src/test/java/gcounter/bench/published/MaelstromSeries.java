@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
+import com.google.common.math.Quantiles;
 import gcounter.bench.tool.readme.Readmes;
 import gcounter.testkit.Repository;
 import java.io.IOException;
@@ -13,11 +14,12 @@ import java.util.Locale;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
-/** The tests of one command under Jepsen's Maelstrom, in the order of their rounds. */
+/** The tests of one command under Jepsen's Maelstrom or in a sweep, in the order of their rounds. */
 record MaelstromSeries(List<String> columns, List<List<String>> tests) {
     static final List<String> ROUNDS = List.of("1", "2", "3", "4", "5", "6");
 
-    private static final Splitter CELLS = Splitter.on(',');
+    /** Only the first cell of a line may be quoted, so a comma with a quote behind it belongs to that cell. */
+    private static final Splitter CELLS = Splitter.onPattern(",(?!.*\")");
 
     /** @param cells the nemesis, the node, its arguments, the latency and the clients: {@code none,counter,,10,4n} */
     static MaelstromSeries wholeTests(String cells) throws IOException {
@@ -27,6 +29,11 @@ record MaelstromSeries(List<String> columns, List<List<String>> tests) {
     /** @param cells the set of tests that ran at once, and one side of it: {@code latency,mutex-4n} */
     static MaelstromSeries sideBySide(String cells) throws IOException {
         return read("real-maelstrom-side-by-side.csv", cells);
+    }
+
+    /** @param cells the node's arguments, the nodes, the latency and the clients: {@code --slots=1,3,10,2n} */
+    static MaelstromSeries sweep(String name, String cells) throws IOException {
+        return read("sweeps/" + name + ".csv", "maelstrom/counter," + cells);
     }
 
     private static MaelstromSeries read(String file, String cells) throws IOException {
@@ -53,6 +60,10 @@ record MaelstromSeries(List<String> columns, List<List<String>> tests) {
 
     double mean(String name) {
         return figures(name).stream().mapToDouble(Double::doubleValue).average().orElseThrow();
+    }
+
+    double median(String name) {
+        return Quantiles.median().compute(figures(name));
     }
 
     /** Returns the geometric mean of the rounds' ratios of a figure, with Student's 95 % interval. */
