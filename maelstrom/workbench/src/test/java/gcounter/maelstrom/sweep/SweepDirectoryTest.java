@@ -49,7 +49,7 @@ class SweepDirectoryTest {
         Files.writeString(test.resolve("results.json"), """
                 {"valid?": %s, "rate": {"asked": %s, "achieved": %s, "missing": %s, "limit": %s},
                  "latency": {"all": {"count": %s, "p50": 1.5, "p95": 2, "p99": %s, "p99.9": 8, "max": 9},
-                             "add": {"count": %5$s, "p50": 2.5, "p99": 7}},
+                             "add": {"count": %6$s, "p50": 2.5, "p99": 7}},
                  "stats": {"ok-count": 7, "fail-count": 1, "info-count": 2},
                  "net": {"servers": {"msgs-per-op": 0.5}},
                  "test": {"warm-up": 4, "time-limit": 10}%s}
