@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 record Ruler(double min, double max, boolean logarithmic) {
     /** Values that differ by more than this factor get a logarithmic axis. */
     private static final double WIDE_RANGE = 20;
+    /** One tick shows no scale, so a lone power of ten gets neighbours at this factor. */
+    private static final double NEIGHBOUR = 5;
 
     /** An axis for absolute values. It is logarithmic if they cover a wide range. */
     static Ruler of(DoubleStream values) {
@@ -36,11 +38,22 @@ record Ruler(double min, double max, boolean logarithmic) {
     /** Round values, at least {@code gap} apart as a share of the axis. */
     double[] ticks(double gap) {
         if (logarithmic) {
-            double base = Math.pow(10, Math.ceil(gap * Math.log10(max / min)));
-            return IntStream.rangeClosed(-20, 20).mapToDouble(i -> Math.pow(base, i)).filter(this::contains).toArray();
+            return logarithmicTicks(gap);
         }
         double step = roundUp(gap * max);
         return IntStream.rangeClosed(0, (int) (max / step)).mapToDouble(i -> i * step).toArray();
+    }
+
+    private double[] logarithmicTicks(double gap) {
+        double decades = gap * Math.log10(max / min);
+        double base = Math.pow(10, Math.ceil(decades));
+        double[] powers =
+                IntStream.rangeClosed(-20, 20).mapToDouble(i -> Math.pow(base, i)).filter(this::contains).toArray();
+        if (powers.length != 1 || decades > Math.log10(NEIGHBOUR)) {
+            return powers;
+        }
+        double lone = powers[0];
+        return DoubleStream.of(lone / NEIGHBOUR, lone, lone * NEIGHBOUR).filter(this::contains).toArray();
     }
 
     /** 1, and round factors to either side of it, at least {@code gap} apart as a share of the axis. */

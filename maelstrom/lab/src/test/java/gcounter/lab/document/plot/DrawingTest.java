@@ -77,6 +77,13 @@ class DrawingTest {
     }
 
     @Test
+    void aLonePowerOfTenGetsNeighboursIfTheyFit() {
+        assertThat(Ruler.of(DoubleStream.of(0.23, 6.6)).ticks(0.14)).containsExactly(0.2, 1, 5);
+        assertThat(Ruler.of(DoubleStream.of(3, 70)).ticks(0.14)).containsExactly(10, 50);
+        assertThat(Ruler.of(DoubleStream.of(0.23, 6.6)).ticks(0.5)).containsExactly(1);
+    }
+
+    @Test
     void drawingsAreWellFormedWhateverTheData() throws Exception {
         DotPlot ratios = DotPlot.ofRatios(HOSTILE, Double.POSITIVE_INFINITY);
         DoubleStream.of(0, Double.NaN, Double.POSITIVE_INFINITY).forEach(ratio -> ratios.add(HOSTILE, row(ratio)));
