@@ -137,6 +137,18 @@ class RecalculationTest {
     }
 
     @Test
+    void theCalibrationIsDrawnFromItsStoredResults(@TempDir Path home) throws IOException {
+        Path page = Files.writeString(home.resolve("README.md"), "<!-- figures: calibration -->\n<!-- end -->\n");
+        PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+        Results stored = Results.read(RESULTS.resolve("calibration.json"));
+
+        new Readmes(home).draw(List.of(FigureTable.CALIBRATION), List.of(stored), silent);
+
+        assertThat(between("counter-bench/doc/statistics.md", "calibration"))
+                .isEqualTo(between(page.toString(), "calibration"));
+    }
+
+    @Test
     void theContentionTableHasTheRatiosOfTheRawData() throws IOException {
         String ours = "ContentionBenchmark.handlers$1 mean node burst=$2";
         List<String> baselines =
