@@ -55,14 +55,14 @@ class SweepFiguresTest {
     @ParameterizedTest
     @CsvSource({"commit-interval.svg, WIDE", "commit-interval-narrow.svg, NARROW"})
     void theChartShowsTheRawData(String file, Screen screen) throws IOException {
-        ScatterPlot chart = new ScatterPlot("Latency of an add in ms, for each commit interval in ms",
+        ScatterPlot chart = new ScatterPlot("For each commit interval, the latency of an add in ms",
                 "messages between servers per operation");
         for (int millis : INTERVALS) {
             MaelstromSeries series = interval(millis);
             double p50 = series.median(P50);
             double p99 = series.median(P99);
             String details = "p50 " + format(p50) + " ms, p99 " + format(p99) + " ms";
-            chart.add("interval=" + millis, details, series.median(MESSAGES), p50, p99);
+            chart.add(millis + " ms", details, series.median(MESSAGES), p50, p99);
         }
         Path drawn = Files.writeString(Path.of("target", file), chart.svg(screen).text());
 
