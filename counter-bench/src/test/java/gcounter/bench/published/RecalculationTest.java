@@ -125,27 +125,27 @@ class RecalculationTest {
 
     @Test
     void eachSinkHasTheRatiosOfTheRawData(@TempDir Path home) throws IOException {
-        Path page = Files.writeString(home.resolve("README.md"), "<!-- figures: sinks -->\n<!-- end -->\n");
-        PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+        String page = draw(FigureTable.SINKS, RESULTS, home);
         String ours = "AddPathBenchmark.handlers$1 mean node burst=$2 sink=";
         List<String> baselines = List.of("disruptor", "disruptor-rings", "adder+queue", "striped", "lock");
 
-        new Readmes(home).draw(List.of(FigureTable.SINKS), List.of(Results.read(RESULTS)), silent);
-
-        assertThat(table(page.toString(), "sinks")).hasSize(8).allSatisfy(row ->
+        assertThat(table(page, "sinks")).hasSize(8).allSatisfy(row ->
                 assertColumns(row, row.get(0).replaceFirst("(.*), (.*), (replies)?", ours), baselines));
     }
 
     @Test
     void theCalibrationIsDrawnFromItsStoredResults(@TempDir Path home) throws IOException {
-        Path page = Files.writeString(home.resolve("README.md"), "<!-- figures: calibration -->\n<!-- end -->\n");
+        String page = draw(FigureTable.CALIBRATION, RESULTS.resolve("calibration.json"), home);
+
+        assertThat(between("counter-bench/doc/statistics.md", "calibration")).isEqualTo(between(page, "calibration"));
+    }
+
+    /** Draws a table into a new page, and returns the page's path. */
+    private static String draw(FigureTable table, Path results, Path home) throws IOException {
+        Path page = Files.writeString(home.resolve("README.md"), "<!-- figures: " + table + " -->\n<!-- end -->\n");
         PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
-        Results stored = Results.read(RESULTS.resolve("calibration.json"));
-
-        new Readmes(home).draw(List.of(FigureTable.CALIBRATION), List.of(stored), silent);
-
-        assertThat(between("counter-bench/doc/statistics.md", "calibration"))
-                .isEqualTo(between(page.toString(), "calibration"));
+        new Readmes(home).draw(List.of(table), List.of(Results.read(results)), silent);
+        return page.toString();
     }
 
     @Test
