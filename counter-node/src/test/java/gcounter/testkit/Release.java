@@ -26,7 +26,8 @@ public enum Release {
     E903BB3E("e903bb3e"),
     R69B79AA5("69b79aa5"),
     R102FB3BB("102fb3bb"),
-    EA9E9672("ea9e9672");
+    EA9E9672("ea9e9672"),
+    A5C02877("a5c02877");
 
     private static final Path RECORDS = Repository.path("maelstrom/src/test/released");
 
