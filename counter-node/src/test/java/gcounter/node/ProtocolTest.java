@@ -66,6 +66,11 @@ public abstract class ProtocolTest {
                 NodeRig.line("seq-kv", "{" + fields + ",\"in_reply_to\":" + request.get("msg_id") + "}"));
     }
 
+    /** Fails a claim's CAS, gives the read that follows this answer, and returns the next call. */
+    protected JsonNode takeOver(JsonNode cas, String found) {
+        return call(reply(call(reply(cas, error(22))), found));
+    }
+
     protected static String ok() {
         return "\"type\":\"cas_ok\"";
     }

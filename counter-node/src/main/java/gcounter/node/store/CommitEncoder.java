@@ -9,8 +9,9 @@ final class CommitEncoder {
     private final byte[] beforeTo;
 
     CommitEncoder(Owner owner, String key) {
-        beforeFrom = ByteBuilder.utf8("{\"type\":\"cas\",\"key\":" + key + ",\"from\":" + SlotValue.start(owner));
-        beforeTo = ByteBuilder.utf8(",\"to\":" + SlotValue.start(owner));
+        String start = SlotValue.start(owner, key);
+        beforeFrom = ByteBuilder.utf8("{\"type\":\"cas\",\"key\":" + key + ",\"from\":" + start);
+        beforeTo = ByteBuilder.utf8(",\"to\":" + start);
     }
 
     /** The start of the body, as {@link SeqKv#cas} would write it. */

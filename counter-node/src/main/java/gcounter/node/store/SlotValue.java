@@ -47,14 +47,28 @@ public record SlotValue(long total, int slots) {
         return total > other.total || total == other.total && slots == other.slots;
     }
 
-    /** The value with its owner, as JSON. */
-    String text(Owner owner) {
-        return new String(appendRest(new ByteBuilder(64).append(utf8(start(owner)))).take(), StandardCharsets.UTF_8);
+    /** The value with its owner's token for this key, as JSON. */
+    String text(Owner owner, String key) {
+        ByteBuilder json = new ByteBuilder(64).append(utf8(start(owner, key)));
+        return new String(appendRest(json).take(), StandardCharsets.UTF_8);
     }
 
-    /** The JSON that all values of this owner start with. */
+    /** The JSON that all values of this owner start with, unless their claim was {@link Claim#renewingToken}. */
     public static String start(Owner owner) {
-        return "{\"owner\":" + Outbox.quote(owner.token());
+        return startWith(owner.token());
+    }
+
+    /**
+     * The JSON that this owner's values of one slot start with, once the claim of that slot has ended.
+     *
+     * @param key the slot's name as a JSON string
+     */
+    public static String start(Owner owner, String key) {
+        return startWith(owner.token(key));
+    }
+
+    private static String startWith(String token) {
+        return "{\"owner\":" + Outbox.quote(token);
     }
 
     /** Appends the JSON that follows the {@link #start}. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,9 +18,49 @@ class ClaimTest extends ProtocolTest {
         JsonNode read = call(reply(claim, error(22)));
         JsonNode again = call(reply(read, error(20)));
         assertThat(again.get("create_if_not_exists").booleanValue()).isTrue();
-        assertThat(again.get("to")).isEqualTo(claim.get("to"));
+        assertThat(total(again)).isZero();
+        assertThat(again.get("to")).isNotEqualTo(claim.get("to"));
         reply(again, ok());
         assertThat(value()).isZero();
+    }
+
+    /** The first take-over has happened, and its answer is lost. Its value would revive the other process's CAS. */
+    @Test
+    void takesANewTokenWhenItOffersATotalAgain() {
+        JsonNode first = takeOver(call(init()), found("older", 5));
+        JsonNode second = takeOver(first, found("other", 5));
+        JsonNode third = takeOver(second, found("another", 5));
+
+        assertThat(List.of(first, second, third)).extracting(cas -> cas.get("to")).doesNotHaveDuplicates();
+        assertThat(total(third)).isEqualTo(5);
+    }
+
+    @Test
+    void commitsConfirmsAndRecreatesItsSlotWithTheRenewedToken() {
+        JsonNode creation = call(init());
+        JsonNode claim = takeOver(creation, found("older", 0));
+        JsonNode token = claim.get("to").get("owner");
+        assertThat(token).isNotEqualTo(creation.get("to").get("owner"));
+        reply(call(reply(claim, ok())), error(20));
+
+        JsonNode commit = call(add(1, 5));
+        assertThat(commit.get("from")).isEqualTo(claim.get("to"));
+        JsonNode recreation = call(reply(commit, error(20)));
+        assertThat(recreation.get("to").get("owner")).isEqualTo(token);
+        JsonNode read = call(reply(recreation, error(22)));
+        assertThat(acknowledged(reply(read, found(commit.get("to"))))).containsExactly(1L);
+    }
+
+    /** A stated limit: the store loses the slot, and a late copy of the claim's first CAS creates it. */
+    @Test
+    void stopsAtItsOwnValueWithAnEarlierToken() {
+        JsonNode creation = call(init());
+        reply(call(reply(takeOver(creation, found("older", 0)), ok())), error(20));
+
+        JsonNode read = call(reply(call(add(1, 5)), error(22)));
+
+        assertThat(reply(read, found(creation.get("to")))).isEmpty();
+        assertThat(node.flusher().failure()).contains("another process has claimed");
     }
 
     @Test

@@ -49,8 +49,11 @@ class FlusherTest extends ProtocolTest {
         JsonNode again = call(reply(cas, error(22)));
         // The first claim did happen, before p's, and this is the state from then.
         JsonNode third = call(reply(again, found(create.get("to"))));
-        assertThat(third.get("to")).isEqualTo(cas.get("to"));
-        JsonNode survey = call(reply(call(reply(third, error(22))), found(cas.get("to"))));
+        assertThat(total(third)).isEqualTo(5);
+        // The second CAS has happened, but the third has renewed the token.
+        JsonNode fourth = call(reply(call(reply(third, error(22))), found(cas.get("to"))));
+        assertThat(fourth.get("from")).isEqualTo(cas.get("to"));
+        JsonNode survey = call(reply(fourth, ok()));
         reply(survey, error(20));
         assertThat(value()).isEqualTo(5);
     }

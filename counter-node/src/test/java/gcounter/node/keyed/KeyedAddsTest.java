@@ -72,6 +72,18 @@ class KeyedAddsTest extends ProtocolTest {
         assertThat(node.flusher().stats().adds()).isEqualTo(4);
     }
 
+    @Test
+    void takesANewTokenForItsSlotWhenItOffersATotalAgain() {
+        JsonNode main = call(init());
+        JsonNode first = takeOver(call(KEYED, reply(main, ok())), found("older", 5));
+        JsonNode second = takeOver(first, found("other", 5));
+        assertThat(second.get("to")).isNotEqualTo(first.get("to"));
+        reply(call(MAIN, reply(second, ok())), found(main.get("to")));
+
+        assertThat(call(KEYED, addOnce(1, 3, "a")).get("from")).isEqualTo(second.get("to"));
+        assertThat(call(MAIN, add(2, 1)).get("from")).isEqualTo(main.get("to"));
+    }
+
     /** After a restore, peers still know the larger totals of this node's previous process. */
     @Test
     void ownsOnlyTheTotalsThatItHasCommitted() {

@@ -24,11 +24,13 @@ import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
 import gcounter.node.reply.Replies;
 import gcounter.node.store.Backoff;
+import gcounter.node.store.Claim;
 import gcounter.node.store.FurtherSlots;
 import gcounter.node.store.Lookups;
 import gcounter.node.store.Owner;
 import gcounter.node.store.SeqKv;
 import gcounter.node.store.Slot;
+import gcounter.node.store.SlotKeys;
 import gcounter.node.store.SlotValue;
 import gcounter.node.store.Survey;
 import gcounter.node.wire.Client;
@@ -178,6 +180,36 @@ class ReleasedProgramsTest {
         assertThatRuntimeException().isThrownBy(slot::rewrite);
         assertThatRuntimeException().isThrownBy(() -> slot.commit(new SlotValue(7, 0), 1));
         assertThat(sent()).isEmpty();
+    }
+
+    /** The claim finds the total 0, which it has offered already. The node's own claims renew their token then. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClaimedSlotHasTheTokenOfItsOwner(boolean isClaimedBySlot) throws IOException {
+        Owner owner = new Owner(kv, "n0", random);
+        Slot slot = new Slot(owner, 0, null);
+        List<String> events = new ArrayList<>();
+        if (isClaimedBySlot) {
+            slot.claim(0, () -> events.add("claimed"));
+        } else {
+            new Claim(owner, SlotKeys.key("n0", 0), 0, (value, isInherited) -> events.add("claimed")).start();
+        }
+        answer(ErrorCode.PRECONDITION_FAILED, MissingNode.getInstance());
+        answer(Event.Answer.NO_ERROR, JSON.readTree("{\"owner\":\"older\",\"total\":0}"));
+        JsonNode claimed = answer(Event.Answer.NO_ERROR, MissingNode.getInstance()).get("to");
+        assertThat(claimed).hasToString(SlotValue.start(owner) + ",\"total\":0}");
+
+        owner.read(slot, () -> events.add("lost"), value -> events.add("ours"));
+        answer(Event.Answer.NO_ERROR, JSON.readTree(SlotValue.start(owner) + ",\"total\":3}"));
+
+        assertThat(events).containsExactly("claimed", "ours");
+    }
+
+    /** Answers the next call, and returns it. */
+    private JsonNode answer(int error, JsonNode value) throws IOException {
+        JsonNode call = sent().get(0);
+        kv.onAnswer(new Event.Answer(SeqKv.SERVICE, call.get("msg_id").longValue(), error, value));
+        return call;
     }
 
     @Test
