@@ -18,15 +18,18 @@ import java.util.List;
  * @param races    how many adds the handler may publish during a turn of the flusher, just before the drain
  * @param slots    how many slots an earlier process of n0 has used; with 1, there was none, and the store is empty
  * @param prompt   how many steps of the first process of n0 come before all others, without a fault
+ * @param burst    how many of the adds that process then gets at once; it may send so many more calls
  */
 record Bounds(FlusherSettings settings, int adds, int reads, int lives, boolean zombies, int calls,
-        int repeats, int waits, List<Integer> pauses, int races, int slots, int prompt) {
+        int repeats, int waits, List<Integer> pauses, int races, int slots, int prompt, int burst) {
     /** After so many prompt steps, the first process has claimed its main slot. */
     static final int MAIN_CLAIMED = 5;
     /** After so many, it has claimed both slots, and answers requests. */
     static final int CLAIMED = 10;
     /** No step is prompt, so faults may hit the first claims too. */
     static final int UNCLAIMED = 0;
+    /** All steps are prompt until no message is in flight. */
+    private static final int UNTIL_IDLE = Integer.MAX_VALUE;
 
     /** Starts bounds for nodes with the default reads. */
     static Builder view() {
@@ -38,12 +41,16 @@ record Bounds(FlusherSettings settings, int adds, int reads, int lives, boolean 
         return new Builder(NodeRig.FRESH);
     }
 
+    int callsOf(int process) {
+        return process == 0 ? calls + burst : calls;
+    }
+
     @Override
     public String toString() {
         return String.format("%s adds=%s reads=%s lives=%s zombies=%b calls=%s repeats=%s waits=%s pauses=%s races=%s"
-                + " slots=%s prompt=%s",
+                + " slots=%s prompt=%s burst=%s",
                 settings.readFresh() ? "fresh" : "view", adds, reads, lives, zombies, calls, repeats, waits, pauses,
-                races, slots, prompt);
+                races, slots, prompt, burst);
     }
 
     /** Names the values of bounds. Node n0 has one life, and nothing happens that is not named. */
@@ -110,17 +117,29 @@ record Bounds(FlusherSettings settings, int adds, int reads, int lives, boolean 
 
         /** Bounds within which nodes use their main slots alone. */
         Bounds oneSlot() {
-            return new Bounds(settings, adds, reads, lives, zombies, calls, repeats, waits, pauses, races, 1, 0);
+            return new Bounds(settings, adds, reads, lives, zombies, calls, repeats, waits, pauses, races, 1, 0, 0);
         }
 
         /**
-         * Bounds within which n0 uses two slots. In place of {@link #calls}, a process may send eight messages to claim
-         * them, one for each add, two when time passes, and four for each fresh read.
+         * Bounds within which n0 uses two slots. In addition to {@link #calls}, a process may send eight messages to
+         * claim them, one for each add, two when time passes, and four for each fresh read.
          */
         Bounds twoSlots(int prompt) {
             int needed = 8 + adds + 2 * waits + (settings.readFresh() ? 4 * reads : 0);
-            return new Bounds(settings.withSlots(2), adds, reads, lives, zombies, needed, repeats, waits, pauses, races,
-                    2, prompt);
+            return severalSlots(2, needed + calls, prompt, 0);
+        }
+
+        /**
+         * Bounds in which n0 has claimed three slots, and starts with a commit in flight to each. In addition to
+         * {@link #calls}, a process may send twelve messages to claim them.
+         */
+        Bounds threeCommitsInFlight() {
+            return severalSlots(3, 12 + calls, UNTIL_IDLE, 3);
+        }
+
+        private Bounds severalSlots(int slots, int allCalls, int prompt, int burst) {
+            return new Bounds(settings.withSlots(slots), adds, reads, lives, zombies, allCalls, repeats, waits, pauses,
+                    races, slots, prompt, burst);
         }
     }
 }

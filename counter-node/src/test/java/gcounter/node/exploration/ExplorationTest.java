@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.MutatedNode;
 import gcounter.testkit.TestSize;
+import gcounter.testkit.Thorough;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -65,6 +66,9 @@ class ExplorationTest {
     private static final List<Bounds> MORE_OF_TWO_SLOTS = List.of(
             Bounds.view().adds(2).reads(1).lives(2).zombies().twoSlots(Bounds.MAIN_CLAIMED));
 
+    /** The earlier process has made one of the adds. The read shows a restart that overlooks the third slot. */
+    static final Bounds THREE_SLOTS = Bounds.view().adds(4).reads(1).lives(2).threeCommitsInFlight();
+
     @TempDir
     private Path directory;
 
@@ -76,17 +80,32 @@ class ExplorationTest {
 
     @Test
     void keepsItsPromisesWithTwoSlots() throws Exception {
+        assertThat(withTheEagerNode("exploreTwoSlots")).as("distinct states")
+                .isGreaterThan(LARGE ? 500_000 : TestSize.of(2_500, 100_000));
+    }
+
+    @Test
+    @Thorough
+    void keepsItsPromisesWithThreeSlots() throws Exception {
+        assertThat(withTheEagerNode("exploreThreeSlots")).as("distinct states").isGreaterThan(500_000);
+    }
+
+    private long withTheEagerNode(String method) throws Exception {
         try (URLClassLoader loader = new MutatedNode(directory).eager().load()) {
-            Method explore = loader.loadClass(ExplorationTest.class.getName()).getDeclaredMethod("exploreTwoSlots");
+            Method explore = loader.loadClass(ExplorationTest.class.getName()).getDeclaredMethod(method);
             explore.setAccessible(true);
-            assertThat((long) explore.invoke(null)).as("distinct states")
-                    .isGreaterThan(LARGE ? 500_000 : TestSize.of(2_500, 100_000));
+            return (long) explore.invoke(null);
         }
     }
 
     /** Run with the classes of the eager node. */
     static long exploreTwoSlots() {
         return explore(LARGE ? MORE_OF_TWO_SLOTS : TestSize.of(SMALL_OF_TWO_SLOTS, TWO_SLOTS));
+    }
+
+    /** Run with the classes of the eager node. */
+    static long exploreThreeSlots() {
+        return explore(List.of(THREE_SLOTS));
     }
 
     private static long explore(List<Bounds> all) {

@@ -81,7 +81,7 @@ final class Model {
     /** A model of the same nodes without bounds, and with one more process. */
     Model unbounded() {
         Bounds unbounded = new Bounds(bounds.settings(), bounds.adds(), bounds.reads(), N1, false, Integer.MAX_VALUE,
-                0, Byte.MAX_VALUE, List.of(), 0, bounds.slots(), bounds.prompt());
+                0, Byte.MAX_VALUE, List.of(), 0, bounds.slots(), bounds.prompt(), 0);
         return new Model(unbounded, vocabulary, localSteps);
     }
 
@@ -114,7 +114,11 @@ final class Model {
             inherit(world);
         }
         start(world, 0);
-        return settled(world, bounds.prompt());
+        world = settled(world, bounds.prompt());
+        for (int i = 0; i < bounds.burst(); i++) {
+            world = after(world, Step.of(Step.ADD, 0, false, world.adds, 0));
+        }
+        return world;
     }
 
     /** An earlier process of n0 has acknowledged the first add, which an extra slot holds. */
@@ -298,7 +302,7 @@ final class Model {
     private boolean turn(World world, int process, long step) {
         LocalState state = localSteps.state(world.locals[process]);
         LocalStep done = localStep(world, step);
-        if (done.after().calls() > bounds.calls()) {
+        if (done.after().calls() > bounds.callsOf(process)) {
             return false;
         }
         if (done.after().number() == state.number() && done.outputs().length == 0 && Step.isFree(step)) {

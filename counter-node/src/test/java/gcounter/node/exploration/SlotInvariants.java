@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 
 /**
- * What must hold of the slots at all times. The first two keys are the nodes' main slots, the next two their extra
- * ones. Sets of adds are masks; each add has a decimal digit of its own.
+ * What must hold of the slots at all times. The first two keys are the nodes' main slots, and their extra ones follow
+ * in turn. Sets of adds are masks; each add has a decimal digit of its own.
  */
 final class SlotInvariants {
-    static final int SLOTS = 4;
+    static final int SLOTS = 6;
     private static final int NODES = 2;
 
     private final Vocabulary vocabulary;

@@ -31,7 +31,7 @@ final class Vocabulary {
 
     Vocabulary() {
         values.of(JSON.missingNode());
-        for (String slot : List.of("n0", "n1", "n0/1", "n1/1")) {
+        for (String slot : List.of("n0", "n1", "n0/1", "n1/1", "n0/2", "n1/2")) {
             keys.of("g-counter/" + slot);
         }
     }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SimulationTest {
     static final long FIRST_SEED = Long.getLong("simulation.seed", 1);
     static final int SCHEDULES = Integer.getInteger("simulation.count", TestSize.of(20, 500));
+    private static final int OVERLAPS = Integer.getInteger("simulation.count", TestSize.of(300, 5_000));
 
     @ParameterizedTest
     @EnumSource
@@ -71,6 +72,11 @@ class SimulationTest {
     @Test
     void aRestoreUnderLoadNeitherHidesNorDoublesAnAdd() {
         assertThat(RestoredNode.firstViolation(FIRST_SEED, SCHEDULES)).isNull();
+    }
+
+    @Test
+    void overlappingProcessesNeitherLoseNorDoubleAnAdd() {
+        assertThat(OverlappingProcesses.firstViolation(FIRST_SEED, OVERLAPS)).isNull();
     }
 
     private static Path trace(long seed, Scenario scenario) throws IOException {

@@ -37,6 +37,7 @@ final class StaleStore {
     private final List<Map<String, JsonNode>> states = new ArrayList<>(List.of(Map.of()));
     private final Map<String, Integer> seen = new HashMap<>();
     private final Map<String, Known> known = new HashMap<>();
+    private boolean readsGoBack;
 
     /** A key: its delta, the state since which it is known, and when it expires. */
     private record Known(JsonNode delta, int since, long until) {}
@@ -60,6 +61,11 @@ final class StaleStore {
         this.listener = listener;
     }
 
+    /** Sets whether a client may see an older state than it has read before. The proof allows that. */
+    void setReadsGoBack(boolean goBack) {
+        readsGoBack = goBack;
+    }
+
     /** The reply's body. */
     ObjectNode handle(String client, JsonNode body) {
         int newest = states.size() - 1;
@@ -69,7 +75,7 @@ final class StaleStore {
         Map<String, JsonNode> result = new HashMap<>(state);
         ObjectNode reply = apply(result, body, index);
         if (result.equals(state) && !bringsKeys(reply, body)) {
-            seen.put(client, index);
+            seen.put(client, readsGoBack ? oldest : index);
         } else {
             result = new HashMap<>(states.get(newest));
             reply = apply(result, body, newest);
