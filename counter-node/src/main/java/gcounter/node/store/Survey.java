@@ -3,6 +3,7 @@ package gcounter.node.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.crdt.GCounter;
 import gcounter.node.safeguard.Safeguard;
+import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import java.util.HashMap;
 import java.util.List;
@@ -47,9 +48,13 @@ public final class Survey implements SlotReader {
         @Safeguard("each barrier is unique")
         String unique = owner.token() + '/' + rounds++;
         owner.kv().write(Outbox.quote(SlotKeys.name(owner.node(), 0) + "/barrier"), Outbox.quote(unique), barrier -> {
-            Round round = new Round(done);
-            readOwn(round);
-            round.readPeers();
+            if (barrier.succeeded()) {
+                Round round = new Round(done);
+                readOwn(round);
+                round.readPeers();
+            } else {
+                readAll(done);
+            }
         });
     }
 
@@ -147,7 +152,11 @@ public final class Survey implements SlotReader {
         private void read(String peer, int slot, Consumer<JsonNode> then) {
             missing++;
             owner.kv().read(SlotKeys.key(peer, slot), answer -> {
-                then.accept(answer.value());
+                if (answer.succeeded() || answer.error() == ErrorCode.KEY_DOES_NOT_EXIST) {
+                    then.accept(answer.value());
+                } else {
+                    read(peer, slot, then);
+                }
                 onRead(peer, SlotValue.totalOf(answer.value()));
             });
         }
