@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
  * <ul>
  * <li>{@code recurs}: a slot holds a value that it has held before.
  * <li>{@code fenced}: a process ends although no other has taken a slot from it.
+ * <li>{@code ousted}: a process that answers requests takes a slot from the owner of the main slot. That can't be
+ *     prevented if reads go back, so it is checked only if they don't.
  * <li>{@code stuck}: in the end, a new process or the peer answers no fresh read, although there is no fault.
  * </ul>
  */
@@ -44,6 +46,7 @@ final class OverlappingProcesses {
     private final Random random;
     private final FlusherSettings settings;
     private final boolean takesKeys;
+    private final boolean readsGoBack;
     private final StaleStore store;
     private final Ledger ledger = new Ledger(this::fail);
     private final PausableProcess peer;
@@ -66,6 +69,7 @@ final class OverlappingProcesses {
         this.random = new Random(new SplittableRandom(seed).nextLong()); // neighbouring seeds begin with similar draws
         this.settings = random.nextInt(3) == 0 ? NodeRig.LISTING : NodeRig.DURABLE;
         this.takesKeys = random.nextBoolean();
+        this.readsGoBack = random.nextBoolean();
         this.store = new StaleStore(settings.listsSlots(), random, () -> 0, Keys.FOR_LONG, (client, key, delta) -> { });
         this.peer = newProcess("the peer", "n1");
     }
@@ -82,7 +86,7 @@ final class OverlappingProcesses {
         peer.init();
         readWithoutFaults(peer);
 
-        store.setReadsGoBack(random.nextBoolean());
+        store.setReadsGoBack(readsGoBack);
         startProcess();
         for (int i = 0; i < STEPS; i++) {
             step();
@@ -297,7 +301,14 @@ final class OverlappingProcesses {
         }
         PausableProcess previous = owners.put(held.slot, writer);
         if (previous != null && !previous.equals(writer)) {
-            previous.hasLostASlot = true;
+            onTaken(held.slot, writer, previous);
+        }
+    }
+
+    private void onTaken(String slot, PausableProcess taker, PausableProcess loser) {
+        loser.hasLostASlot = true;
+        if (taker.isReady() && loser.equals(owners.get(MAIN_SLOT)) && !readsGoBack) {
+            fail("ousted: " + taker.name + " takes " + slot + " from its successor " + loser.name);
         }
     }
 
