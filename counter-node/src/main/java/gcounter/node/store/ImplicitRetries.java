@@ -11,8 +11,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Slows down the retry loops of users' programs that pass no {@link Backoff} to {@link SeqKv}, as every release allows.
- * The node's own loops pass one. Some of its other calls come here and are never slowed down, such as those of
- * {@link Survey} and {@link Slot#confirm}. They end in a callback that may be a user's, and so may be part of a loop.
+ * The node's claims and commits pass one. The calls of {@link Survey}, {@link SlotListing} and {@link Slot#confirm}
+ * come here, because they end in a callback that may be a user's, and so may be part of a loop. The node itself retries
+ * them only after an error that does not fit the call.
  *
  * <p>The loops are guessed. Calls count as a loop if each starts in the callback of the one before, until a write or a
  * CAS succeeds. Only a call with the type and the key of a failed one is a retry, so a search for a free key runs at

@@ -3,7 +3,6 @@ package gcounter.node.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.crdt.GCounter;
 import gcounter.node.safeguard.Safeguard;
-import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import java.util.HashMap;
 import java.util.List;
@@ -85,7 +84,7 @@ public final class Survey implements SlotReader {
         if (!peers.isEmpty()) {
             lookedUp = (lookedUp + 1) % peers.size();
             String peer = peers.get(lookedUp);
-            owner.kv().read(SlotKeys.key(peer, 0), answer -> onLookedUp(peer, answer.value(), onAnswer));
+            owner.kv().readUntilKnown(SlotKeys.key(peer, 0), answer -> onLookedUp(peer, answer.value(), onAnswer));
         }
     }
 
@@ -151,12 +150,8 @@ public final class Survey implements SlotReader {
 
         private void read(String peer, int slot, Consumer<JsonNode> then) {
             missing++;
-            owner.kv().read(SlotKeys.key(peer, slot), answer -> {
-                if (answer.succeeded() || answer.error() == ErrorCode.KEY_DOES_NOT_EXIST) {
-                    then.accept(answer.value());
-                } else {
-                    read(peer, slot, then);
-                }
+            owner.kv().readUntilKnown(SlotKeys.key(peer, slot), answer -> {
+                then.accept(answer.value());
                 onRead(peer, SlotValue.totalOf(answer.value()));
             });
         }

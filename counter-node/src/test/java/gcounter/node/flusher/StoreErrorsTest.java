@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
+import gcounter.node.keyed.KeyedAdds;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -63,6 +65,56 @@ class StoreErrorsTest extends ProtocolTest {
         assertThat(node.flusher().isReady()).isFalse();
         reply(again, "\"type\":\"read_all_ok\",\"value\":{\"g-counter/n1\":{\"owner\":\"p\",\"total\":7}}");
         assertThat(value()).isEqualTo(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 22, 1000})
+    void repeatsTheReadOfAClaim(int code) {
+        JsonNode read = call(reply(call(init()), error(22)));
+
+        JsonNode again = retry(reply(read, error(code)));
+
+        assertThat(total(call(reply(again, found("older", 7))))).isEqualTo(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 22, 1000})
+    void repeatsTheReadAfterAFailedCommit(int code) {
+        claim();
+        JsonNode commit = call(add(1, 5));
+        JsonNode read = call(reply(commit, error(22)));
+
+        JsonNode again = retry(reply(read, error(code) + ",\"value\":" + commit.get("to")));
+
+        assertThat(acknowledged(reply(again, found(commit.get("to"))))).containsExactly(1L);
+    }
+
+    /** The counter has no room for the add, so the node asks whether it is a repeat. */
+    @Test
+    void repeatsTheLookUpOfAKey() {
+        node = new NodeRig(clock, clock, 1, NodeRig.DURABLE, new KeyedAdds());
+        JsonNode claim = call(init());
+        reply(call(reply(call(reply(claim, ok())), ok())), found(claim.get("to")));
+        reply(call(addOnce(1, Long.MAX_VALUE, "a")), ok());
+        JsonNode lookUp = call(addOnce(2, Long.MAX_VALUE, "a"));
+
+        JsonNode again = retry(reply(lookUp, error(22)));
+
+        assertThat(type(again)).isEqualTo("read");
+        assertThat(again.get("keys").has("a")).isTrue();
+    }
+
+    @Test
+    void slowsDownWhileEveryCallFails() {
+        claim();
+        List<JsonNode> calls = new ArrayList<>(allTo("seq-kv", freshRead(1)));
+        int answered = 0;
+        for (int millis = 0; millis < 900; millis++) {
+            clock.advanceMillis(1);
+            boolean hasCall = answered < calls.size();
+            calls.addAll(allTo("seq-kv", hasCall ? reply(calls.get(answered++), error(22)) : node.turn()));
+        }
+        assertThat(calls).hasSizeBetween(10, 20);
     }
 
     /** Returns the call that follows an error, at once or after its timeout. No client gets a reply meanwhile. */
