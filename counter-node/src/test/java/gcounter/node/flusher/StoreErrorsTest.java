@@ -89,25 +89,27 @@ class StoreErrorsTest extends ProtocolTest {
         assertThat(acknowledged(reply(again, found(commit.get("to"))))).containsExactly(1L);
     }
 
-    /** The counter has no room for the add, so the node asks whether it is a repeat. */
     @Test
     void repeatsTheLookUpOfAKey() {
-        node = new NodeRig(clock, clock, 1, NodeRig.DURABLE, new KeyedAdds());
-        JsonNode claim = call(init());
-        reply(call(reply(call(reply(claim, ok())), ok())), found(claim.get("to")));
-        reply(call(addOnce(1, Long.MAX_VALUE, "a")), ok());
-        JsonNode lookUp = call(addOnce(2, Long.MAX_VALUE, "a"));
-
-        JsonNode again = retry(reply(lookUp, error(22)));
+        JsonNode again = retry(reply(call(lookUpAKey()), error(22)));
 
         assertThat(type(again)).isEqualTo("read");
         assertThat(again.get("keys").has("a")).isTrue();
     }
 
-    @Test
-    void slowsDownWhileEveryCallFails() {
-        claim();
-        List<JsonNode> calls = new ArrayList<>(allTo("seq-kv", freshRead(1)));
+    /** The counter has no room for the second add, so the node asks whether it is a repeat. */
+    private List<JsonNode> lookUpAKey() {
+        node = new NodeRig(clock, clock, 1, NodeRig.DURABLE, new KeyedAdds());
+        JsonNode claim = call(init());
+        reply(call(reply(call(reply(claim, ok())), ok())), found(claim.get("to")));
+        reply(call(addOnce(1, Long.MAX_VALUE, "a")), ok());
+        return addOnce(2, Long.MAX_VALUE, "a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"claim", "commit", "barrier", "peer", "listing", "key"})
+    void slowsDownWhileEveryCallFails(String loop) {
+        List<JsonNode> calls = new ArrayList<>(List.of(firstCall(loop)));
         int answered = 0;
         for (int millis = 0; millis < 900; millis++) {
             clock.advanceMillis(1);
@@ -115,6 +117,22 @@ class StoreErrorsTest extends ProtocolTest {
             calls.addAll(allTo("seq-kv", hasCall ? reply(calls.get(answered++), error(22)) : node.turn()));
         }
         assertThat(calls).hasSizeBetween(10, 20);
+    }
+
+    private JsonNode firstCall(String loop) {
+        return switch (loop) {
+            case "claim" -> call(init());
+            case "key" -> call(lookUpAKey());
+            case "listing" -> {
+                node = new NodeRig(clock, 1, NodeRig.LISTING);
+                yield call(reply(call(init()), ok()));
+            }
+            case "peer" -> call(reply(takeOver(call(init()), found("older", 7)), ok()));
+            default -> {
+                claim();
+                yield call(loop.equals("commit") ? add(1, 5) : freshRead(1));
+            }
+        };
     }
 
     /** Returns the call that follows an error, at once or after its timeout. No client gets a reply meanwhile. */
