@@ -29,6 +29,8 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     private static final String INDEX = "GIT_INDEX_FILE";
     /** The file that records a build's commit, because a build has no repository. */
     private static final String COMMIT = "target/commit";
+    /** The module whose classes are in every jar. */
+    private static final String NODE = "counter-node";
     private static final int LINES = 20;
 
     /** There is no such revision, or it can't be built. The message says why, in a sentence. */
@@ -215,15 +217,20 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         for (String module : modules.split(",")) {
             String jar = module + "/target/" + module + "-app.jar";
             Path built = repository.resolve(jar);
-            if (!Files.exists(built) || isNewer(repository.resolve("pom.xml"), built)
-                    || isNewer(repository.resolve(module).resolve("pom.xml"), built)
-                    || isNewer(repository.resolve(module).resolve("src/main"), built)) {
+            if (!Files.exists(built) || isNewer(repository.resolve("pom.xml"), built) || hasNewerSources(module, built)
+                    || hasNewerSources(NODE, built)) {
                 return false;
             }
             Files.createDirectories(directory.resolve(jar).getParent());
             Files.copy(built, directory.resolve(jar), StandardCopyOption.REPLACE_EXISTING);
         }
         return true;
+    }
+
+    private boolean hasNewerSources(String module, Path jar) throws IOException {
+        Path directory = repository.resolve(module);
+        return Files.isDirectory(directory)
+                && (isNewer(directory.resolve("pom.xml"), jar) || isNewer(directory.resolve("src/main"), jar));
     }
 
     private static boolean isNewer(Path sources, Path jar) throws IOException {

@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gcounter.testkit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RevisionIT {
     private static final String POM = """
@@ -68,6 +73,27 @@ class RevisionIT {
         assertThat(lines).hasSize(2);
         assertThat(revisions.build("HEAD~1", ".")).isEqualTo(before);
         assertThat(lines).hasSize(2);
+    }
+
+    /** The root's pom has no modules, so only a copy of the working tree's jar can succeed. */
+    @ParameterizedTest
+    @ValueSource(strings = {"counter-bench", "counter-node"})
+    void copiesNoJarThatIsOlderThanItsSourcesOrTheNodes(String edited) throws Exception {
+        for (String module : List.of("counter-bench", "counter-node")) {
+            Files.createDirectories(repository.resolve(module + "/src/main"));
+            Files.writeString(repository.resolve(module + "/pom.xml"), POM);
+        }
+        Path jar = Path.of("counter-bench/target/counter-bench-app.jar");
+        Files.createDirectories(repository.resolve(jar).getParent());
+        Instant built = Instant.now().plus(Duration.ofHours(1));
+        Files.setLastModifiedTime(Files.writeString(repository.resolve(jar), "built"), FileTime.from(built));
+        assertThat(revisions.build(Revision.WORKING_TREE, "counter-bench").resolve(jar)).hasContent("built");
+
+        Path source = Files.createFile(repository.resolve(edited + "/src/main/Source.java"));
+        Files.setLastModifiedTime(source, FileTime.from(built.plusSeconds(1)));
+
+        assertThatThrownBy(() -> revisions.build(Revision.WORKING_TREE, "counter-bench"))
+                .hasMessageContaining("can't be built");
     }
 
     @Test

@@ -30,6 +30,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LauncherIT {
     private static final int SIGINT = 2;
     private static final Path LAUNCHERS = Path.of("..").toAbsolutePath();
+    /** Waits until the clock of the file system has advanced, as it does while Maven starts. */
+    private static final String AWAIT_TICK =
+            "touch before; until touch now && [ -n \"$(find now -newer before)\" ]; do :; done";
+    /** Writes the jars of a build that ends in the year 2099, and so after every edit. */
+    private static final String WRITE_JARS = "touch -t 209901010000 counter-node/target/counter-node-app.jar"
+            + " maelstrom/workbench/target/maelstrom-app.jar counter-bench/target/counter-bench-app.jar";
 
     @TempDir
     private Path directory;
@@ -205,16 +211,55 @@ class LauncherIT {
             Instant built = edit.plusSeconds(oldJars.contains(module) ? -60 : 60);
             Files.setLastModifiedTime(root.resolve(jar), FileTime.from(built));
         }
-        Path mvn = Files.createDirectory(directory.resolve("maven")).resolve("mvn");
-        Programs.write(mvn, "#!/bin/sh\n");
-        ProcessBuilder builder = launch(directory, root.resolve(".mvn/build"), "maelstrom", "counter-node",
-                "maelstrom/services", "maelstrom/lab", "maelstrom/workbench", "counter-bench");
-        builder.environment().merge("PATH", mvn.getParent().toString(), (path, first) -> first + ":" + path);
 
-        Process process = builder.start();
+        Process process = build(root, "");
 
         assertThat(output(process).startsWith("maelstrom: building")).isEqualTo(builds);
         assertThat(Await.exit(process)).isZero();
+    }
+
+    /** Starts the launchers' build of the workbench and the benchmarks, with a script in place of Maven. */
+    private Process build(Path root, String maven) throws IOException {
+        Path mvn = Files.createTempDirectory(directory, "maven").resolve("mvn");
+        Programs.write(mvn, "#!/bin/sh\n" + maven + "\n");
+        ProcessBuilder builder = launch(directory, root.resolve(".mvn/build"), "maelstrom", "counter-node",
+                "maelstrom/services", "maelstrom/lab", "maelstrom/workbench", "counter-bench");
+        builder.environment().merge("PATH", mvn.getParent().toString(), (path, first) -> first + ":" + path);
+        return builder.start();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "touch README.md counter-bench/target/a, 0, false",
+        "touch counter-bench/src/main/Source,    0, true",
+        "touch counter-bench/src/main/Source,    1, true",
+        "rm counter-bench/src/main/Source,       0, true",
+        "touch maelstrom/lab/src/main/New,       0, true",
+        "touch counter-node/pom.xml,             0, true"})
+    void anEditDuringTheBuildMakesTheNextCommandBuildAgain(String edit, int mavenStatus, boolean buildsAgain)
+            throws Exception {
+        Path root = checkout();
+        Files.createFile(root.resolve("counter-bench/src/main/Source"));
+
+        Process first = build(root, String.join("\n", AWAIT_TICK, edit, WRITE_JARS, "exit " + mavenStatus));
+
+        assertThat(output(first).contains("may lack that edit")).isEqualTo(buildsAgain);
+        assertThat(Await.exit(first)).isEqualTo(mavenStatus == 0 ? 0 : 255);
+        assertThat(output(build(root, WRITE_JARS)).startsWith("maelstrom: building")).isEqualTo(buildsAgain);
+        assertThat(output(build(root, WRITE_JARS))).isEmpty();
+    }
+
+    /** The source's time lies between the start of the build and its end. */
+    @ParameterizedTest
+    @CsvSource({"true, false", "echo edit >counter-node/src/main/Future, true"})
+    void aSourceWithATimeInTheFutureIsNoEdit(String edit, boolean buildsAgain) throws Exception {
+        Path root = checkout();
+        Path future = Files.createFile(root.resolve("counter-node/src/main/Future"));
+        Files.setLastModifiedTime(future, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
+
+        assertThat(output(build(root, String.join("\n", AWAIT_TICK, edit, WRITE_JARS)))).contains("building");
+
+        assertThat(output(build(root, WRITE_JARS)).contains("building")).isEqualTo(buildsAgain);
     }
 
     /** The second release starts just when the first has put its copy into the cache, and has not locked it yet. */
