@@ -23,6 +23,7 @@ import gcounter.lab.program.NodeJvm;
 import gcounter.lab.program.Revision;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.StoppingRule;
@@ -150,7 +151,8 @@ final class CalibrateCommand implements Callable<Integer> {
                 }
             }
         }
-        new Results(scores, probe.environment(command(), List.of(), List.of(), Duration.ZERO))
+        InheritedVariables variables = InheritedVariables.ofNodes();
+        new Results(scores, probe.environment(command(), List.of(), List.of(), variables, Duration.ZERO))
                 .write(directory.resolve(Results.FILE));
         List<List<String>> rows = Calibration.rows(scores);
         context.out().println("\n" + TextTable.of(rows.get(0), rows.subList(1, rows.size()))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.bench.tool.runner.WorkingTree;
 import gcounter.lab.run.Environment;
+import gcounter.lab.run.InheritedVariables;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,7 @@ class BenchTest {
     @Test
     void recordsTheMachine() {
         Environment environment = WorkingTree.probe(Path.of("..")).environment("bench test", List.of(),
-                List.of("-Xmx1m"), Duration.ZERO);
+                List.of("-Xmx1m"), InheritedVariables.ofNodes(), Duration.ZERO);
         assertThat(environment.jmh()).isEqualTo("1.37");
         assertThat(environment.machine()).contains("processor", "Java " + Runtime.version().feature())
                 .doesNotContain("null");

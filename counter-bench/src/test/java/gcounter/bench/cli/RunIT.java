@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -111,19 +112,40 @@ class RunIT {
     void recordsThatWholeNodesCouldNotBePinned() throws Exception {
         Path tools = Files.createDirectory(directory.resolve("tools"));
         Programs.write(tools.resolve("taskset"), "#!/bin/sh\nexit 1\n");
-        Path run = directory.resolve("run");
+
+        runWith(Map.of("PATH", tools + ":" + System.getenv("PATH")), "OneAddBenchmark", "node=counter,mutex");
+
+        assertThat(directory.resolve("run/report.txt")).content().contains("counter against mutex")
+                .doesNotContainIgnoringCase("pinned");
+    }
+
+    @Test
+    @Thorough
+    void namesTheVariablesThatReachAMeasuredJvmAndResumesOnlyWithThem() throws Exception {
+        Map<String, String> variables = Map.of("COUNTER_JAVA_OPTS", "-Da=1", "JDK_JAVA_OPTIONS", "-Db=2");
+
+        assertThat(runWith(variables, "ParserBenchmark", "parser=shapes"))
+                .contains("processes inherited JDK_JAVA_OPTIONS=-Db=2.");
+        assertThat(runWith(variables, "OneAddBenchmark", "node=counter"))
+                .contains("processes inherited COUNTER_JAVA_OPTS=-Da=1 JDK_JAVA_OPTIONS=-Db=2.");
+
+        assertThat(bench("resume", directory.resolve("run").toString())).isEqualTo(255);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("Different inherited variables: COUNTER_JAVA_OPTS");
+    }
+
+    /** Runs a benchmark in a process of its own, which has these variables. Returns its output. */
+    private String runWith(Map<String, String> variables, String benchmark, String param) throws Exception {
         ProcessBuilder command = new ProcessBuilder(Jvm.command("-Djmh.ignoreLock=true", "-cp",
-                System.getProperty("java.class.path"), Bench.class.getName(), "run", "OneAddBenchmark", "-p",
-                "node=counter,mutex", "-f", "1", "-wi", "0", "-i", "1", "-r", "50ms", "--out", run.toString()));
+                System.getProperty("java.class.path"), Bench.class.getName(), "run", benchmark, "-p", param, "-f", "1",
+                "-wi", "0", "-i", "1", "-r", "50ms", "--out", directory.resolve("run").toString()));
         Path log = directory.resolve("log");
         command.redirectErrorStream(true).redirectOutput(log.toFile());
-        command.environment().merge("PATH", tools.toString(), (path, first) -> first + ":" + path);
+        command.environment().putAll(variables);
 
         int status = Await.exit(command.start());
 
         assertThat(status).as(Files.readString(log)).isZero();
-        assertThat(run.resolve("report.txt")).content().contains("counter against mutex")
-                .doesNotContainIgnoringCase("pinned");
+        return Files.readString(log);
     }
 
     @Test

@@ -8,6 +8,7 @@ import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
 import gcounter.bench.tool.runner.WorkingTree;
 import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.stats.StoppingRule;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -91,7 +92,7 @@ public final class WorkbenchRuns {
                 byFlags.merge(flags, test(flags), Score::pooledWith);
             }
         }
-        return write(List.copyOf(byFlags.values()), TESTS, command);
+        return write(List.copyOf(byFlags.values()), TESTS, command, InheritedVariables.ofNodes());
     }
 
     private Score test(String flags) throws IOException, InterruptedException {
@@ -109,7 +110,8 @@ public final class WorkbenchRuns {
         while (score.rounds() < StoppingRule.RELIABLE_ROUNDS) {
             score = score.pooledWith(load(launcher));
         }
-        return write(List.of(score), DAEMON, command); // a running daemon would count as another program
+        InheritedVariables variables = InheritedVariables.of(System.getenv(), "COUNTERD_JAVA_OPTS");
+        return write(List.of(score), DAEMON, command, variables); // a running daemon would count as another program
     }
 
     /** Starts a daemon, puts a load on it, and ends it. */
@@ -149,9 +151,10 @@ public final class WorkbenchRuns {
         return results.requiredAt(pointer).asDouble();
     }
 
-    private Results write(List<Score> scores, String name, String command) throws IOException {
+    private Results write(List<Score> scores, String name, String command, InheritedVariables variables)
+            throws IOException {
         Results results = new Results(scores,
-                probe.environment(command, List.of(), List.of("-XX:+UseSerialGC"), Duration.ZERO));
+                probe.environment(command, List.of(), List.of("-XX:+UseSerialGC"), variables, Duration.ZERO));
         results.write(directory.resolve(name + ".json"));
         return results;
     }

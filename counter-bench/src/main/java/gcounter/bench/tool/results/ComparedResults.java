@@ -9,6 +9,7 @@ import gcounter.lab.comparison.Finding;
 import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.Pair;
 import gcounter.lab.document.text.ShortList;
+import gcounter.lab.run.Environment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,8 @@ public final class ComparedResults {
         this.labels = new Labels(scores);
         List<Pair> pairs = cases.stream().flatMap(one -> pairs(one).stream()).toList();
         Findings judged = criteria.gate().judge(pairs, labels::of);
-        this.findings = judged.withRemarks(exclusions(criteria, judged)).withRemarks(contradictions())
+        this.findings = judged.withRemarks(variables())
+                .withRemarks(exclusions(criteria, judged)).withRemarks(contradictions())
                 .withRemarks(failedForks()).withRemarks(warmUps()).withRemarks(unjudged(judged))
                 .withRemarks(unmeasured()).withRemarks(environments()).withRemarks(unequalIterations(judged));
     }
@@ -136,18 +138,40 @@ public final class ComparedResults {
                 + " of the iterations. Give both sides the same -r and -i: " + ShortList.of(benchmarks) + ".");
     }
 
+    /** Returns one remark on the variables that the measured JVMs inherited, unless none are known. */
+    private List<String> variables() {
+        List<String> known = runs.keySet().stream()
+                .filter(name -> environment(name) != null && environment(name).variables() != null).toList();
+        if (known.isEmpty()) {
+            return List.of();
+        }
+        String first = known.get(0);
+        String last = known.get(known.size() - 1);
+        List<String> difference = environment(first).contrastVariables(first, environment(last), last);
+        if (!difference.isEmpty()) {
+            return difference;
+        }
+        String whose = known.size() < runs.size() ? " of the " + first + " run" : "";
+        return environment(first).variables().remark(whose).stream().toList();
+    }
+
+    /** Returns the record of a run; null if it has none. */
+    private Environment environment(String run) {
+        return runs.get(run).environment();
+    }
+
     /** Returns remarks on the machines of two runs. */
     private List<String> environments() {
         if (!hasTwoRuns()) {
             return List.of();
         }
-        List<String> unknown = runs.keySet().stream().filter(name -> runs.get(name).environment() == null).toList();
+        List<String> unknown = runs.keySet().stream().filter(name -> environment(name) == null).toList();
         if (!unknown.isEmpty()) {
             return List.of("No record of the machine lies beside the " + String.join(" and the ", unknown)
                     + " results: the runs may be from different ones.");
         }
-        List<String> remarks = new ArrayList<>(runs.get(Axes.OLD).environment().conditions()
-                .contrast(Axes.OLD, runs.get(Axes.NEW).environment().conditions(), Axes.NEW));
+        List<String> remarks = new ArrayList<>(
+                environment(Axes.OLD).conditions().contrast(Axes.OLD, environment(Axes.NEW).conditions(), Axes.NEW));
         alternatedOnlyIn(Axes.OLD, Axes.NEW).ifPresent(remarks::add);
         alternatedOnlyIn(Axes.NEW, Axes.OLD).ifPresent(remarks::add);
         runs.forEach((name, run) -> run.disturbances().forEach(why -> remarks.add("In the " + name + " run: " + why)));
@@ -157,8 +181,8 @@ public final class ComparedResults {
     private Optional<String> alternatedOnlyIn(String run, String other) {
         List<String> benchmarks = scores.stream().filter(score -> score.run().equals(other))
                 .map(score -> score.key().name()).distinct()
-                .filter(name -> runs.get(run).environment().alternates(name))
-                .filter(name -> !runs.get(other).environment().alternates(name)).toList();
+                .filter(name -> environment(run).alternates(name))
+                .filter(name -> !environment(other).alternates(name)).toList();
         return benchmarks.isEmpty() ? Optional.empty() : Optional.of("Only in the " + run + " run did the forks of "
                 + ShortList.of(benchmarks) + " alternate, which can change the figures.");
     }

@@ -10,6 +10,7 @@ import gcounter.lab.experiment.Rounds;
 import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.run.RunDirectory;
 import gcounter.services.flags.FileErrors;
 import gcounter.services.shell.Launcher;
@@ -37,6 +38,7 @@ public final class BenchmarkRun {
     private final Path file;
     private final PrintStream err;
     private final EnvironmentProbe probe;
+    private final InheritedVariables variables;
     /** The time that the run took before it was resumed. */
     private final Duration earlier;
     private final Stopwatch measuring = Stopwatch.createUnstarted();
@@ -50,6 +52,8 @@ public final class BenchmarkRun {
         this.file = directory.results();
         this.err = err;
         this.probe = WorkingTree.probe(home, experiment.variants());
+        boolean startsNodes = experiment.trials().stream().anyMatch(Trial::isWholeNode);
+        this.variables = startsNodes ? InheritedVariables.ofNodes() : InheritedVariables.of(System.getenv(), "");
         this.earlier = directory.elapsed();
     }
 
@@ -172,7 +176,7 @@ public final class BenchmarkRun {
 
     private Environment environment(List<String> flags) {
         List<String> benchmarks = alternating.stream().map(one -> one.resultKey().name()).distinct().toList();
-        return probe.environment(experiment.command(), experiment.arguments(), flags, earlier)
+        return probe.environment(experiment.command(), experiment.arguments(), flags, variables, earlier)
                 .withAlternating(benchmarks);
     }
 

@@ -39,13 +39,20 @@ public record Conditions(Map<String, String> all) {
         all.put("jdk", Jdk.version(environment));
         all.put("processors", Integer.toString(Runtime.getRuntime().availableProcessors()));
         CpuQuota.current().ifPresent(quota -> all.put("cpu-quota", quota.toString()));
-        new TreeMap<>(environment).forEach((name, value) -> {
-            if (VARIABLES.matcher(name).matches() && !value.isBlank()) {
-                all.put(name, value.strip());
-            }
-        });
+        all.putAll(variablesIn(environment));
         all.values().removeIf(String::isEmpty);
         return new Conditions(all);
+    }
+
+    /** Returns a new map of the variables that change how programs run, sorted by name. Blank ones are left out. */
+    public static Map<String, String> variablesIn(Map<String, String> environment) {
+        Map<String, String> variables = new TreeMap<>();
+        environment.forEach((name, value) -> {
+            if (VARIABLES.matcher(name).matches() && !value.isBlank()) {
+                variables.put(name, value.strip());
+            }
+        });
+        return variables;
     }
 
     public String get(String name) {

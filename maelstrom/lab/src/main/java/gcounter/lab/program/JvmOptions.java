@@ -12,10 +12,11 @@ import java.util.stream.Stream;
 
 /** Passes the user's options to another JVM, where they replace the options that they conflict with. Stateless. */
 public final class JvmOptions {
-    private static final String LAUNCHER_VARIABLE = "COUNTER_JAVA_OPTS";
+    /** The variable that the launchers of the node and the baselines read. */
+    public static final String LAUNCHER_VARIABLE = "COUNTER_JAVA_OPTS";
     private static final String TOOL_VARIABLE = "JAVA_TOOL_OPTIONS";
     /** The variables that {@code java} reads by itself. */
-    private static final List<String> JAVA_VARIABLES = List.of(TOOL_VARIABLE, "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+    public static final List<String> JAVA_VARIABLES = List.of(TOOL_VARIABLE, "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
     private static final Pattern OPTIONS_FILE = Pattern.compile("(?:@|-XX:VMOptionsFile=)(.+)");
 
     private JvmOptions() {

@@ -31,11 +31,13 @@ import java.util.Objects;
  * @param variants    what each variant is, by its name
  * @param sources     a hash of the uncommitted changes and of the revisions that were compared; empty if unknown
  * @param alternating the benchmarks whose forks alternate with each iteration; null for a sweep, and before 1.9.0
+ * @param variables   null if they are unknown, as before 1.14.0
  */
 public record Environment(String command, String commit, String date, long seconds, String machine,
         List<String> flags, String jmh, double loadBefore, double loadAfter, double othersShare, double stealShare,
         double throttledSeconds, List<String> arguments, Map<String, Provenance> variants, String sources,
-        @JsonInclude(JsonInclude.Include.NON_NULL) List<String> alternating) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) List<String> alternating,
+        @JsonInclude(JsonInclude.Include.NON_NULL) InheritedVariables variables) {
     private static final double BUSY_LOAD = 1;
     /** A machine is busy if the run has lost more than this share of it. */
     private static final double BUSY_SHARE = 0.05;
@@ -59,7 +61,7 @@ public record Environment(String command, String commit, String date, long secon
 
     public Environment withAlternating(List<String> benchmarks) {
         return new Environment(command, commit, date, seconds, machine, flags, jmh, loadBefore, loadAfter, othersShare,
-                stealShare, throttledSeconds, arguments, variants, sources, benchmarks);
+                stealShare, throttledSeconds, arguments, variants, sources, benchmarks, variables);
     }
 
     /** Returns whether the forks of a benchmark alternated. */
@@ -136,6 +138,14 @@ public record Environment(String command, String commit, String date, long secon
     public Conditions conditions() {
         String options = flags.isEmpty() ? "none" : String.join(" ", flags);
         return new Conditions(Map.of("machine", machine, "JVM options", options, "commit", commit));
+    }
+
+    /** Returns a sentence if the inherited variables of two runs are known, and differ. */
+    public List<String> contrastVariables(String side, Environment other, String otherSide) {
+        if (variables == null || other.variables == null) {
+            return List.of();
+        }
+        return variables.asCondition().contrast(side, other.variables.asCondition(), otherSide);
     }
 
     private static String percent(double share) {

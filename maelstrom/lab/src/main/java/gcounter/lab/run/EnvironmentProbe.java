@@ -60,7 +60,8 @@ public final class EnvironmentProbe {
      * @param flags     the JVM options of the forks
      * @param earlier   how long the run took before it was resumed
      */
-    public Environment environment(String command, List<String> arguments, List<String> flags, Duration earlier) {
+    public Environment environment(String command, List<String> arguments, List<String> flags,
+            InheritedVariables variables, Duration earlier) {
         Ticks after = ticks();
         double all = after.all - before.all;
         double others = after.busy - before.busy - (after.own - before.own);
@@ -68,7 +69,7 @@ public final class EnvironmentProbe {
                 earlier.toSeconds() + Math.round((System.nanoTime() - start) / NANOS), Machine.describe(), flags,
                 subject.jmh, round(loadBefore, HUNDREDTHS), round(load(), HUNDREDTHS), share(others / all),
                 share((after.stolen - before.stolen) / all), round(throttledSeconds() - throttledBefore, HUNDREDTHS),
-                arguments, subject.variants, subject.sources, null);
+                arguments, subject.variants, subject.sources, null, variables);
     }
 
     private static double share(double value) {

@@ -9,6 +9,7 @@ import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Revision;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.run.Provenance;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.run.TestProcess;
@@ -233,7 +234,7 @@ final class SweepCommand implements Callable<Integer> {
     private Supplier<Environment> environment(Map<String, Provenance> series, Duration earlier) {
         EnvironmentProbe probe =
                 new EnvironmentProbe(new EnvironmentProbe.Subject(ProgramVersion.number(), "", "", series));
-        return () -> probe.environment("maelstrom sweep", List.of(), List.of(), earlier);
+        return () -> probe.environment("maelstrom sweep", List.of(), List.of(), InheritedVariables.ofNodes(), earlier);
     }
 
     /** The speed of a node that counts wrongly means nothing, so a bisect skips it. */

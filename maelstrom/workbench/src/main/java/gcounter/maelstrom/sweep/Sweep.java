@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs the tests that a sweep still lacks, and prints its progress. {@link Rounds} picks the tests of a grid and
@@ -121,9 +122,12 @@ public final class Sweep {
 
     /** Returns the report on the tests that have finished so far, or null if none has. */
     public SweepReport report() {
-        List<String> ignoredOptions = finished.keySet().stream()
-                .flatMap(point -> tests.store().ignoredOptions(point).stream()).distinct().toList();
-        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, ignoredOptions);
+        Stream<String> ignoredOptions = finished.keySet().stream()
+                .flatMap(point -> tests.store().ignoredOptions(point).stream()).distinct();
+        // Earlier tests had the same variables, or they would have run again.
+        Stream<String> variables = environment.get().variables().remark("").stream();
+        List<String> warnings = Stream.concat(variables, ignoredOptions).toList();
+        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, warnings);
     }
 
     /** All series at one rate. */

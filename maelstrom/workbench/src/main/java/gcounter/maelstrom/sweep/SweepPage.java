@@ -49,7 +49,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         Page page = new Page(grid.hasOneRate() ? "At " + Numbers.format(grid.rates().get(0)) + " operations per second"
                 : "Throughput against latency");
         HtmlRenderer.append(page, report.notes(links.directory()));
-        report.ignoredOptions().forEach(page::paragraph);
+        report.warnings().forEach(page::paragraph);
         curves.stream().filter(curve -> curve.says() != null)
                 .forEach(curve -> page.paragraph(curve.label() + " " + curve.says() + "."));
         Optional<Environment> environment = new SweepDirectory(links.directory()).run().earlier();

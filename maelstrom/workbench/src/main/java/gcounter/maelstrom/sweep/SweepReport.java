@@ -35,11 +35,11 @@ public final class SweepReport {
     /** The figures that some test measured. */
     private final List<SweepFigure> columns;
     private final StepTable table;
-    private final List<String> ignoredOptions;
+    private final List<String> warnings;
 
-    /** @param ignoredOptions the warnings of baselines that have ignored options */
-    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<String> ignoredOptions) {
-        this.ignoredOptions = ignoredOptions;
+    /** @param warnings sentences on inherited variables, and on the options that baselines have ignored */
+    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<String> warnings) {
+        this.warnings = warnings;
         this.grid = grid;
         this.tests = tests;
         this.curves = Curve.of(grid, tests);
@@ -117,7 +117,7 @@ public final class SweepReport {
 
     /** Returns the warnings, the sentences and the explanations, or an empty string if there are none. */
     public String answer() {
-        List<String> lines = new ArrayList<>(ignoredOptions);
+        List<String> lines = new ArrayList<>(warnings);
         if (!comparisons.isEmpty()) {
             coldWarning().ifPresent(lines::add);
             lines.add(answers.answer());
@@ -125,8 +125,8 @@ public final class SweepReport {
         return lines.isEmpty() ? "" : "\n" + String.join("\n", lines) + "\n";
     }
 
-    List<String> ignoredOptions() {
-        return ignoredOptions;
+    List<String> warnings() {
+        return warnings;
     }
 
     /** Returns a warning if the tests were too short to show the cost of warm nodes. */

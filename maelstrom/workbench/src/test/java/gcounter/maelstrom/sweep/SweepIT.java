@@ -52,12 +52,16 @@ class SweepIT {
     }
 
     private int sweep(String... flags) {
+        return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
+                .execute(arguments(flags).toArray(String[]::new));
+    }
+
+    private List<String> arguments(String... flags) {
         List<String> args = new ArrayList<>(List.of("sweep", "--bin", "good=" + bin, "--node-count", "1",
                 "--concurrency", "4n", "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0.5",
                 "--with", "--seed 1")); // its first operation is an add, so a test is valid however few follow
         args.addAll(List.of(flags));
-        return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
-                .execute(args.toArray(String[]::new));
+        return args;
     }
 
     @Test
@@ -89,6 +93,29 @@ class SweepIT {
         assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
 
         assertThat(err.toString()).startsWith("All tests run again. Different machine: ").contains("[1/2]");
+    }
+
+    @Test
+    @Thorough
+    void namesInheritedVariablesAndRunsAgainWithoutThem() throws Exception {
+        String[] flags = {"--name", "mine", "--rate", "100", "--", "correct"};
+        String remark = "The measured processes inherited COUNTER_JAVA_OPTS=-Xint.";
+        Path report = directory.resolve("store/sweep/mine/report.html");
+        List<String> command =
+                new ArrayList<>(Jvm.command("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(arguments(flags));
+        Path log = directory.resolve("log");
+        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.environment().put("COUNTER_JAVA_OPTS", "-Xint");
+
+        assertThat(Await.exit(builder.start())).isZero();
+        assertThat(log).content().containsOnlyOnce(remark);
+        assertThat(report).content().containsOnlyOnce(remark);
+
+        assertThat(sweep(flags)).isZero();
+        assertThat(err.toString()).startsWith("All tests run again. Different inherited variables: ");
+        assertThat(report).content().doesNotContain("inherited");
     }
 
     @Test

@@ -1,0 +1,63 @@
+package gcounter.bench.cli;
+
+import static gcounter.bench.tool.results.JmhJson.forks;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.bench.tool.results.JmhJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the remarks on a run that has measured something other than its command suggests. */
+class WhatWasMeasuredTest extends AbstractReportTest {
+    private static final List<JmhJson> NODE = List.of(JmhJson.node(forks(0.5)));
+
+    /** Writes the record beside a file of results. The fields are JSON with single quotes. */
+    private void storeEnvironment(String stem, String fields) throws IOException {
+        Files.writeString(directory.resolve(stem + ".environment.json"), "{" + fields.replace('\'', '"') + "}");
+    }
+
+    private List<String> remarks(String file) throws IOException {
+        return json(file).get("remarks").valueStream().map(JsonNode::asText).toList();
+    }
+
+    private void assertInAnswerAndReport(String remark) throws IOException {
+        assertThat(output()).containsOnlyOnce(remark);
+        assertThat(directory.resolve("report.txt")).content().containsOnlyOnce(remark);
+        assertThat(remarks("verdicts.json")).contains(remark);
+    }
+
+    @Test
+    void aReportNamesTheInheritedVariables() throws IOException {
+        storeEnvironment("results", "'variables': {'COUNTER_JAVA_OPTS': '-Xint'}");
+
+        assertThat(report("", NODE)).isZero();
+
+        assertInAnswerAndReport("The measured processes inherited COUNTER_JAVA_OPTS=-Xint.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {}        | {}        |
+            null      | {}        |
+            null      | null      |
+            {}        | {'A':'1'} | Different inherited variables: none for old, A=1 for new.
+            {'A':'1'} | {'A':'2'} | Different inherited variables: A=1 for old, A=2 for new.
+            {'A':'1'} | {'A':'1'} | The measured processes inherited A=1.
+            null      | {'A':'1'} | The measured processes of the new run inherited A=1.
+            {'A':'1'} | null      | The measured processes of the old run inherited A=1.
+            """)
+    void variablesThatWereNotRecordedAreUnknownAndNotDifferent(String old, String now, String remark)
+            throws IOException {
+        storeEnvironment("old", old.equals("null") ? "" : "'variables': " + old);
+        storeEnvironment("new", now.equals("null") ? "" : "'variables': " + now);
+
+        assertThat(compare("", NODE, NODE)).isEqualTo(PASSES);
+
+        assertThat(remarks("comparison.json")).isEqualTo(remark == null ? List.of() : List.of(remark));
+    }
+}

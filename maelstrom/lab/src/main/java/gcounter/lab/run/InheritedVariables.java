@@ -1,0 +1,66 @@
+package gcounter.lab.run;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import gcounter.lab.program.Conditions;
+import gcounter.lab.program.JvmOptions;
+import gcounter.services.shell.CommandText;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The environment variables that a run passes on to the JVMs that it measures, and that change how they run. Immutable.
+ *
+ * @param values the value of each variable, by name
+ */
+public record InheritedVariables(@JsonValue Map<String, String> values) {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public InheritedVariables {
+        values = new TreeMap<>(values);
+    }
+
+    /**
+     * Picks the variables that reach a JVM. For example, {@code MAVEN_OPTS} does not.
+     *
+     * @param ofLauncher the variable with the JVM's options, such as {@code COUNTER_JAVA_OPTS}; empty if no launcher
+     *     starts the JVM
+     */
+    public static InheritedVariables of(Map<String, String> environment, String ofLauncher) {
+        Map<String, String> values = Conditions.variablesIn(environment);
+        values.keySet().removeIf(name -> !name.equals(ofLauncher) && !affectsEveryJvm(name));
+        return new InheritedVariables(values);
+    }
+
+    /** Returns the variables that a node gets from this process. */
+    public static InheritedVariables ofNodes() {
+        return of(System.getenv(), JvmOptions.LAUNCHER_VARIABLE);
+    }
+
+    private static boolean affectsEveryJvm(String name) {
+        return JvmOptions.JAVA_VARIABLES.contains(name) || name.equals("LD_PRELOAD") || name.startsWith("MALLOC_");
+    }
+
+    /**
+     * Returns a sentence that names the variables, if there are any.
+     *
+     * @param whose follows the subject, as " of the new run" does; may be empty
+     */
+    public Optional<String> remark(String whose) {
+        return values.isEmpty() ? Optional.empty()
+                : Optional.of("The measured processes" + whose + " inherited " + this + ".");
+    }
+
+    Conditions asCondition() {
+        return new Conditions(Map.of("inherited variables", toString()));
+    }
+
+    /** Returns the variables as a shell's command line sets them, or "none". */
+    @Override
+    public String toString() {
+        return values.isEmpty() ? "none" : values.entrySet().stream()
+                .map(variable -> variable.getKey() + "=" + CommandText.quoted(String.valueOf(variable.getValue())))
+                .collect(Collectors.joining(" "));
+    }
+}
