@@ -269,6 +269,16 @@ class RunIT {
     }
 
     @Test
+    void warnsBeforeTheFirstForkAndInTheAnswerThatAPathIgnoresTheQueue() {
+        String warning = "-p queue has no effect on path=lock,node: only path=adder+queue reads it";
+
+        assertThat(run("-p", "queue=xadd")).as(err::toString).isZero();
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("bench: " + warning);
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains(warning);
+    }
+
+    @Test
     void namesTheDirectoryThatCantBeWritten() throws Exception {
         Path obstacle = Files.createDirectory(directory.resolve("results.json.new"));
 

@@ -8,6 +8,7 @@ import gcounter.bench.tool.results.JmhJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,5 +60,39 @@ class WhatWasMeasuredTest extends AbstractReportTest {
         assertThat(compare("", NODE, NODE)).isEqualTo(PASSES);
 
         assertThat(remarks("comparison.json")).isEqualTo(remark == null ? List.of() : List.of(remark));
+    }
+
+    private static JmhJson addPath(String path) {
+        return new JmhJson("gcounter.bench.addpath.AddPathBenchmark.handlers2", forks(50)).param("path", path);
+    }
+
+    private static List<JmhJson> twoValues(Supplier<JmhJson> result, String param, String first, String second) {
+        return List.of(result.get().param(param, first), result.get().param(param, second));
+    }
+
+    @Test
+    void aComparisonOfQueuesNamesThePathThatHasNone() throws IOException {
+        assertThat(report("--by queue", twoValues(() -> addPath("node"), "queue", "array", "xadd"))).isZero();
+
+        assertInAnswerAndReport("-p queue has no effect on path=node: only path=adder+queue reads it.");
+    }
+
+    @Test
+    void aQueueThatIsReadGetsNoRemark() throws IOException {
+        assertThat(report("--by queue", twoValues(() -> addPath("adder+queue"), "queue", "array", "xadd"))).isZero();
+        assertThat(output()).contains("xadd against array").doesNotContain("no effect");
+
+        assertThat(report("--by queue", results("B.c path=a queue=x: 10 ns", "B.c path=a queue=y: 10 ns"))).isZero();
+        assertThat(output()).contains("y against x").doesNotContain("no effect");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lock, HEAD, true", "lock, '', false", "node, HEAD, false"})
+    void aReportSaysThatRevisionsShareTheirBaselines(String path, String revision, boolean warns) throws IOException {
+        storeEnvironment("results", "'variants': {'before': {'revision': '" + revision + "'}, 'now': {}}");
+
+        assertThat(report("", twoValues(() -> addPath(path), "variant", "before", "now"))).isZero();
+
+        assertThat(output().contains("the code of its baselines is today's on all sides.")).isEqualTo(warns);
     }
 }

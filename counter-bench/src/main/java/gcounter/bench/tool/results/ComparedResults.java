@@ -3,6 +3,7 @@ package gcounter.bench.tool.results;
 import com.google.common.collect.ImmutableMap;
 import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.Description;
+import gcounter.bench.tool.catalog.IgnoredSettings;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Finding;
@@ -37,7 +38,7 @@ public final class ComparedResults {
         this.labels = new Labels(scores);
         List<Pair> pairs = cases.stream().flatMap(one -> pairs(one).stream()).toList();
         Findings judged = criteria.gate().judge(pairs, labels::of);
-        this.findings = judged.withRemarks(variables())
+        this.findings = judged.withRemarks(variables()).withRemarks(ignoredSettings())
                 .withRemarks(exclusions(criteria, judged)).withRemarks(contradictions())
                 .withRemarks(failedForks()).withRemarks(warmUps()).withRemarks(unjudged(judged))
                 .withRemarks(unmeasured()).withRemarks(environments()).withRemarks(unequalIterations(judged));
@@ -153,6 +154,15 @@ public final class ComparedResults {
         }
         String whose = known.size() < runs.size() ? " of the " + first + " run" : "";
         return environment(first).variables().remark(whose).stream().toList();
+    }
+
+    private List<String> ignoredSettings() {
+        List<ResultKey> keys = scores.stream().map(Score::key).toList();
+        List<ResultKey> ofRevisions = scores.stream()
+                .filter(score -> environment(score.run()) != null && environment(score.run()).hasRevisions())
+                .map(Score::key).toList();
+        return Stream.of(IgnoredSettings.queue(keys), IgnoredSettings.revision(ofRevisions)).flatMap(Optional::stream)
+                .map(warning -> warning + ".").toList();
     }
 
     /** Returns the record of a run; null if it has none. */

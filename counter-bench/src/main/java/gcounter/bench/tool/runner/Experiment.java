@@ -1,5 +1,6 @@
 package gcounter.bench.tool.runner;
 
+import gcounter.bench.tool.catalog.IgnoredSettings;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.bench.tool.results.Axes;
 import gcounter.bench.tool.results.Criteria;
@@ -92,6 +93,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
                 console.accept("-p " + param + " has no effect: none of these benchmarks has such a parameter");
             }
         }
+        IgnoredSettings.queue(trials.stream().map(Trial::resultKey).toList()).ifPresent(console);
     }
 
     /** Returns a warning if {@code -p options} was given, and some of the nodes do not get them. */
@@ -128,9 +130,9 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
                 .filter(one -> isNamed(one, jmh()) || wanted.size() == 1)
                 .filter(one -> !one.resultKey().isProduct()).toList();
         boolean hasRevisions = wanted.stream().anyMatch(variant -> !variant.revision().isEmpty());
-        if (hasRevisions && !baselines.stream().allMatch(Trial::isWholeNode)) {
-            console.accept("bench: --rev replaces only the node's classes in this benchmark; the code of its baselines"
-                    + " is today's on all sides");
+        if (hasRevisions) {
+            IgnoredSettings.revision(baselines.stream().map(Trial::resultKey).toList())
+                    .ifPresent(warning -> console.accept("bench: " + warning));
         }
         boolean hasBaselines = baselines.stream().anyMatch(one -> one.params().containsKey(ResultKey.NODE));
         List<BuiltVariant> built = BuiltVariant.of(wanted, hasBaselines, home, console);

@@ -42,7 +42,7 @@ public final class Builds {
         String commit = Revision.commitOf(program(launcher, variant).orElse(launcher));
         List<String> changedFiles = revision(variant).equals(revision(reference)) ? List.of()
                 : Revision.containing(launcher, console).changedFiles(launcher, revision(reference), revision(variant));
-        return new Provenance("", commit, variant.jdk(), variant.options(), changedFiles);
+        return new Provenance("", variant.revision(), commit, variant.jdk(), variant.options(), changedFiles);
     }
 
     private static String revision(Variant variant) {

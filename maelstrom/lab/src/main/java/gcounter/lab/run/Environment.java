@@ -69,6 +69,11 @@ public record Environment(String command, String commit, String date, long secon
         return alternating != null && alternating.contains(benchmark);
     }
 
+    /** Returns whether {@code --rev} has chosen any of the variants. */
+    public boolean hasRevisions() {
+        return variants.values().stream().anyMatch(variant -> variant != null && !variant.revision().isEmpty());
+    }
+
     /** Returns the path of the record that belongs to a file of results. */
     public static Path beside(Path results) {
         String stem = results.getFileName().toString().replaceFirst("\\.json$", "");

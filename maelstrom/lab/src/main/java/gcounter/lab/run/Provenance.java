@@ -13,15 +13,18 @@ import java.util.stream.Stream;
  * Immutable.
  *
  * @param program      the node's command line, if variants may differ in it
+ * @param revision     as {@code --rev} names it; empty for the working tree, and before 1.14.0
  * @param jdk          the JDK's directory, if the variant has one of its own
  * @param options      the JVM options that the variant adds
  * @param changedFiles the files in which its revision differs from that of its reference
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record Provenance(String program, String commit, String jdk, String options, List<String> changedFiles) {
+public record Provenance(String program, String revision, String commit, String jdk, String options,
+        List<String> changedFiles) {
     /** Fills in the fields that a stored record leaves out. */
     public Provenance {
         program = Objects.requireNonNullElse(program, "");
+        revision = Objects.requireNonNullElse(revision, "");
         commit = Objects.requireNonNullElse(commit, "");
         jdk = Objects.requireNonNullElse(jdk, "");
         options = Objects.requireNonNullElse(options, "");
@@ -29,7 +32,7 @@ public record Provenance(String program, String commit, String jdk, String optio
     }
 
     public Provenance withProgram(String commandLine) {
-        return new Provenance(commandLine, commit, jdk, options, changedFiles);
+        return new Provenance(commandLine, revision, commit, jdk, options, changedFiles);
     }
 
     /** Describes a variant, as in "g1: commit 1a2b3c4, JVM options -XX:+UseG1GC." */
