@@ -97,7 +97,7 @@ class ProfiledReportTest extends AbstractReportTest {
                 "gcounter.bench.addpath.ContentionBenchmark.handlers2", forks(50)).param("path", path)).toList());
 
         assertThat(sides(TITLE)).isEqualTo(sides(VERDICT)).containsExactly("node against lock");
-        assertThat(output()).contains("Lane.store – 20.000 +20.000", DIFFERENTIAL);
+        assertThat(output()).contains("% of CPU time, including warm-up", "Lane.store – 20.000 +20.000", DIFFERENTIAL);
     }
 
     @Test
