@@ -128,6 +128,13 @@ class OpenApiTest {
         assertThat(situations().keySet()).isEqualTo(named);
     }
 
+    /** A generated client takes 32 bits for an integer without a format. */
+    @Test
+    void everyIntegerThatCanExceed32BitsSaysSo() {
+        assertThat(document.findParents("maximum")).filteredOn(schema -> !schema.get("maximum").canConvertToInt())
+                .isNotEmpty().allMatch(schema -> schema.path("format").asText().equals("int64"));
+    }
+
     @TestFactory
     Iterable<DynamicTest> answersAreAsTheDocumentSays() {
         Map<String, DynamicTest> tests = new TreeMap<>();
