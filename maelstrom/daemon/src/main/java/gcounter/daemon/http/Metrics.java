@@ -57,9 +57,16 @@ final class Metrics {
                 .labelNames("version").register(registry).setLabelValues(ProgramVersion.number());
         gauge("ready", "Whether the node has its slot, is not about to end, and the store answers: 1 or 0.",
                 now -> Pages.notReady(now) == null ? 1 : 0);
-        gauge("value", "The counter's value as this node knows it.", now -> now.flusher().value());
-        gauges("node_value", "What each node has added, as this node knows it.", "node",
-                Figures::totals);
+        // A 0 during the start would look like a reset, after which Prometheus takes the whole value for new.
+        GaugeWithCallback.builder().name(PREFIX + "value")
+                .help("The counter's value as this node knows it; absent until the node has read the store.")
+                .callback(callback -> {
+                    if (figures.open()) {
+                        callback.call(figures.flusher().value());
+                    }
+                }).register(registry);
+        gauges("node_value", "What each node has added, as this node knows it; absent until it has read the store.",
+                "node", now -> now.open() ? now.totals() : Map.of());
         counter("adds", "Adds received, by lines and HTTP.", now -> now.flusher().adds());
         counter("repeated_adds", "Adds with a key under which they had been counted before; part of the adds.",
                 Figures::repeatedAdds);

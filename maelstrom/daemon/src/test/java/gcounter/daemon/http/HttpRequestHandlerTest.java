@@ -112,6 +112,34 @@ class HttpRequestHandlerTest {
         assertThat(matches("`(counterd_\\w+)", page)).isEqualTo(served);
     }
 
+    @Test
+    void theValueHasNoSampleUntilTheNodeHasReadTheStore() throws IOException {
+        try (StillServer starting = new StillServer(1)) {
+            starting.daemon.silence(true);
+            starting.daemon.begin();
+            assertThat(starting.send(get("/metrics")).turn().answer().body()).contains("counterd_ready 0.0")
+                    .doesNotContain("counterd_value", "counterd_node_value");
+            assertThat(starting.send(get("/v1/cluster")).turn().answer().status()).isEqualTo(200);
+
+            starting.daemon.silence(false);
+            starting.daemon.pass(2000);
+            assertThat(starting.send(get("/metrics")).turn().answer().body())
+                    .contains("counterd_value 0.0", "counterd_node_value{node=\"n0\"} 0.0");
+        }
+    }
+
+    @Test
+    void theValueKeepsItsSampleWhileTheStoreIsSilent() throws IOException {
+        server.send(add("{\"delta\":3}")).turn().answer();
+        server.daemon.silence(true);
+        server.send(add("{\"delta\":1}")).turn();
+        server.daemon.pass(4100);
+        server.turn().answers();
+
+        assertThat(server.send(get("/metrics")).turn().answer().body())
+                .contains("counterd_ready 0.0", "counterd_value 3.0");
+    }
+
     private static Set<String> matches(String pattern, String text) {
         return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
