@@ -22,6 +22,7 @@ final class Http2CodecBuilder extends Http2FrameCodecBuilder {
     private int highestResetStream;
 
     Http2CodecBuilder() {
+        gracefulShutdownTimeoutMillis(0); // as in forServer(). The builder overwrites a timeout set on the codec.
         connection(new DefaultHttp2Connection(true) {
             @Override
             public boolean streamMayHaveExisted(int streamId) {
@@ -33,8 +34,7 @@ final class Http2CodecBuilder extends Http2FrameCodecBuilder {
     @Override
     protected Http2FrameCodec build(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder,
             Http2Settings settings) {
-        Http2FrameCodec codec = new Http2FrameCodec(encoder, decoder, settings, decoupleCloseAndGoAway(),
-                flushPreface()) {
+        return new Http2FrameCodec(encoder, decoder, settings, decoupleCloseAndGoAway(), flushPreface()) {
             @Override
             public ChannelFuture resetStream(ChannelHandlerContext context, int streamId, long errorCode,
                     ChannelPromise promise) {
@@ -42,7 +42,5 @@ final class Http2CodecBuilder extends Http2FrameCodecBuilder {
                 return super.resetStream(context, streamId, errorCode, promise);
             }
         };
-        codec.gracefulShutdownTimeoutMillis(0); // as in forServer()
-        return codec;
     }
 }

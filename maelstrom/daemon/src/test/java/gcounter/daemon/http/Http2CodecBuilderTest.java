@@ -48,6 +48,28 @@ class Http2CodecBuilderTest {
     }
 
     @Test
+    void closingSendsAGoAwayAndWaitsForNoStalledRequest() {
+        sendHeaders(1);
+
+        server.pipeline().close();
+        server.runPendingTasks();
+
+        assertThat(codec.connection().goAwaySent()).isTrue();
+        assertThat(server.isOpen()).isFalse();
+    }
+
+    @Test
+    void theCodecHasTheSettingsThatItsBuilderGot() {
+        frames.writeSettingsAck(context, client.newPromise());
+        deliver();
+
+        assertThat(codec.gracefulShutdownTimeoutMillis()).isZero();
+        assertThat(codec.connection().isServer()).isTrue();
+        assertThat(codec.decoder().localSettings().maxConcurrentStreams()).isEqualTo(100);
+        assertThat(codec.decoder().localSettings().maxHeaderListSize()).isEqualTo(8192);
+    }
+
+    @Test
     void aRequestThatCrossesTheGoAwayHarmsNoEarlierOne() {
         sendHeaders(1);
         codec.gracefulShutdownTimeoutMillis(-1);
