@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
  * has stopped. Of the errors in all logs it shows the rarest, because a frequent one is routine.
  *
  * <p>An error that ends in a colon has its text on the next line, as with Maelstrom's Go library or a panic in Rust.
+ * If a space follows the colon, the text is empty, as that of Python's timeouts is.
  */
 final class NodeLogs {
     /** Of all logs together. The ends of larger ones are searched. */
@@ -50,6 +51,8 @@ final class NodeLogs {
     private List<String> excerpt = new ArrayList<>();
     /** The lines of the error in that excerpt, until it is counted. Empty if it has none. */
     private final List<String> error = new ArrayList<>();
+    /** Whether the last line that was not indented had a colon at its very end. */
+    private boolean endedInColon;
 
     /** @param stopped a node that has crashed or fallen silent, or null */
     NodeLogs(Map<String, ByteSource> logs, String stopped, int lastLines) {
@@ -70,7 +73,8 @@ final class NodeLogs {
     }
 
     private void take(String node, String logged) {
-        String line = withoutNoise(logged);
+        String untrimmed = withoutNoise(logged);
+        String line = untrimmed.stripTrailing();
         if (line.isEmpty()) {
             return;
         }
@@ -88,11 +92,12 @@ final class NodeLogs {
             beginExcerpt(line);
         }
         excerpt.add(labelled);
+        endedInColon = untrimmed.endsWith(":");
     }
 
     private static String withoutNoise(String line) {
         String plain = COLOUR.matcher(line).replaceAll("");
-        return GO_BODY.matcher(plain).replaceAll("RawMessage{…}").stripTrailing();
+        return GO_BODY.matcher(plain).replaceAll("RawMessage{…}");
     }
 
     private void takeFrame(String labelled) {
@@ -104,7 +109,7 @@ final class NodeLogs {
 
     /** A line that ends in a colon itself begins something else, as Python's "Traceback (most recent call last):". */
     private boolean isTextOfError(String line) {
-        return error.size() == 1 && error.get(0).endsWith(":") && frames.isEmpty() && !line.endsWith(":");
+        return error.size() == 1 && endedInColon && frames.isEmpty() && !line.endsWith(":");
     }
 
     private void beginExcerpt(String line) {

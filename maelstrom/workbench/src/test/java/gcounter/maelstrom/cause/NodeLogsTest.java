@@ -91,11 +91,26 @@ class NodeLogsTest {
     }
 
     @Test
-    void anErrorOfTwoLinesKeepsItsFramesWhateverFollowsItsColon() {
-        String log = "\u001b[31mhandler failed: \u001b[0m\nno such key\n\tat a\n\tat b\n\tat c\n\tat d\n";
+    void anErrorOfTwoLinesKeepsItsFramesDespiteColoursAndCarriageReturns() {
+        String log = "\u001b[31mhandler failed:\u001b[0m\r\nno such key\n\tat a\n\tat b\n\tat c\n\tat d\n";
 
         assertThat(lines(log, "", null)).containsExactly("Errors in node-logs/:",
                 "  n0: handler failed:", "  n0: no such key", "  n0:  at a", "  n0:  at b", "  n0:  at c");
+    }
+
+    @Test
+    void anErrorWithAnEmptyTextStandsAloneAndHidesNoOther() {
+        String log = """
+                Sync failed:\s
+                Received init
+                Sync failed: \r
+                Received read
+                Sync failed:\s
+                Received add
+                """ + "Add failed: KeyError\n".repeat(9);
+
+        assertThat(lines(log, "", null))
+                .containsExactly("Errors in node-logs/:", "  n0: Sync failed:", "  n0: Add failed: KeyError");
     }
 
     @Test
