@@ -20,6 +20,8 @@ import java.util.Arrays;
 public final class MessageParser {
     /** The reason for a line that would be a message, if its {@code src} were not missing or null. */
     public static final String NO_SOURCE = "no src";
+    /** The reason for a line on which another value follows the first object. */
+    public static final String SECOND_VALUE = "more than one JSON value on the line";
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -84,7 +86,7 @@ public final class MessageParser {
                         + "' beside src, dest and body");
             }
         }
-        require(json.nextToken() == null, "more than one JSON value on the line");
+        require(json.nextToken() == null, SECOND_VALUE);
         require(dest != null, "no dest");
         require(text != null, "no body");
         require(src != null, NO_SOURCE);

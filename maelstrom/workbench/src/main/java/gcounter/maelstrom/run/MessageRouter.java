@@ -206,11 +206,19 @@ final class MessageRouter {
     }
 
     private static String advice(NodeEvent.Unparsable unparsable) {
+        String line = unparsable.line().strip();
+        if (line.isEmpty() || unparsable.reason().equals(MessageParser.SECOND_VALUE)) {
+            return "End each message with one line feed. If several threads print, write a message and its line feed "
+                    + "at once, or under a lock";
+        }
         if (unparsable.isTolerated()) {
             return "Maelstrom tolerates that, and so does --checks maelstrom";
         }
         if (unparsable.reason().equals(MessageParser.NO_SOURCE)) {
             return "Wait for init, and use its node_id as the src of each message";
+        }
+        if (line.startsWith("{")) {
+            return "Each line on stdout has to be one JSON object, with src, dest and body";
         }
         return "Stdout is for messages only, so log to stderr";
     }
