@@ -146,7 +146,7 @@ final class Overwrite {
                 if (basis.isPresent() && write.request().type().equals("write")) {
                     List<Step> steps = steps(trace, write, read);
                     steps.add(Steps.of(add.request()));
-                    steps.add(Steps.of(basis.get()));
+                    steps.add(Steps.ofBasis(basis.get(), write));
                     return Optional.of(cause(write, steps));
                 }
             }
@@ -155,8 +155,10 @@ final class Overwrite {
     }
 
     private static List<Step> steps(Trace trace, StoreLog.Write write, WrongRead read) {
-        List<Step> steps = new ArrayList<>(List.of(Steps.of(write, "replaces " + write.before()), read.step()));
-        trace.store().lastWriteBefore(write.answer()).ifPresent(last -> steps.add(Steps.of(last, "")));
+        Optional<StoreLog.Write> replaced = trace.store().lastWriteBefore(write.answer());
+        Step replacing = Steps.of(write, replaced.orElse(write), "replaces " + write.before());
+        List<Step> steps = new ArrayList<>(List.of(replacing, read.step()));
+        replaced.ifPresent(last -> steps.add(Steps.of(last, write, "")));
         return steps;
     }
 

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cause;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
@@ -40,14 +41,28 @@ final class Steps {
 
     /** A message at the time of its arrival. */
     static Step of(Delivery delivery, String note) {
+        return of(delivery, delivery.packet().newer(), note);
+    }
+
+    private static Step of(Delivery delivery, JsonNode contrasted, String note) {
         Packet packet = delivery.packet();
-        String label = MessageLabels.inText(packet.message().body(), packet.newer());
+        String label = MessageLabels.inText(packet.message().body(), contrasted);
         return new Step(delivery.time(), packet.id(), packet.src() + " → " + packet.dest(), label, note);
     }
 
     /** A write at the time at which the store applied it. */
     static Step of(StoreLog.Write write, String note) {
         return of(new Delivery(write.answer().sent(), write.request()), note);
+    }
+
+    /** The same, but a long value is cut to its difference from that of another write. */
+    static Step of(StoreLog.Write write, StoreLog.Write other, String note) {
+        return of(new Delivery(write.answer().sent(), write.request()), other.value(), note);
+    }
+
+    /** The store's answer on which a write was based. A long value is cut to its difference from the write's. */
+    static Step ofBasis(Packet answer, StoreLog.Write write) {
+        return answer.isStale() ? of(answer) : of(new Delivery(answer.sent(), answer), write.value(), fate(answer));
     }
 
     static Step of(Downtime fault, String note) {

@@ -52,6 +52,11 @@ public final class StoreLog {
             return answer.dest();
         }
 
+        /** The whole value that it stored. */
+        public JsonNode value() {
+            return valueAfter(answer);
+        }
+
         public long growth() {
             return after - before;
         }

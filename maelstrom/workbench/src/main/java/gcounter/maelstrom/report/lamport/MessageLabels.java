@@ -42,14 +42,15 @@ public final class MessageLabels {
     /**
      * A longer label, for a line of text.
      *
-     * @param newer the value from which that of a stale answer differs; missing for other messages
+     * @param other the value that the message's own is contrasted with, such as the newer one for a stale answer; may
+     *     be missing
      */
-    public static String inText(String body, JsonNode newer) {
-        return shorten(label(body, " → ", newer), LONGEST_IN_TEXT);
+    public static String inText(String body, JsonNode other) {
+        return shorten(label(body, " → ", other), LONGEST_IN_TEXT);
     }
 
     /** The type, followed by the most informative fields. */
-    private static String label(String body, String arrow, JsonNode newer) {
+    private static String label(String body, String arrow, JsonNode other) {
         JsonNode message;
         try {
             message = JSON.readTree(body);
@@ -60,7 +61,8 @@ public final class MessageLabels {
         int typeLength = label.length();
         for (String field : FIELDS) {
             if (message.has(field)) {
-                label.append(' ').append(value(message.get(field), newer));
+                JsonNode own = message.get(field);
+                label.append(' ').append(field.equals("value") ? value(own, other) : value(own));
             }
         }
         if (message.has("from") && message.has("to")) {
