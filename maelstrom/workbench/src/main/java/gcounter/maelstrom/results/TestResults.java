@@ -102,10 +102,14 @@ public record TestResults(
         return faults.stream().filter(fault -> fault.fault() == kind).toList();
     }
 
-    /** Says how to get a partition that cuts a link, if the test had partitions and none did. */
+    /**
+     * Says how to get a partition that cuts a link, if the test had partitions and none did. A test that ended early
+     * gets no advice, because a later partition might have cut one.
+     */
     public Optional<String> partitionAdvice() {
         List<FaultResult> partitions = faultsOf(FaultKind.PARTITION);
-        if (partitions.isEmpty() || !partitions.stream().allMatch(FaultResult::cutsNoLink)) {
+        boolean endedEarly = partial || nodes.crash() != null;
+        if (endedEarly || partitions.isEmpty() || !partitions.stream().allMatch(FaultResult::cutsNoLink)) {
             return Optional.empty();
         }
         String anotherSeed = test.nodes().size() == 1 ? "" : "with another --seed, or ";

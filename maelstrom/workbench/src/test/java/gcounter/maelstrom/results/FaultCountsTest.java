@@ -16,7 +16,13 @@ class FaultCountsTest {
     private static final Map<String, Object> UNCUT = Map.of("fault", "partition", "drops", Map.of());
 
     private static TestResults results(List<String> nodes, List<Map<String, Object>> faults) throws IOException {
-        Map<String, Object> stored = Map.of("test", Map.of("nodes", nodes), "faults", faults);
+        return results(nodes, faults, false, Map.of());
+    }
+
+    private static TestResults results(List<String> nodes, List<Map<String, Object>> faults, boolean partial,
+            Map<String, Object> nodesResult) throws IOException {
+        Map<String, Object> stored =
+                Map.of("test", Map.of("nodes", nodes), "faults", faults, "partial", partial, "nodes", nodesResult);
         return ResultsJson.read(new ObjectMapper().valueToTree(stored), TestResults.class);
     }
 
@@ -31,6 +37,14 @@ class FaultCountsTest {
     @Test
     void aTestWithoutPartitionsNeedsNoAdvice() throws IOException {
         assertThat(results(THREE, List.of(KILL)).partitionAdvice()).isEmpty();
+    }
+
+    @Test
+    void aTestThatEndedEarlyGetsNoAdvice() throws IOException {
+        Map<String, Object> crashed = Map.of("crash", Map.of("node", "n0", "seconds", 0.5));
+
+        assertThat(results(THREE, List.of(UNCUT), false, crashed).partitionAdvice()).isEmpty();
+        assertThat(results(THREE, List.of(UNCUT), true, Map.of()).partitionAdvice()).isEmpty();
     }
 
     @Test
