@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
+import gcounter.maelstrom.cause.trace.Packet;
+import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.check.Verdict;
@@ -191,6 +193,30 @@ class DiagnosisTest {
 
         assertThat(step.what()).isEqualTo("read_ok …\"n1\":7}}");
         assertThat(step.note()).isEqualTo(note);
+    }
+
+    @Test
+    void theValuesOfAnOverwriteShowWhereTheyDiffer() throws IOException {
+        Simulation simulation = failed(Mistake.WRITES_WITHOUT_CAS, 0);
+        Trace trace = simulation.trace(simulation.journal().stream().map(DiagnosisTest::withLongValue).toList());
+        StoreLog.Write lastWrite = Iterables.getLast(trace.store().writes());
+        Packet firstValue = trace.packets().stream().filter(packet -> packet.field("value").isObject())
+                .filter(packet -> packet.type().equals("read_ok")).findFirst().orElseThrow();
+
+        Cause cause = Overwrite.find(trace, WrongRead.named(trace).get(0)).orElseThrow();
+
+        assertThat(cause.steps()).extracting(Step::what).filteredOn(what -> what.startsWith("write")).hasSize(2)
+                .doesNotHaveDuplicates().allMatch(what -> what.matches("write counter …\"sum\":\\d+}}"));
+        assertThat(Steps.ofBasis(firstValue, lastWrite).what()).matches("read_ok …\"sum\":\\d+}}");
+    }
+
+    /** Puts the number in a message to or from the store at the end of a long object. */
+    private static TimedMessage withLongValue(TimedMessage message) {
+        boolean isOfStore = message.src().equals("seq-kv") || message.dest().equals("seq-kv");
+        String body = !isOfStore ? message.body()
+                : message.body().replaceFirst("\"value\":(\\d+)", "\"value\":{\"counts_of_all_nodes\":{\"sum\":$1}}");
+        return new TimedMessage(message.id(), message.src(), message.dest(), body, message.sent(), message.received(),
+                message.dropped());
     }
 
     /** The node's stale answers between the first and the last line are either shown or counted. */
