@@ -7,11 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +30,6 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     private static final String INDEX = "GIT_INDEX_FILE";
     /** The file that records a build's commit, because a build has no repository. */
     private static final String COMMIT = "target/commit";
-    /** The module whose classes are in every jar. */
     private static final String NODE = "counter-node";
     private static final int LINES = 20;
 
@@ -217,8 +217,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         for (String module : modules.split(",")) {
             String jar = module + "/target/" + module + "-app.jar";
             Path built = repository.resolve(jar);
-            if (!Files.exists(built) || isNewer(repository.resolve("pom.xml"), built) || hasNewerSources(module, built)
-                    || hasNewerSources(NODE, built)) {
+            if (!Files.exists(built) || isOutOfDate(built, repository.resolve(module))) {
                 return false;
             }
             Files.createDirectories(directory.resolve(jar).getParent());
@@ -227,16 +226,22 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         return true;
     }
 
-    private boolean hasNewerSources(String module, Path jar) throws IOException {
-        Path directory = repository.resolve(module);
-        return Files.isDirectory(directory)
-                && (isNewer(directory.resolve("pom.xml"), jar) || isNewer(directory.resolve("src/main"), jar));
+    /** Every jar also holds the node's classes. A source of the node with a time in the future is no edit. */
+    private boolean isOutOfDate(Path jar, Path module) throws IOException {
+        Instant built = Files.getLastModifiedTime(jar).toInstant();
+        Path node = repository.resolve(NODE);
+        return hasFile(repository.resolve("pom.xml"), built::isBefore) || hasSource(module, built::isBefore)
+                || hasSource(node, time -> built.isBefore(time) && time.isBefore(Instant.now()));
     }
 
-    private static boolean isNewer(Path sources, Path jar) throws IOException {
-        FileTime built = Files.getLastModifiedTime(jar);
-        try (Stream<Path> files = Files.find(sources, Integer.MAX_VALUE,
-                (file, attributes) -> attributes.lastModifiedTime().compareTo(built) > 0)) {
+    private static boolean hasSource(Path module, Predicate<Instant> modified) throws IOException {
+        return Files.isDirectory(module)
+                && (hasFile(module.resolve("pom.xml"), modified) || hasFile(module.resolve("src/main"), modified));
+    }
+
+    private static boolean hasFile(Path top, Predicate<Instant> modified) throws IOException {
+        try (Stream<Path> files = Files.find(top, Integer.MAX_VALUE,
+                (file, attributes) -> modified.test(attributes.lastModifiedTime().toInstant()))) {
             return files.findAny().isPresent();
         }
     }

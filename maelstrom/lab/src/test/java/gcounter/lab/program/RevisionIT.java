@@ -2,6 +2,7 @@ package gcounter.lab.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import gcounter.testkit.Needs;
 import java.nio.file.Files;
@@ -12,11 +13,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RevisionIT {
     private static final String POM = """
@@ -75,25 +77,36 @@ class RevisionIT {
         assertThat(lines).hasSize(2);
     }
 
-    /** The root's pom has no modules, so only a copy of the working tree's jar can succeed. */
+    /** The jar is an hour old. The root's pom has no modules, so only a copy of that jar can succeed. */
     @ParameterizedTest
-    @ValueSource(strings = {"counter-bench", "counter-node"})
-    void copiesNoJarThatIsOlderThanItsSourcesOrTheNodes(String edited) throws Exception {
+    @CsvSource({"counter-bench, -90, true", "counter-bench, -30, false", "counter-node, -30, false",
+        "counter-node, 30, true"})
+    void copiesNoJarThatLacksAnEditOfItsSourcesOrTheNodes(String edited, int minutes, boolean copies)
+            throws Exception {
         for (String module : List.of("counter-bench", "counter-node")) {
             Files.createDirectories(repository.resolve(module + "/src/main"));
             Files.writeString(repository.resolve(module + "/pom.xml"), POM);
         }
-        Path jar = Path.of("counter-bench/target/counter-bench-app.jar");
-        Files.createDirectories(repository.resolve(jar).getParent());
-        Instant built = Instant.now().plus(Duration.ofHours(1));
-        Files.setLastModifiedTime(Files.writeString(repository.resolve(jar), "built"), FileTime.from(built));
-        assertThat(revisions.build(Revision.WORKING_TREE, "counter-bench").resolve(jar)).hasContent("built");
-
         Path source = Files.createFile(repository.resolve(edited + "/src/main/Source.java"));
-        Files.setLastModifiedTime(source, FileTime.from(built.plusSeconds(1)));
+        try (Stream<Path> files = Files.walk(repository)) {
+            for (Path file : files.filter(one -> !one.startsWith(repository.resolve(".git"))).toList()) {
+                setTime(file, file.equals(source) ? minutes : -120);
+            }
+        }
+        Path jar = Files.createDirectory(repository.resolve("counter-bench/target")).resolve("counter-bench-app.jar");
+        setTime(Files.createFile(jar), -60);
 
-        assertThatThrownBy(() -> revisions.build(Revision.WORKING_TREE, "counter-bench"))
-                .hasMessageContaining("can't be built");
+        Throwable failure = catchThrowable(() -> revisions.build(Revision.WORKING_TREE, "counter-bench"));
+
+        if (copies) {
+            assertThat(failure).isNull();
+        } else {
+            assertThat(failure).hasMessageContaining("can't be built");
+        }
+    }
+
+    private static void setTime(Path file, int minutesFromNow) throws Exception {
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now().plus(Duration.ofMinutes(minutesFromNow))));
     }
 
     @Test

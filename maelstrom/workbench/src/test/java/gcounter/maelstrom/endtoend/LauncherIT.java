@@ -249,6 +249,22 @@ class LauncherIT {
         assertThat(output(build(root, WRITE_JARS))).isEmpty();
     }
 
+    @Test
+    @Thorough
+    void anInterruptedBuildLeavesNoJarThatHidesAnEdit() throws Exception {
+        assumeThat(ignoresInterrupts()).as("this shell's background jobs ignore SIGINT").isFalse();
+        Path root = checkout();
+        String awaitSignal = "touch waiting; until [ -f sent ]; do sleep 0.1; done";
+        Process first = build(root, String.join("\n", AWAIT_TICK, "touch pom.xml", WRITE_JARS, awaitSignal));
+        Await.value("the jars", () -> Files.exists(root.resolve("waiting")), exists -> exists);
+
+        Signals.send("INT", first);
+        Files.createFile(root.resolve("sent"));
+
+        assertThat(Await.exit(first)).isEqualTo(130);
+        assertThat(output(build(root, WRITE_JARS))).startsWith("maelstrom: building");
+    }
+
     /** The source's time lies between the start of the build and its end. */
     @ParameterizedTest
     @CsvSource({"true, false", "echo edit >counter-node/src/main/Future, true"})
