@@ -87,6 +87,29 @@ class WhatWasMeasuredTest extends AbstractReportTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"floor, true", "mutex, false"})
+    void aComparisonOfStoresNamesTheNodeThatUsesNone(String node, boolean warns) throws IOException {
+        Supplier<JmhJson> result =
+                () -> new JmhJson("gcounter.bench.wholenode.StoreBenchmark.add", forks(50)).param("node", node);
+
+        assertThat(report("--by storeMicros", twoValues(result, "storeMicros", "0", "1000"))).isZero();
+
+        assertThat(output().contains("-p storeMicros has no effect on node=floor")).isEqualTo(warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"databind, true", "scanner, false"})
+    void revisionsDoNotShareTheNodesOwnParser(String parser, boolean warns) throws IOException {
+        storeEnvironment("results", "'variants': {'before': {'revision': 'HEAD'}, 'now': {}}");
+        Supplier<JmhJson> result =
+                () -> new JmhJson("gcounter.bench.parser.ParserBenchmark.lines", forks(50)).param("parser", parser);
+
+        assertThat(report("", twoValues(result, "variant", "before", "now"))).isZero();
+
+        assertThat(output().contains("--rev replaces only")).isEqualTo(warns);
+    }
+
+    @ParameterizedTest
     @CsvSource({"lock, HEAD, true", "lock, '', false", "node, HEAD, false"})
     void aReportSaysThatRevisionsShareTheirBaselines(String path, String revision, boolean warns) throws IOException {
         storeEnvironment("results", "'variants': {'before': {'revision': '" + revision + "'}, 'now': {}}");

@@ -161,7 +161,7 @@ public final class ComparedResults {
         List<ResultKey> ofRevisions = scores.stream()
                 .filter(score -> environment(score.run()) != null && environment(score.run()).hasRevisions())
                 .map(Score::key).toList();
-        return Stream.of(IgnoredSettings.queue(keys), IgnoredSettings.revision(ofRevisions)).flatMap(Optional::stream)
+        return Stream.concat(IgnoredSettings.parameters(keys).stream(), IgnoredSettings.revision(ofRevisions).stream())
                 .map(warning -> warning + ".").toList();
     }
 

@@ -93,7 +93,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
                 console.accept("-p " + param + " has no effect: none of these benchmarks has such a parameter");
             }
         }
-        IgnoredSettings.queue(trials.stream().map(Trial::resultKey).toList()).ifPresent(console);
+        IgnoredSettings.parameters(trials.stream().map(Trial::resultKey).toList()).forEach(console);
     }
 
     /** Returns a warning if {@code -p options} was given, and some of the nodes do not get them. */
