@@ -49,8 +49,8 @@ class WhatWasMeasuredTest extends AbstractReportTest {
             {}        | {'A':'1'} | Different inherited variables: none for old, A=1 for new.
             {'A':'1'} | {'A':'2'} | Different inherited variables: A=1 for old, A=2 for new.
             {'A':'1'} | {'A':'1'} | The measured processes inherited A=1.
-            null      | {'A':'1'} | The measured processes of the new run inherited A=1.
-            {'A':'1'} | null      | The measured processes of the old run inherited A=1.
+            null      | {'A':'1'} | The new run inherited A=1.
+            {'A':'1'} | null      | The old run inherited A=1.
             """)
     void variablesThatWereNotRecordedAreUnknownAndNotDifferent(String old, String now, String remark)
             throws IOException {

@@ -11,6 +11,7 @@ import gcounter.lab.comparison.Findings;
 import gcounter.lab.comparison.Pair;
 import gcounter.lab.document.text.ShortList;
 import gcounter.lab.run.Environment;
+import gcounter.lab.run.InheritedVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -152,8 +153,9 @@ public final class ComparedResults {
         if (!difference.isEmpty()) {
             return difference;
         }
-        String whose = known.size() < runs.size() ? " of the " + first + " run" : "";
-        return environment(first).variables().remark(whose).stream().toList();
+        InheritedVariables variables = environment(first).variables();
+        boolean isOfOneRun = known.size() < runs.size();
+        return (isOfOneRun ? variables.remark("The " + first + " run") : variables.remark()).stream().toList();
     }
 
     private List<String> ignoredSettings() {

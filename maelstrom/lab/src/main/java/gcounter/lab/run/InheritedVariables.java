@@ -42,14 +42,14 @@ public record InheritedVariables(@JsonValue Map<String, String> values) {
         return JvmOptions.JAVA_VARIABLES.contains(name) || name.equals("LD_PRELOAD") || name.startsWith("MALLOC_");
     }
 
-    /**
-     * Returns a sentence that names the variables, if there are any.
-     *
-     * @param whose follows the subject, as " of the new run" does; may be empty
-     */
-    public Optional<String> remark(String whose) {
-        return values.isEmpty() ? Optional.empty()
-                : Optional.of("The measured processes" + whose + " inherited " + this + ".");
+    /** Returns a sentence that names the variables, if there are any. */
+    public Optional<String> remark() {
+        return remark("The measured processes");
+    }
+
+    /** @param subject the start of the sentence, such as "The new run" */
+    public Optional<String> remark(String subject) {
+        return values.isEmpty() ? Optional.empty() : Optional.of(subject + " inherited " + this + ".");
     }
 
     Conditions asCondition() {

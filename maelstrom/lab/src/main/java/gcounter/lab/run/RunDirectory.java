@@ -47,8 +47,9 @@ public record RunDirectory(Path results, boolean isResumed) {
     }
 
     /**
-     * Returns a sentence for each reason why the stored rounds can't be pooled with new ones. Commit and sources count
-     * only if the run records its sources. A sweep doesn't, because each of its tests has a hash of its program.
+     * Returns a sentence for each reason why the stored rounds can't be pooled with new ones. Commit, sources and
+     * variables count only if the run records its sources. A sweep doesn't, because each of its tests has a hash of its
+     * program, and its variables.
      */
     public List<String> changes(Environment now) {
         Environment stored = earlier().orElse(now);
@@ -59,7 +60,9 @@ public record RunDirectory(Path results, boolean isResumed) {
         if (changes.isEmpty() && haveOtherSources) {
             changes.add("The working tree or a revision of --rev has changed.");
         }
-        changes.addAll(stored.contrastVariables(STORED, now, NEW));
+        if (hasSources) {
+            changes.addAll(stored.contrastVariables(STORED, now, NEW));
+        }
         return changes;
     }
 

@@ -22,7 +22,7 @@ class InheritedVariablesTest {
         "JAVA_OPTS,          COUNTER_JAVA_OPTS, false",
         "NODE_OPTIONS,       COUNTER_JAVA_OPTS, false"})
     void namesOnlyTheVariablesThatReachTheJvm(String name, String ofLauncher, boolean isNamed) {
-        assertThat(InheritedVariables.of(Map.of(name, "1"), ofLauncher).remark("").isPresent()).isEqualTo(isNamed);
+        assertThat(InheritedVariables.of(Map.of(name, "1"), ofLauncher).remark().isPresent()).isEqualTo(isNamed);
     }
 
     @Test
@@ -30,7 +30,7 @@ class InheritedVariablesTest {
         Map<String, String> environment =
                 Map.of("JDK_JAVA_OPTIONS", "-Xint", "COUNTER_JAVA_OPTS", " -Xms1g -Xmx1g ", "_JAVA_OPTIONS", " ");
 
-        assertThat(InheritedVariables.of(environment, "COUNTER_JAVA_OPTS").remark("")).hasValue(
+        assertThat(InheritedVariables.of(environment, "COUNTER_JAVA_OPTS").remark()).hasValue(
                 "The measured processes inherited COUNTER_JAVA_OPTS='-Xms1g -Xmx1g' JDK_JAVA_OPTIONS=-Xint.");
     }
 }

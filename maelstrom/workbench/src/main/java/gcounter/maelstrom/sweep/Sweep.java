@@ -10,6 +10,7 @@ import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.CpuQuota;
 import gcounter.lab.run.Environment;
+import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import java.io.IOException;
@@ -125,7 +126,7 @@ public final class Sweep {
         Stream<String> ignoredOptions = finished.keySet().stream()
                 .flatMap(point -> tests.store().ignoredOptions(point).stream()).distinct();
         // Earlier tests had the same variables, or they would have run again.
-        Stream<String> variables = environment.get().variables().remark("").stream();
+        Stream<String> variables = InheritedVariables.ofNodes().remark().stream();
         List<String> warnings = Stream.concat(variables, ignoredOptions).toList();
         return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, warnings);
     }

@@ -114,7 +114,7 @@ class SweepIT {
         assertThat(report).content().containsOnlyOnce(remark);
 
         assertThat(sweep(flags)).isZero();
-        assertThat(err.toString()).startsWith("All tests run again. Different inherited variables: ");
+        assertThat(err.toString()).contains("again, because this has changed since: COUNTER_JAVA_OPTS.");
         assertThat(report).content().doesNotContain("inherited");
     }
 
