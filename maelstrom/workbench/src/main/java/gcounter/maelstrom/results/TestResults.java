@@ -104,7 +104,7 @@ public record TestResults(
 
     /**
      * Says how to get a partition that cuts a link, if the test had partitions and none did. A test that ended early
-     * gets no advice, because a later partition might have cut one.
+     * gets no advice, because it may not have had all of its partitions.
      */
     public Optional<String> partitionAdvice() {
         List<FaultResult> partitions = faultsOf(FaultKind.PARTITION);

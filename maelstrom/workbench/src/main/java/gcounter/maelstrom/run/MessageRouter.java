@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +35,8 @@ final class MessageRouter {
     /** How many characters of a malformed reply are quoted in the summary, and on stderr. */
     private static final int SHORT_QUOTE = 60;
     private static final int LONG_QUOTE = 1000;
+    /** The start of a JSON object, or of Python's notation for one. Go prints a struct as <code>{n0 c1}</code>. */
+    private static final Pattern LIKE_AN_OBJECT = Pattern.compile("\\{\\s*([\"'}]|$)");
 
     private final List<String> nodes;
     private final Map<String, Integer> places = new HashMap<>();
@@ -217,8 +220,8 @@ final class MessageRouter {
         if (unparsable.reason().equals(MessageParser.NO_SOURCE)) {
             return "Wait for init, and use its node_id as the src of each message";
         }
-        if (line.startsWith("{")) {
-            return "Each line on stdout has to be one JSON object, with src, dest and body";
+        if (LIKE_AN_OBJECT.matcher(line).lookingAt()) {
+            return "Stdout is for messages only, and each is one JSON object with src, dest and body";
         }
         return "Stdout is for messages only, so log to stderr";
     }

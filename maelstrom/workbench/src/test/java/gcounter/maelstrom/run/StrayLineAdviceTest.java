@@ -24,6 +24,8 @@ class StrayLineAdviceTest {
             {"src":"n0","de         | false | with src, dest and body
             ' {}'                   | false | with src, dest and body
             got MESSAGE             | false | so log to stderr
+            {                       | false | with src, dest and body
+            {n0 c1 [123 34]}        | false | so log to stderr
             [1, 2]                  | false | so log to stderr
             """)
     void theAdviceFitsTheLine(String pattern, boolean isTolerated, String advice) {
