@@ -1,7 +1,10 @@
 package gcounter.maelstrom.cause;
 
+import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.toSet;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
@@ -89,7 +92,7 @@ final class Overwrite {
 
     /** Blames a restart if that explains the write, or else an overwrite. Empty if the write may be an overflow. */
     private static Optional<Cause> explainLowering(Trace trace, StoreLog.Write write, WrongRead read) {
-        List<Step> steps = steps(trace, write, read);
+        List<Step> steps = steps(trace, write, MissingNode.getInstance(), read);
         return Restart.ofWrite(trace, write, steps)
                 .or(() -> isNoOverflow(trace, write) ? Optional.of(cause(write, steps)) : Optional.empty());
     }
@@ -144,7 +147,7 @@ final class Overwrite {
                         .filter(answer -> answer.id() < write.request().id() && store.revealsAmount(answer))
                         .filter(answer -> store.amountIn(answer) + add.value() == write.after()).findFirst();
                 if (basis.isPresent() && write.request().type().equals("write")) {
-                    List<Step> steps = steps(trace, write, read);
+                    List<Step> steps = steps(trace, write, basis.get().field("value"), read);
                     steps.add(Steps.of(add.request()));
                     steps.add(Steps.ofBasis(basis.get(), write));
                     return Optional.of(cause(write, steps));
@@ -154,11 +157,13 @@ final class Overwrite {
         return Optional.empty();
     }
 
-    private static List<Step> steps(Trace trace, StoreLog.Write write, WrongRead read) {
+    /** @param basis the value that the writer had read, or a missing one. Two equal writes differ only from that */
+    private static List<Step> steps(Trace trace, StoreLog.Write write, JsonNode basis, WrongRead read) {
         Optional<StoreLog.Write> replaced = trace.store().lastWriteBefore(write.answer());
-        Step replacing = Steps.of(write, replaced.orElse(write), "replaces " + write.before());
+        Optional<JsonNode> otherValue = replaced.map(StoreLog.Write::value).filter(not(write.value()::equals));
+        Step replacing = Steps.of(write, otherValue.orElse(basis), "replaces " + write.before());
         List<Step> steps = new ArrayList<>(List.of(replacing, read.step()));
-        replaced.ifPresent(last -> steps.add(Steps.of(last, write, "")));
+        replaced.ifPresent(last -> steps.add(Steps.of(last, otherValue.isPresent() ? write.value() : basis, "")));
         return steps;
     }
 

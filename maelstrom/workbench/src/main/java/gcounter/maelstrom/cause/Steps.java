@@ -55,12 +55,12 @@ final class Steps {
         return of(new Delivery(write.answer().sent(), write.request()), note);
     }
 
-    /** The same, but a long value is cut to its difference from that of another write. */
-    static Step of(StoreLog.Write write, StoreLog.Write other, String note) {
-        return of(new Delivery(write.answer().sent(), write.request()), other.value(), note);
+    /** The same, but a long value is cut to its difference from another. */
+    static Step of(StoreLog.Write write, JsonNode contrasted, String note) {
+        return of(new Delivery(write.answer().sent(), write.request()), contrasted, note);
     }
 
-    /** The store's answer on which a write was based. A long value is cut to its difference from the write's. */
+    /** The store's answer on which a write was based. The note on a stale one has the value to contrast it with. */
     static Step ofBasis(Packet answer, StoreLog.Write write) {
         return answer.isStale() ? of(answer) : of(new Delivery(answer.sent(), answer), write.value(), fate(answer));
     }

@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
-import gcounter.maelstrom.cause.trace.Packet;
-import gcounter.maelstrom.cause.trace.StoreLog;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.check.Verdict;
@@ -22,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -195,26 +194,46 @@ class DiagnosisTest {
         assertThat(step.note()).isEqualTo(note);
     }
 
+    /** One add of each node has no CAS, so some tests lose an update although no write lowers the key. */
     @Test
     void theValuesOfAnOverwriteShowWhereTheyDiffer() throws IOException {
-        Simulation simulation = failed(Mistake.WRITES_WITHOUT_CAS, 0);
-        Trace trace = simulation.trace(simulation.journal().stream().map(DiagnosisTest::withLongValue).toList());
-        StoreLog.Write lastWrite = Iterables.getLast(trace.store().writes());
-        Packet firstValue = trace.packets().stream().filter(packet -> packet.field("value").isObject())
-                .filter(packet -> packet.type().equals("read_ok")).findFirst().orElseThrow();
+        Set<String> shapes = new HashSet<>();
+        for (int seed = 1; seed < 400; seed += 4) {
+            Simulation simulation = new Simulation(new Setup(Design.SHARED_KEY, Set.of(), Set.of(), seed),
+                    DiagnosisTest::addBlindlyOnce);
+            simulation.run();
+            Trace trace = simulation.trace(simulation.journal().stream().map(DiagnosisTest::withLongValue).toList());
+            List<String> values = WrongRead.named(trace).stream().limit(1)
+                    .flatMap(read -> Overwrite.find(trace, read).stream()).flatMap(cause -> cause.steps().stream())
+                    .filter(step -> step.who().contains("seq-kv")).map(Step::what)
+                    .filter(what -> what.startsWith("write") || what.startsWith("read_ok")).toList();
 
-        Cause cause = Overwrite.find(trace, WrongRead.named(trace).get(0)).orElseThrow();
-
-        assertThat(cause.steps()).extracting(Step::what).filteredOn(what -> what.startsWith("write")).hasSize(2)
-                .doesNotHaveDuplicates().allMatch(what -> what.matches("write counter …\"sum\":\\d+}}"));
-        assertThat(Steps.ofBasis(firstValue, lastWrite).what()).matches("read_ok …\"sum\":\\d+}}");
+            assertThat(values).as("seed %d", seed).allMatch(what -> what.matches(".* …\"sum\":\\d+}}"));
+            if (values.stream().filter(what -> what.startsWith("write")).count() == 2) {
+                boolean areEqual = values.stream().distinct().count() < values.size();
+                shapes.add(values.size() == 2 ? "lowering" : areEqual ? "equal writes" : "lost update");
+            }
+        }
+        assertThat(shapes).containsExactlyInAnyOrder("lowering", "equal writes", "lost update");
     }
 
-    /** Puts the number in a message to or from the store at the end of a long object. */
+    private static void addBlindlyOnce(ModelNode node, int number, long delta, Runnable done) {
+        if (number != 3) {
+            node.addByCas(delta, done);
+            return;
+        }
+        node.callWithoutTimeout("seq-kv", ModelNode.body("read").put("key", "counter"), answer -> {
+            long sum = answer.path("value").asLong() + delta;
+            node.callWithoutTimeout("seq-kv", ModelNode.write("counter", sum), written -> done.run());
+        });
+    }
+
+    /** Puts each value in a message to or from the store at the end of a long object. */
     private static TimedMessage withLongValue(TimedMessage message) {
         boolean isOfStore = message.src().equals("seq-kv") || message.dest().equals("seq-kv");
-        String body = !isOfStore ? message.body()
-                : message.body().replaceFirst("\"value\":(\\d+)", "\"value\":{\"counts_of_all_nodes\":{\"sum\":$1}}");
+        String value = "(\"value\"|\"from\"|\"to\"):(\\d+)";
+        String body = isOfStore ? message.body().replaceAll(value, "$1:{\"all_counts_so_far\":{\"sum\":$2}}")
+                : message.body();
         return new TimedMessage(message.id(), message.src(), message.dest(), body, message.sent(), message.received(),
                 message.dropped());
     }

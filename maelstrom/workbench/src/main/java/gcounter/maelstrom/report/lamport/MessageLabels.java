@@ -61,8 +61,7 @@ public final class MessageLabels {
         int typeLength = label.length();
         for (String field : FIELDS) {
             if (message.has(field)) {
-                JsonNode own = message.get(field);
-                label.append(' ').append(field.equals("value") ? value(own, other) : value(own));
+                label.append(' ').append(value(message.get(field), other));
             }
         }
         if (message.has("from") && message.has("to")) {
