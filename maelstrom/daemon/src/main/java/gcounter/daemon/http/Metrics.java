@@ -57,7 +57,7 @@ final class Metrics {
                 .labelNames("version").register(registry).setLabelValues(ProgramVersion.number());
         gauge("ready", "Whether the node has its slot, is not about to end, and the store answers: 1 or 0.",
                 now -> Pages.notReady(now) == null ? 1 : 0);
-        // A 0 during the start would look like a reset, after which Prometheus takes the whole value for new.
+        // A 0 during the start would look like a reset, and Prometheus would count the whole value as an increase.
         GaugeWithCallback.builder().name(PREFIX + "value")
                 .help("The counter's value as this node knows it; absent until the node has read the store.")
                 .callback(callback -> {
