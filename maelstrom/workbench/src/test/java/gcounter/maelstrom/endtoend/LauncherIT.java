@@ -249,19 +249,20 @@ class LauncherIT {
         assertThat(output(build(root, WRITE_JARS))).isEmpty();
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"INT, 130", "TERM, 143"})
     @Thorough
-    void anInterruptedBuildLeavesNoJarThatHidesAnEdit() throws Exception {
-        assumeThat(ignoresInterrupts()).as("this shell's background jobs ignore SIGINT").isFalse();
+    void anInterruptedBuildLeavesNoJarThatHidesAnEdit(String signal, int status) throws Exception {
+        assumeThat(signal.equals("INT") && ignoresInterrupts()).as("background jobs ignore SIGINT here").isFalse();
         Path root = checkout();
         String awaitSignal = "touch waiting; until [ -f sent ]; do sleep 0.1; done";
         Process first = build(root, String.join("\n", AWAIT_TICK, "touch pom.xml", WRITE_JARS, awaitSignal));
         Await.value("the jars", () -> Files.exists(root.resolve("waiting")), exists -> exists);
 
-        Signals.send("INT", first);
+        Signals.send(signal, first);
         Files.createFile(root.resolve("sent"));
 
-        assertThat(Await.exit(first)).isEqualTo(130);
+        assertThat(Await.exit(first)).isEqualTo(status);
         assertThat(output(build(root, WRITE_JARS))).startsWith("maelstrom: building");
     }
 
