@@ -35,8 +35,8 @@ final class MessageRouter {
     /** How many characters of a malformed reply are quoted in the summary, and on stderr. */
     private static final int SHORT_QUOTE = 60;
     private static final int LONG_QUOTE = 1000;
-    /** The start of a JSON object, or of Python's notation for one. Go prints a struct as <code>{n0 c1}</code>. */
-    private static final Pattern LIKE_AN_OBJECT = Pattern.compile("\\{\\s*([\"'}]|$)");
+    /** The start of an object, even in another notation than JSON. Go's struct <code>{n0 c1}</code> is not one. */
+    private static final Pattern LIKE_AN_OBJECT = Pattern.compile("\\{\\s*([\"}]|.*:|$)");
 
     private final List<String> nodes;
     private final Map<String, Integer> places = new HashMap<>();

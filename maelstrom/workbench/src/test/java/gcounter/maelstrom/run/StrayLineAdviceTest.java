@@ -25,6 +25,8 @@ class StrayLineAdviceTest {
             ' {}'                   | false | with src, dest and body
             got MESSAGE             | false | so log to stderr
             {                       | false | with src, dest and body
+            { src: n0, dest: c1 }   | false | with src, dest and body
+            {MESSAGE}               | false | with src, dest and body
             {n0 c1 [123 34]}        | false | so log to stderr
             [1, 2]                  | false | so log to stderr
             """)
