@@ -61,7 +61,8 @@ public final class MessageLabels {
         int typeLength = label.length();
         for (String field : FIELDS) {
             if (message.has(field)) {
-                label.append(' ').append(value(message.get(field), other));
+                JsonNode own = message.get(field);
+                label.append(' ').append(field.equals("value") ? value(own, other) : value(own));
             }
         }
         if (message.has("from") && message.has("to")) {

@@ -63,6 +63,13 @@ class MessageLabelsTest {
     }
 
     @Test
+    void aKeyKeepsItsSpellingBesideAContrastedValue() throws IOException {
+        String write = "{\"type\":\"write\",\"key\":{\"z\":1,\"a\":2},\"value\":4}";
+
+        assertThat(MessageLabels.inText(write, JSON.readTree("5"))).isEqualTo("write {\"z\":1,\"a\":2} 4");
+    }
+
+    @Test
     void aCasShowsADifferenceInANestedObject() {
         String cas = """
                 {"type":"cas","key":"k","from":{"c":{"n0":32,"n1":17,"n2":5}},"to":{"c":{"n0":32,"n1":17,"n2":6}}}""";
