@@ -131,7 +131,7 @@ public final class Bench {
 
     @Command(name = "resume", mixinStandardHelpOptions = true,
             description = "Goes on with a run that was interrupted, failed or can't tell, and keeps what it has."
-                + " Refuses if the commit, the sources, the inherited variables or the machine have changed.")
+                + " Refuses if the commit, the sources or the machine have changed.")
     int resume(@Parameters(paramLabel = "DIR", description = "The run's directory.") Path directory,
             @Option(names = "--budget", paramLabel = "TIME", converter = TimeSpan.class,
                     description = "Add rounds for this much more time, or until all is decided: 90s, 10m. Default:"

@@ -121,7 +121,7 @@ class RunIT {
 
     @Test
     @Thorough
-    void namesTheVariablesThatReachAMeasuredJvmAndResumesOnlyWithThem() throws Exception {
+    void namesTheVariablesThatReachAMeasuredJvmAndThoseOfLaterRounds() throws Exception {
         Map<String, String> variables = Map.of("COUNTER_JAVA_OPTS", "-Da=1", "JDK_JAVA_OPTIONS", "-Db=2");
 
         assertThat(runWith(variables, "ParserBenchmark", "parser=shapes"))
@@ -129,15 +129,27 @@ class RunIT {
         assertThat(runWith(variables, "OneAddBenchmark", "node=counter"))
                 .contains("processes inherited COUNTER_JAVA_OPTS=-Da=1 JDK_JAVA_OPTIONS=-Db=2.");
 
-        assertThat(bench("resume", directory.resolve("run").toString())).isEqualTo(255);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("Different inherited variables: COUNTER_JAVA_OPTS");
+        String mixed = "Different inherited variables: COUNTER_JAVA_OPTS=-Da=1 JDK_JAVA_OPTIONS=-Db=2 for the first"
+                + " rounds, none for later ones.";
+        // As if it had been interrupted after the first of two rounds.
+        Path run = directory.resolve("run");
+        Files.writeString(run.resolve("results.environment.json"),
+                Files.readString(run.resolve("results.environment.json")).replace("\"-f\", \"1\"", "\"-f\", \"2\""));
+        assertThat(benchWith(Map.of(), "resume", run.toString())).contains("bench: " + mixed);
+        assertThat(run.resolve("report.txt")).content().containsOnlyOnce(mixed);
     }
 
-    /** Runs a benchmark in a process of its own, which has these variables. Returns its output. */
     private String runWith(Map<String, String> variables, String benchmark, String param) throws Exception {
-        ProcessBuilder command = new ProcessBuilder(Jvm.command("-Djmh.ignoreLock=true", "-cp",
-                System.getProperty("java.class.path"), Bench.class.getName(), "run", benchmark, "-p", param, "-f", "1",
-                "-wi", "0", "-i", "1", "-r", "50ms", "--out", directory.resolve("run").toString()));
+        return benchWith(variables, "run", benchmark, "-p", param, "-f", "1", "-wi", "0", "-i", "1", "-r", "50ms",
+                "--out", directory.resolve("run").toString());
+    }
+
+    /** Runs {@code bench} in a process of its own, which has these variables. Returns its output. */
+    private String benchWith(Map<String, String> variables, String... args) throws Exception {
+        List<String> words = new ArrayList<>(Jvm.command("-Djmh.ignoreLock=true", "-cp",
+                System.getProperty("java.class.path"), Bench.class.getName()));
+        words.addAll(List.of(args));
+        ProcessBuilder command = new ProcessBuilder(words);
         Path log = directory.resolve("log");
         command.redirectErrorStream(true).redirectOutput(log.toFile());
         command.environment().putAll(variables);

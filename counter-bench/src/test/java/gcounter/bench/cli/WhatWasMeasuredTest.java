@@ -62,6 +62,17 @@ class WhatWasMeasuredTest extends AbstractReportTest {
         assertThat(remarks("comparison.json")).isEqualTo(remark == null ? List.of() : List.of(remark));
     }
 
+    @Test
+    void aComparisonNamesTheRunWhoseRoundsHadDifferentVariables() throws IOException {
+        storeEnvironment("old", "'variables': {}");
+        storeEnvironment("new", "'variables': {}, 'resumedWith': [{'A': '1'}]");
+
+        assertThat(compare("", NODE, NODE)).isEqualTo(PASSES);
+
+        assertThat(remarks("comparison.json")).containsExactly(
+                "In the new run: Different inherited variables: none for the first rounds, A=1 for later ones.");
+    }
+
     private static JmhJson addPath(String path) {
         return new JmhJson("gcounter.bench.addpath.AddPathBenchmark.handlers2", forks(50)).param("path", path);
     }

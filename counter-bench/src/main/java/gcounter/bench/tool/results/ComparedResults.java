@@ -140,7 +140,7 @@ public final class ComparedResults {
                 + " of the iterations. Give both sides the same -r and -i: " + ShortList.of(benchmarks) + ".");
     }
 
-    /** Returns one remark on the variables that the measured JVMs inherited, unless none are known. */
+    /** Names the variables that the measured JVMs inherited, or how they differ between runs or rounds. */
     private List<String> variables() {
         List<String> known = runs.keySet().stream()
                 .filter(name -> environment(name) != null && environment(name).variables() != null).toList();
@@ -149,11 +149,15 @@ public final class ComparedResults {
         }
         String first = known.get(0);
         String last = known.get(known.size() - 1);
-        List<String> difference = environment(first).contrastVariables(first, environment(last), last);
-        if (!difference.isEmpty()) {
-            return difference;
-        }
         InheritedVariables variables = environment(first).variables();
+        List<String> differences = new ArrayList<>(variables.contrast(first, environment(last).variables(), last));
+        for (String run : known) {
+            String where = hasTwoRuns() ? "In the " + run + " run: " : "";
+            environment(run).mixedVariables().forEach(sentence -> differences.add(where + sentence));
+        }
+        if (!differences.isEmpty()) {
+            return differences;
+        }
         boolean isOfOneRun = known.size() < runs.size();
         return (isOfOneRun ? variables.remark("The " + first + " run") : variables.remark()).stream().toList();
     }

@@ -39,6 +39,8 @@ public final class BenchmarkRun {
     private final PrintStream err;
     private final EnvironmentProbe probe;
     private final InheritedVariables variables;
+    /** The record of the rounds before the run was resumed; null if there are none. */
+    private final Environment stored;
     /** The time that the run took before it was resumed. */
     private final Duration earlier;
     private final Stopwatch measuring = Stopwatch.createUnstarted();
@@ -54,6 +56,7 @@ public final class BenchmarkRun {
         this.probe = WorkingTree.probe(home, experiment.variants());
         boolean startsNodes = experiment.trials().stream().anyMatch(Trial::isWholeNode);
         this.variables = startsNodes ? InheritedVariables.ofNodes() : InheritedVariables.of(System.getenv(), "");
+        this.stored = Files.exists(file) ? directory.earlier().orElse(null) : null;
         this.earlier = directory.elapsed();
     }
 
@@ -68,7 +71,9 @@ public final class BenchmarkRun {
         skipped.forEach(err::println);
         alternating = experiment.alternation().select(trials, experiment.criteria(), experiment.jmh(),
                 line -> err.println("bench: " + line));
-        requireSameProgram();
+        Environment now = environment(List.of());
+        requireSameProgram(now);
+        now.mixedVariables().forEach(line -> err.println("bench: " + line));
         ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), directory.isResumed(),
                 platform.confinesNodes(), this::replaceEarlierRun);
         MachineLock lock = new MachineLock();
@@ -108,8 +113,8 @@ public final class BenchmarkRun {
         return platform.measurable(experiment.trials(), skipped);
     }
 
-    private void requireSameProgram() throws ExperimentException {
-        List<String> changes = directory.changes(environment(List.of()));
+    private void requireSameProgram(Environment now) throws ExperimentException {
+        List<String> changes = directory.changes(now);
         if (Files.exists(file) && !changes.isEmpty()) {
             throw new ExperimentException("the run in " + directory.path() + " can't go on, because its rounds measured"
                     + " something else. " + String.join(" ", changes)
@@ -176,8 +181,9 @@ public final class BenchmarkRun {
 
     private Environment environment(List<String> flags) {
         List<String> benchmarks = alternating.stream().map(one -> one.resultKey().name()).distinct().toList();
-        return probe.environment(experiment.command(), experiment.arguments(), flags, variables, earlier)
+        Environment now = probe.environment(experiment.command(), experiment.arguments(), flags, variables, earlier)
                 .withAlternating(benchmarks);
+        return stored == null ? now : now.after(stored);
     }
 
     private void writeEnvironment(List<String> flags) throws IOException {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The record of a run's machine, time and command. Shares are from 0 to 1, of all cores over the whole run, or -1 if
@@ -31,13 +32,15 @@ import java.util.Objects;
  * @param variants    what each variant is, by its name
  * @param sources     a hash of the uncommitted changes and of the revisions that were compared; empty if unknown
  * @param alternating the benchmarks whose forks alternate with each iteration; null for a sweep, and before 1.9.0
- * @param variables   null if they are unknown, as before 1.14.0
+ * @param variables   those of the first rounds; null if they are unknown, as before 1.14.0
+ * @param resumedWith the variables of later rounds, if the run was resumed with others
  */
 public record Environment(String command, String commit, String date, long seconds, String machine,
         List<String> flags, String jmh, double loadBefore, double loadAfter, double othersShare, double stealShare,
         double throttledSeconds, List<String> arguments, Map<String, Provenance> variants, String sources,
         @JsonInclude(JsonInclude.Include.NON_NULL) List<String> alternating,
-        @JsonInclude(JsonInclude.Include.NON_NULL) InheritedVariables variables) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) InheritedVariables variables,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<InheritedVariables> resumedWith) {
     private static final double BUSY_LOAD = 1;
     /** A machine is busy if the run has lost more than this share of it. */
     private static final double BUSY_SHARE = 0.05;
@@ -57,11 +60,23 @@ public record Environment(String command, String commit, String date, long secon
         arguments = arguments == null ? List.of() : arguments;
         variants = variants == null ? Map.of() : variants;
         sources = Objects.requireNonNullElse(sources, "");
+        resumedWith = Objects.requireNonNullElse(resumedWith, List.of());
     }
 
     public Environment withAlternating(List<String> benchmarks) {
         return new Environment(command, commit, date, seconds, machine, flags, jmh, loadBefore, loadAfter, othersShare,
-                stealShare, throttledSeconds, arguments, variants, sources, benchmarks, variables);
+                stealShare, throttledSeconds, arguments, variants, sources, benchmarks, variables, resumedWith);
+    }
+
+    /** Returns this record of a resumed run, with the variables that its stored rounds had. */
+    public Environment after(Environment stored) {
+        if (stored.variables == null) {
+            return this;
+        }
+        List<InheritedVariables> others = Stream.concat(stored.resumedWith.stream(), Stream.of(variables))
+                .filter(later -> !stored.variables.equals(later)).distinct().toList();
+        return new Environment(command, commit, date, seconds, machine, flags, jmh, loadBefore, loadAfter, othersShare,
+                stealShare, throttledSeconds, arguments, variants, sources, alternating, stored.variables, others);
     }
 
     /** Returns whether the forks of a benchmark alternated. */
@@ -145,12 +160,10 @@ public record Environment(String command, String commit, String date, long secon
         return new Conditions(Map.of("machine", machine, "JVM options", options, "commit", commit));
     }
 
-    /** Returns a sentence if the inherited variables of two runs are known, and differ. */
-    public List<String> contrastVariables(String side, Environment other, String otherSide) {
-        if (variables == null || other.variables == null) {
-            return List.of();
-        }
-        return variables.asCondition().contrast(side, other.variables.asCondition(), otherSide);
+    /** Returns a sentence for each set of other variables with which the run was resumed. */
+    public List<String> mixedVariables() {
+        return resumedWith.stream()
+                .flatMap(later -> variables.contrast("the first rounds", later, "later ones").stream()).toList();
     }
 
     private static String percent(double share) {

@@ -69,7 +69,7 @@ public final class EnvironmentProbe {
                 earlier.toSeconds() + Math.round((System.nanoTime() - start) / NANOS), Machine.describe(), flags,
                 subject.jmh, round(loadBefore, HUNDREDTHS), round(load(), HUNDREDTHS), share(others / all),
                 share((after.stolen - before.stolen) / all), round(throttledSeconds() - throttledBefore, HUNDREDTHS),
-                arguments, subject.variants, subject.sources, null, variables);
+                arguments, subject.variants, subject.sources, null, variables, List.of());
     }
 
     private static double share(double value) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.JvmOptions;
 import gcounter.services.shell.CommandText;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -52,7 +53,12 @@ public record InheritedVariables(@JsonValue Map<String, String> values) {
         return values.isEmpty() ? Optional.empty() : Optional.of(subject + " inherited " + this + ".");
     }
 
-    Conditions asCondition() {
+    /** Returns a sentence with the names of both sides, if their variables differ. */
+    public List<String> contrast(String side, InheritedVariables others, String otherSide) {
+        return asCondition().contrast(side, others.asCondition(), otherSide);
+    }
+
+    private Conditions asCondition() {
         return new Conditions(Map.of("inherited variables", toString()));
     }
 

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +19,6 @@ import java.util.Optional;
 public record RunDirectory(Path results, boolean isResumed) {
     /** The name of the directory with the flame graphs. */
     public static final String FLAME_GRAPHS = "flame-graphs";
-
-    private static final String STORED = "the stored rounds";
-    private static final String NEW = "new ones";
 
     public Path path() {
         return results.resolveSibling("");
@@ -47,23 +43,17 @@ public record RunDirectory(Path results, boolean isResumed) {
     }
 
     /**
-     * Returns a sentence for each reason why the stored rounds can't be pooled with new ones. Commit, sources and
-     * variables count only if the run records its sources. A sweep doesn't, because each of its tests has a hash of its
-     * program, and its variables.
+     * Returns a sentence for each reason why the stored rounds can't be pooled with new ones. Commit and sources count
+     * only if the run records its sources. A sweep doesn't, because each of its tests has a hash of its program.
      */
     public List<String> changes(Environment now) {
         Environment stored = earlier().orElse(now);
         boolean hasSources = !now.sources().isEmpty();
-        List<String> changes =
-                new ArrayList<>(identity(stored, hasSources).contrast(STORED, identity(now, hasSources), NEW));
+        List<String> changes = identity(stored, hasSources)
+                .contrast("the stored rounds", identity(now, hasSources), "new ones");
         boolean haveOtherSources = hasSources && !stored.sources().isEmpty() && !stored.sources().equals(now.sources());
-        if (changes.isEmpty() && haveOtherSources) {
-            changes.add("The working tree or a revision of --rev has changed.");
-        }
-        if (hasSources) {
-            changes.addAll(stored.contrastVariables(STORED, now, NEW));
-        }
-        return changes;
+        return changes.isEmpty() && haveOtherSources ? List.of("The working tree or a revision of --rev has changed.")
+                : changes;
     }
 
     private static Conditions identity(Environment run, boolean withCommit) {
