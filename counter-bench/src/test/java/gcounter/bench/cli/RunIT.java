@@ -139,6 +139,26 @@ class RunIT {
         assertThat(run.resolve("report.txt")).content().containsOnlyOnce(mixed);
     }
 
+    @Test
+    @Thorough
+    void aResumeThatIsKilledHasRecordedTheVariablesOfItsRounds() throws Exception {
+        runWith(Map.of(), "ParserBenchmark", "parser=shapes");
+        Path run = directory.resolve("run");
+        Path record = run.resolve("results.environment.json");
+        Files.writeString(record, Files.readString(record).replace("\"-f\", \"1\"", "\"-f\", \"100\""));
+        String firstRound = Files.readString(run.resolve(Results.FILE));
+
+        Process resumed = start(Map.of("JDK_JAVA_OPTIONS", "-Db=2"), "resume", run.toString());
+        Await.value("a second round", () -> Files.readString(run.resolve(Results.FILE)),
+                results -> !results.equals(firstRound) || !resumed.isAlive());
+        List<ProcessHandle> forks = resumed.descendants().toList();
+        Await.exit(resumed.destroyForcibly());
+        forks.forEach(ProcessHandle::destroyForcibly);
+
+        assertThat(Results.read(run).environment().mixedVariables()).containsExactly(
+                "Different inherited variables: none for the first rounds, JDK_JAVA_OPTIONS=-Db=2 for later ones.");
+    }
+
     private String runWith(Map<String, String> variables, String benchmark, String param) throws Exception {
         return benchWith(variables, "run", benchmark, "-p", param, "-f", "1", "-wi", "0", "-i", "1", "-r", "50ms",
                 "--out", directory.resolve("run").toString());
@@ -146,18 +166,21 @@ class RunIT {
 
     /** Runs {@code bench} in a process of its own, which has these variables. Returns its output. */
     private String benchWith(Map<String, String> variables, String... args) throws Exception {
+        int status = Await.exit(start(variables, args));
+
+        String output = Files.readString(directory.resolve("log"));
+        assertThat(status).as(output).isZero();
+        return output;
+    }
+
+    private Process start(Map<String, String> variables, String... args) throws Exception {
         List<String> words = new ArrayList<>(Jvm.command("-Djmh.ignoreLock=true", "-cp",
                 System.getProperty("java.class.path"), Bench.class.getName()));
         words.addAll(List.of(args));
         ProcessBuilder command = new ProcessBuilder(words);
-        Path log = directory.resolve("log");
-        command.redirectErrorStream(true).redirectOutput(log.toFile());
+        command.redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile());
         command.environment().putAll(variables);
-
-        int status = Await.exit(command.start());
-
-        assertThat(status).as(Files.readString(log)).isZero();
-        return Files.readString(log);
+        return command.start();
     }
 
     @Test

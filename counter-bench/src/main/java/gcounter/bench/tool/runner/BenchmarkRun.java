@@ -75,7 +75,7 @@ public final class BenchmarkRun {
         requireSameProgram(now);
         now.mixedVariables().forEach(line -> err.println("bench: " + line));
         ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), directory.isResumed(),
-                platform.confinesNodes(), this::replaceEarlierRun);
+                platform.confinesNodes(), this::beforeFirstResult);
         MachineLock lock = new MachineLock();
         try (lock; JmhLog log = new JmhLog(experiment.jmh(), directory);
                 Interruption interruption = new Interruption(BenchmarkRun::stopForks, () -> sayHowToGoOn(results))) {
@@ -119,6 +119,15 @@ public final class BenchmarkRun {
             throw new ExperimentException("the run in " + directory.path() + " can't go on, because its rounds measured"
                     + " something else. " + String.join(" ", changes)
                     + " Go back to that state, or start a new run in another directory.");
+        }
+    }
+
+    /** A resumed run records its variables now, because a kill would keep its rounds and lose its last record. */
+    private void beforeFirstResult() throws IOException {
+        if (!directory.isResumed() || !Files.exists(file)) {
+            replaceEarlierRun();
+        } else if (stored != null) {
+            writeEnvironment(stored.flags());
         }
     }
 

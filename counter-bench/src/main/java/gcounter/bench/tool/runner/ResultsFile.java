@@ -51,7 +51,7 @@ final class ResultsFile {
     private List<Score> scores = List.of();
     private boolean hasGrown;
 
-    /** Runs once, just before the first result is written. */
+    /** Runs once, just before the first new result is written. */
     interface Preparation {
         void run() throws IOException;
     }
@@ -84,7 +84,7 @@ final class ResultsFile {
         for (Map.Entry<Trial, RunResult> result : fork.entrySet()) {
             append(entry(result.getKey(), result.getValue(), alternated));
         }
-        if (scores.isEmpty()) {
+        if (!hasGrown) {
             preparation.run();
         }
         AtomicFile.write(file, entries.keySet().stream().sorted(Comparator.comparingInt(this::position))
