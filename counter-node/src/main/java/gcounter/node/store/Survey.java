@@ -49,28 +49,20 @@ public final class Survey implements SlotReader {
         owner.kv().write(Outbox.quote(SlotKeys.name(owner.node(), 0) + "/barrier"), Outbox.quote(unique), barrier -> {
             if (barrier.succeeded()) {
                 Round round = new Round(done);
-                readOwn(round);
+                round.readOwn();
                 round.readPeers();
+                round.seal();
             } else {
                 readAll(done);
             }
         });
     }
 
-    /**
-     * Reads this node's main slot. This process may have been replaced while it was paused, and its successor may have
-     * acknowledged adds. The slot may also hold a commit whose answer has not arrived yet.
-     */
-    @Safeguard("a fresh read confirms the main slot")
-    private void readOwn(Round round) {
-        main.confirm(total -> round.onRead(owner.node(), total));
-    }
-
     @Override
     public void readOthers(Runnable done) {
         Round round = new Round(done);
         round.readPeers();
-        round.onRead(owner.node(), 0);
+        round.seal();
     }
 
     /**
@@ -106,7 +98,7 @@ public final class Survey implements SlotReader {
         long known = counter.total(peer);
         Round round = new Round(() -> onAnswer.accept(counter.total(peer) > known));
         round.readExtraSlots(peer, 1, slots);
-        round.onRead(peer, known); // stands for the main slot, which is read already
+        round.seal();
     }
 
     /** How many slots a main slot announces; 0 if the value is not a slot's. */
@@ -115,13 +107,24 @@ public final class Survey implements SlotReader {
         return isSlot ? SlotValue.slotsOf(mainValue) : 0;
     }
 
-    /** One round of reads. */
+    /** One round of reads. It ends when it is sealed and every read has its answer. */
     private final class Round {
         private final Runnable done;
-        private int missing = 1;
+        private int unanswered;
+        private boolean isSealed;
 
         Round(Runnable done) {
             this.done = done;
+        }
+
+        /**
+         * Reads this node's main slot. This process may have been replaced while it was paused, and its successor may
+         * have acknowledged adds. The slot may also hold a commit whose answer has not arrived yet.
+         */
+        @Safeguard("a fresh read confirms the main slot")
+        void readOwn() {
+            unanswered++;
+            main.confirm(total -> onRead(owner.node(), total));
         }
 
         void readPeers() {
@@ -149,16 +152,27 @@ public final class Survey implements SlotReader {
         }
 
         private void read(String peer, int slot, Consumer<JsonNode> then) {
-            missing++;
+            unanswered++;
             owner.kv().readUntilKnown(SlotKeys.key(peer, slot), answer -> {
                 then.accept(answer.value());
                 onRead(peer, SlotValue.totalOf(answer.value()));
             });
         }
 
-        void onRead(String node, long total) {
+        /** Says that the caller has started all its reads. A round without any, as on a single node, ends at once. */
+        void seal() {
+            isSealed = true;
+            endIfComplete();
+        }
+
+        private void onRead(String node, long total) {
             counter.merge(node, total);
-            if (--missing == 0) {
+            unanswered--;
+            endIfComplete();
+        }
+
+        private void endIfComplete() {
+            if (isSealed && unanswered == 0) {
                 done.run();
             }
         }
