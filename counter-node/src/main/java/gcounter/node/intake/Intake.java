@@ -34,8 +34,9 @@ public final class Intake extends HandOver {
     private static final long PAUSE_NANOS = 20_000;
 
     /**
-     * The sum of all adds. Never reset. An {@code AtomicLong} loses a third of the speed when four handlers publish
-     * single adds, and gains a tenth with one handler: see {@code counter-bench/doc/experiments.md}.
+     * The sum of all adds. Never reset. An {@code AtomicLong} is a little faster with one handler. It is much slower
+     * when several handlers publish single adds, because they all write the same word. To repeat that experiment, see
+     * {@code counter-bench/doc/experiments.md}.
      */
     private final LongAdder localDelta;
     /**
