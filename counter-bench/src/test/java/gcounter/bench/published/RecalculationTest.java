@@ -96,16 +96,20 @@ class RecalculationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            our node is %.2f times as fast  | FloodBenchmark.requests mean counter cores=all compiler=    | mutex
-            takes %.2f times the CPU time   | FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
-            add takes %.2f times as long    | ArrivalBenchmark.adds p50 counter storeMicros=20000         | mutex
-            %.2f times as fast as one lock  | ContentionBenchmark.handlers2 mean node burst=1             | lock
+            a flood on two cores | FloodBenchmark.requests mean counter cores=all compiler=    | mutex
+            the CPU time         | FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
+            a flood on one core  | FloodBenchmark.requests mean counter cores=one              | mutex
+            the median add       | ArrivalBenchmark.adds p50 counter storeMicros=20000         | mutex
+            only the path        | ContentionBenchmark.handlers2 mean node burst=1             | lock
             """)
-    void theReadmeHasTheRatiosOfTheRawData(String words, String ours, String theirs) throws IOException {
+    void theReadmeHasTheRatiosOfTheRawData(String rowStart, String ours, String theirs) throws IOException {
         Sides sides = sides(ours, theirs);
         double ratio = ExpectedRatio.of(sides.ours, sides.theirs).value();
+        String verdict = (ratio > 1) == sides.moreIsBetter ? "better" : "worse";
 
-        assertThat(Repository.path("README.md")).content(UTF_8).contains(String.format(Locale.ROOT, words, ratio));
+        assertThat(Files.readAllLines(Repository.path("README.md")))
+                .filteredOn(line -> line.startsWith("| " + rowStart)).singleElement().asString()
+                .contains(String.format(Locale.ROOT, "| %s: %.2f times", verdict, ratio));
     }
 
     private void assertLabels(String text, List<List<String>> expected) {
