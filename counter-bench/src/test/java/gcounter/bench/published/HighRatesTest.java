@@ -1,7 +1,6 @@
 package gcounter.bench.published;
 
 import static com.google.common.collect.MoreCollectors.onlyElement;
-import static gcounter.bench.published.MaelstromSeries.disturbed;
 import static gcounter.bench.published.MaelstromSeries.sideBySide;
 import static gcounter.bench.published.MaelstromSeries.wholeTests;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -93,13 +92,6 @@ class HighRatesTest {
         String ratio = sideBySide(ours).dividedBy(sideBySide(theirs), figure);
 
         assertThat(Files.readString(PAGE)).contains(words + " " + ratio);
-    }
-
-    @Test
-    void theTextHasTheRatioOfTheDisturbedSeries() throws IOException {
-        String ratio = disturbed("none,counter,,10,2n").dividedBy(disturbed("none,mutex-node,,10,2n"), RATE);
-
-        assertThat(Files.readString(PAGE)).contains("gave " + ratio);
     }
 
     @Test

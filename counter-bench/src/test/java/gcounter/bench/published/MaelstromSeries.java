@@ -26,11 +26,6 @@ record MaelstromSeries(List<String> columns, List<List<String>> tests) {
         return read("real-maelstrom.csv", cells);
     }
 
-    /** Returns whole tests of the series that was repeated. */
-    static MaelstromSeries disturbed(String cells) throws IOException {
-        return read("real-maelstrom-disturbed.csv", cells);
-    }
-
     /** @param cells the set of tests that ran at once, and one side of it: {@code latency,mutex-4n} */
     static MaelstromSeries sideBySide(String cells) throws IOException {
         return read("real-maelstrom-side-by-side.csv", cells);

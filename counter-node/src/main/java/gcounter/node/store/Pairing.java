@@ -2,7 +2,10 @@ package gcounter.node.store;
 
 /**
  * Counts how often two adds <em>meet</em>: both wait when a commit ends. The adds of two busy clients keep meeting. On
- * a quiet node, adds meet by chance, and an extra slot would only cost messages. So one meeting is not enough. Flusher.
+ * a quiet node, adds meet by chance, and an extra slot would only cost messages. So one meeting is not enough.
+ *
+ * <p>Each commit that ends changes a count. The count rises by one if exactly two adds wait, up to 16. It falls by one
+ * if fewer wait, and returns to 0 if more do. From a count of 8 on, the pairing is <em>steady</em>. Flusher.
  */
 final class Pairing {
     /** How many adds are a pair. */
