@@ -218,6 +218,10 @@ public final class Comparison {
     /**
      * Returns whether the variant is too slow. It is not slower if its interval rules out a slowdown beyond the
      * threshold, however wide it is.
+     *
+     * <p>Allocation is often constant, or jumps between a few levels with the compiler's choices. So its interval,
+     * which {@link Samples#estimateOfBytes} defines, may never get narrow. Allocation therefore also passes if its
+     * ratio, its mean, its lowest fork and its highest fork are each within the threshold.
      */
     public RatioVerdict againstThreshold() {
         if (differs()) {
@@ -240,7 +244,6 @@ public final class Comparison {
         return cost.rounds() == 1 ? Math.max(cost.low(), 1 / cost.high()) : cost.factor();
     }
 
-    /** Allocation jumps between a few levels with the compiler's choices, so its interval may never get narrow. */
     private boolean allocatesNoMore() {
         ForkValues own = variant.values;
         ForkValues theirs = reference.values;
