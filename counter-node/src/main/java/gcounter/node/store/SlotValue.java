@@ -11,7 +11,8 @@ import java.nio.charset.StandardCharsets;
 /**
  * The value of a slot, without its owner. A node that uses one slot has {@code {"owner": token, "total": n}} there.
  * While it uses several, the main slot announces them: {@code {"owner": token, "atLeast": n, "slots": 8}}. Versions
- * that read one slot reject that value, so they don't continue from a total that lacks what the other slots hold.
+ * that read one slot reject that value, so they don't continue from a total that lacks what the other slots hold. If
+ * the store lists its keys, a main slot that is used alone also has {@code "slots": 1}: see {@link FurtherSlots}.
  *
  * @param total the sum of all adds that the slot holds
  * @param slots how many slots the node may use; left out when 0, which means one

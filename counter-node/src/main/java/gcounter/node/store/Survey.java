@@ -166,7 +166,7 @@ public final class Survey implements SlotReader {
         }
 
         private void onRead(String node, long total) {
-            counter.merge(node, total);
+            counter.merge(node, total); // keeps the largest total, so the order of the answers does not matter
             unanswered--;
             endIfComplete();
         }
