@@ -24,7 +24,7 @@ final class LostGossip {
 
     /**
      * @param amount   what the lost messages would have added to the read
-     * @param lastLost the last lost message of each peer that has a share in that, ordered by the peers' names
+     * @param lastLost the last lost message of each peer that adds to that, ordered by the peers' names
      */
     private record Loss(long amount, Collection<Packet> lastLost) {
     }
