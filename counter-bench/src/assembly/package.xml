@@ -55,7 +55,7 @@
         <include>counter-node/src/main/java/gcounter/node/store/RoundTripTimer.java</include>
         <include>maelstrom/daemon/src/main/java/gcounter/daemon/http/IdempotencyKey.java</include>
         <include>maelstrom/lab/src/main/java/gcounter/lab/report/SummaryRows.java</include>
-        <include>maelstrom/lab/src/main/java/gcounter/lab/stats/Samples.java</include>
+        <include>maelstrom/lab/src/main/java/gcounter/lab/comparison/Comparison.java</include>
         <include>maelstrom/lab/src/main/java/gcounter/lab/stats/Winsorized.java</include>
         <include>maelstrom/services/src/main/java/gcounter/services/etcd/CanonicalJson.java</include>
         <include>maelstrom/services/src/main/java/gcounter/services/etcd/Login.java</include>

@@ -64,8 +64,8 @@ final class NodeOptions {
     @Option(names = "--slots", paramLabel = "COUNT", description = {
         "How many commits may be in flight at once, each to a slot of its own in seq-kv; 1 to 64. The node uses more"
             + " than one while a round trip to seq-kv takes 1 ms or longer and more adds than this number are waiting."
-            + " From 5 ms on, except with --read fresh, three waiting adds are enough. Two then get a second slot, if"
-            + " two adds keep waiting together, as those of two busy clients do. Each commit costs two messages,"
+            + " From 5 ms on, except with --read fresh, three waiting adds are enough. Two are enough for a second"
+            + " slot if they usually come in pairs, as with two busy clients. Each commit costs two messages,"
             + " so --slots 1 sends the fewest."})
     int slots = FlusherSettings.SLOTS;
 

@@ -219,9 +219,10 @@ public final class Comparison {
      * Returns whether the variant is too slow. It is not slower if its interval rules out a slowdown beyond the
      * threshold, however wide it is.
      *
-     * <p>Allocation is often constant, or jumps between a few levels with the compiler's choices. So its interval,
-     * which {@link Samples#estimateOfBytes} defines, may never get narrow. Allocation therefore also passes if its
-     * ratio, its mean, its lowest fork and its highest fork are each within the threshold.
+     * <p>Allocation can jump between a few levels with the compiler's choices. So its interval, which
+     * {@link Samples#estimateOfBytes} defines, may never get narrow. Allocation therefore also passes if its ratio is
+     * within the threshold, and if its mean, its lowest fork and its highest fork each exceed the reference's by no
+     * more than the threshold.
      */
     public RatioVerdict againstThreshold() {
         if (differs()) {
