@@ -27,7 +27,8 @@ public enum Release {
     R69B79AA5("69b79aa5"),
     R102FB3BB("102fb3bb"),
     EA9E9672("ea9e9672"),
-    A5C02877("a5c02877");
+    A5C02877("a5c02877"),
+    C85BE85B("c85be85b");
 
     private static final Path RECORDS = Repository.path("maelstrom/src/test/released");
 

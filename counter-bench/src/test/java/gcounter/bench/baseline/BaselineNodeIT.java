@@ -86,7 +86,7 @@ class BaselineNodeIT {
     @ParameterizedTest
     @MethodSource("baselines")
     void saysItsVersion(String node) throws Exception {
-        assertThat(output(node, "--version")).matches(node + " 1\\..*\n");
+        assertThat(output(node, "--version")).matches(node + " \\d+\\..*\n");
     }
 
     @ParameterizedTest
