@@ -30,6 +30,9 @@ public enum Release {
     A5C02877("a5c02877"),
     C85BE85B("c85be85b");
 
+    /** 1.14.0 stored this value of an inherited property, in its failed test and in its experiment. */
+    public static final String PASSWORD = "made-up-password";
+
     private static final Path RECORDS = Repository.path("maelstrom/src/test/released");
 
     public final String commit;

@@ -1,6 +1,7 @@
 package gcounter.bench.wholenode;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import gcounter.lab.program.LogFilter;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +27,10 @@ final class NodeErrors {
     void copy() {
         try (BufferedReader lines = node.errorReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                System.err.println(line);
+                String masked = LogFilter.INHERITED.mask(line);
+                System.err.println(masked);
                 if (firstLines.size() < KEPT_LINES) {
-                    firstLines.add(line);
+                    firstLines.add(masked);
                 }
             }
         } catch (IOException e) {

@@ -41,6 +41,24 @@ class WhatWasMeasuredTest extends AbstractReportTest {
         assertInAnswerAndReport("The measured processes inherited COUNTER_JAVA_OPTS=-Xint.");
     }
 
+    private static JmhJson ofPlainJmh(String line, String password) {
+        return result(line).field("jvm", "/usr/bin/java").field("jvmArgs", List.of("-Xint", "-Dpassword=" + password));
+    }
+
+    @Test
+    void theOptionsOfPlainJmhAreMaskedAndStillKeepRunsApart() throws IOException {
+        List<JmhJson> joined = List.of(
+                ofPlainJmh("B.c impl=a: 10 ns", "first"), ofPlainJmh("B.c impl=b: 20 ns", "first"),
+                ofPlainJmh("B.c impl=a: 10 ns", "other"), ofPlainJmh("B.c impl=b: 30 ns", "other"));
+
+        assertThat(report("--by impl", joined)).isZero();
+
+        assertThat(output()).contains("2.00×", "3.00×", "-Dpassword=***] #2");
+        for (String name : List.of("report.md", "report.txt", "report.html", "verdicts.json")) {
+            assertThat(directory.resolve(name)).content().doesNotContain("=first", "=other");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {}        | {}        |

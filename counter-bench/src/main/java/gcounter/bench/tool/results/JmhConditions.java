@@ -7,6 +7,7 @@ import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.program.Conditions;
+import gcounter.lab.program.Secrets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,7 @@ public final class JmhConditions {
     private static final String WARM_UPS = "warmupIterations";
     static final String ITERATION_TIME = "measurementTime";
     private static final String WARM_UP_TIME = "warmupTime";
+    private static final String JVM_OPTIONS = "jvmArgs";
     private static final String NODES = "nodes per fork";
     private static final String PINNED = "half of the processors";
     /**
@@ -58,7 +60,19 @@ public final class JmhConditions {
                 values.put(Pinning.FIELD, nodes > 1 && couldPin ? PINNED : "none");
             }
         }
-        return SHARED.intern(new Conditions(values));
+        return SHARED.intern(new Conditions(values, masked(entry)));
+    }
+
+    /**
+     * Plain JMH copies the options that it has inherited to {@code jvmArgs}. In the entries of {@code bench}, whose
+     * {@code jvm} has no path, all options are typed.
+     */
+    private static Map<String, String> masked(JsonNode entry) {
+        if (!entry.has(JVM_OPTIONS) || entry.path("jvm").asText().equals("java")) {
+            return Map.of();
+        }
+        Stream<String> options = entry.get(JVM_OPTIONS).valueStream().map(JsonNode::asText).map(Secrets::maskWord);
+        return Map.of(JVM_OPTIONS, options.collect(Collectors.joining(" ", "[", "]")));
     }
 
     public static boolean isPinnedNode(Conditions conditions) {
@@ -107,7 +121,7 @@ public final class JmhConditions {
 
     /** Returns the JVM with its options and JMH's version, as far as the file has them. */
     public static Optional<String> jvm(Conditions conditions) {
-        String known = Stream.of("jdkVersion", "vmName", "vmVersion", "jvmArgs", "jmhVersion")
+        String known = Stream.of("jdkVersion", "vmName", "vmVersion", JVM_OPTIONS, "jmhVersion")
                 .filter(conditions.all()::containsKey).map(name -> name + " " + conditions.get(name))
                 .collect(Collectors.joining(", "));
         return Optional.of(known).filter(text -> !text.isEmpty());

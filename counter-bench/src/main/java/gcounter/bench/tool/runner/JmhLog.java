@@ -2,6 +2,7 @@ package gcounter.bench.tool.runner;
 
 import com.google.common.io.ByteSource;
 import gcounter.bench.BadParameterException;
+import gcounter.lab.program.LogFilter;
 import gcounter.lab.run.RunDirectory;
 import java.io.Closeable;
 import java.io.FileOutputStream;
@@ -40,7 +41,8 @@ final class JmhLog implements Closeable {
     /** Opens the file that JMH's {@code -o} names, or else {@code jmh.log}. */
     JmhLog(Options jmh, RunDirectory directory) throws IOException {
         file = jmh.getOutput().hasValue() ? Path.of(jmh.getOutput().get()) : directory.path().resolve("jmh.log");
-        out = new PrintStream(new FileOutputStream(file.toFile(), directory.isResumed()), true, StandardCharsets.UTF_8);
+        OutputStream log = new FileOutputStream(file.toFile(), directory.isResumed());
+        out = new PrintStream(LogFilter.INHERITED.before(log), true, StandardCharsets.UTF_8);
         verbosity = jmh.verbosity().orElse(Defaults.VERBOSITY);
     }
 

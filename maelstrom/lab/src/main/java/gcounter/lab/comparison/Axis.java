@@ -88,16 +88,25 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
             ofVariant.forEach(one -> differing.addAll(ofVariant.get(0).conditions().differences(one.conditions())));
         }
         List<Case<M>> cases = new ArrayList<>();
-        Multimaps.asMap(Multimaps.index(members, one -> withConditions(shared, one.conditions(), differing)))
+        Multimaps.asMap(Multimaps.index(members, one -> withConditions(shared, one, members, differing)))
                 .forEach((all, run) -> cases.add(new Case<>(this, all, run)));
         return cases;
     }
 
-    private static Coordinates withConditions(Coordinates shared, Conditions conditions, Set<String> names) {
+    private static Coordinates withConditions(Coordinates shared, Measurement one, List<? extends Measurement> members,
+            Set<String> names) {
         Coordinates all = shared;
         for (String name : names) {
-            all = all.with(new Coordinate(name, Coordinate.Kind.SETTING), conditions.get(name));
+            all = all.with(new Coordinate(name, Coordinate.Kind.SETTING), label(name, one.conditions(), members));
         }
         return all;
+    }
+
+    /** Values that look the same behind their masks get a number, so that their cases stay apart. */
+    private static String label(String name, Conditions own, List<? extends Measurement> members) {
+        String shown = own.get(name);
+        List<String> alike = members.stream().map(Measurement::conditions)
+                .filter(other -> other.get(name).equals(shown)).map(other -> other.all().get(name)).distinct().toList();
+        return alike.size() == 1 ? shown : shown + " #" + (alike.indexOf(own.all().get(name)) + 1);
     }
 }

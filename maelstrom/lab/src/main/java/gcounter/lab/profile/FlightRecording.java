@@ -14,6 +14,10 @@ final class FlightRecording {
     private static final Pattern FILE = Pattern.compile("(?:^|,)filename=[^,]*");
     /** By default the JVM announces a recording on stdout, which a node reserves for messages. */
     private static final String SILENT = " -Xlog:jfr*=off -Xlog:jfr*=error:stderr";
+    /** These events hold the environment, the properties and the options, and so any password among them. */
+    private static final String WITHOUT_SECRETS = ",jdk.InitialEnvironmentVariable#enabled=false"
+            + ",jdk.InitialSystemProperty#enabled=false,jdk.JVMInformation#enabled=false"
+            + ",jdk.SystemProcess#enabled=false";
 
     private FlightRecording() {
     }
@@ -26,8 +30,11 @@ final class FlightRecording {
     /** Directs the recordings that the options ask for to a file. */
     static String to(Path file, String options) {
         Matcher option = OPTION.matcher(options);
-        return !option.find() ? options : option.replaceAll(found -> Matcher.quoteReplacement(
-                "-XX:StartFlightRecording=filename=" + file + withoutFilename(found.group(1)))) + SILENT;
+        if (!option.find()) {
+            return options;
+        }
+        String start = "-XX:StartFlightRecording=filename=" + file + WITHOUT_SECRETS;
+        return option.replaceAll(found -> Matcher.quoteReplacement(start + withoutFilename(found.group(1)))) + SILENT;
     }
 
     private static String withoutFilename(String parameters) {

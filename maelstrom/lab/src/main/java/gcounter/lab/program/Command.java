@@ -1,6 +1,7 @@
 package gcounter.lab.program;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,14 +24,22 @@ final class Command {
     /** Returns the command's stdout and stderr, without surrounding white space. */
     static String run(Path directory, Map<String, String> environment, List<String> words)
             throws Failed, InterruptedException {
+        return run(directory, environment, words, "");
+    }
+
+    /** @param input for a command that prints little before it has read all of it */
+    static String run(Path directory, Map<String, String> environment, List<String> words, String input)
+            throws Failed, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true);
         builder.environment().putAll(environment);
         try {
             Process process = builder.start();
-            process.getOutputStream().close();
+            try (OutputStream stdin = process.getOutputStream()) {
+                stdin.write(input.getBytes(StandardCharsets.UTF_8));
+            }
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (process.waitFor() != 0) {
-                throw new Failed(output);
+                throw new Failed(LogFilter.INHERITED.mask(output));
             }
             return output;
         } catch (IOException e) {

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,22 +15,27 @@ import java.util.stream.Stream;
  * The circumstances of a measurement that may change its figures, such as the JDK, the options or the processors.
  * Tests, JMH's results and whole runs all have theirs in this form. Immutable.
  *
- * @param all the value of each condition, by name
+ * @param all    the value of each condition, by name
+ * @param masked what is shown in place of the values that may hold {@link Secrets}
  */
-public record Conditions(Map<String, String> all) {
+public record Conditions(Map<String, String> all, Map<String, String> masked) {
     public static final Conditions NONE = new Conditions(Map.of());
 
-    private static final Pattern VARIABLES = Pattern.compile(
-            "[A-Z0-9_]*(?:_OPTS|_OPTIONS)|GOMAXPROCS|GOGC|GODEBUG|LD_PRELOAD|MALLOC_[A-Z_]+");
-    private static final List<String> DESCRIPTIVE = List.of("program", "commit");
+    private static final List<String> DESCRIPTIVE = List.of("program", "commit", "java-opts");
+
+    public Conditions(Map<String, String> all) {
+        this(all, Map.of());
+    }
 
     /**
      * Returns the conditions of a node's program: its path and a hash of its files, the commit, the JDK, the
      * processors, and the environment variables that change how programs run.
+     * Those are masked, so the options that the user has typed also have a condition of their own.
      *
-     * @param environment the variables that the program sees
+     * @param inherited the variables of this process
      */
-    public static Conditions of(Path program, Map<String, String> environment) throws InterruptedException {
+    public static Conditions of(Path program, NodeJvm jvm, Map<String, String> inherited) throws InterruptedException {
+        Map<String, String> environment = jvm.environment(program, inherited);
         Map<String, String> all = new LinkedHashMap<>();
         all.put("program", program.toString());
         all.put("program-hash", ProgramFiles.of(program).hash());
@@ -39,31 +43,33 @@ public record Conditions(Map<String, String> all) {
         all.put("jdk", Jdk.version(environment));
         all.put("processors", Integer.toString(Runtime.getRuntime().availableProcessors()));
         CpuQuota.current().ifPresent(quota -> all.put("cpu-quota", quota.toString()));
+        all.put("java-opts", jvm.options());
         all.putAll(variablesIn(environment));
         all.values().removeIf(String::isEmpty);
         return new Conditions(all);
     }
 
-    /** Returns a new map of the variables that change how programs run, sorted by name. Blank ones are left out. */
+    /** Returns a new map of the variables that change how programs run, masked. Blank ones are left out. */
     public static Map<String, String> variablesIn(Map<String, String> environment) {
         Map<String, String> variables = new TreeMap<>();
         environment.forEach((name, value) -> {
-            if (VARIABLES.matcher(name).matches() && !value.isBlank()) {
+            if (Secrets.isRecorded(name) && !value.isBlank()) {
                 variables.put(name, value.strip());
             }
         });
-        return variables;
+        return Secrets.maskVariables(variables);
     }
 
+    /** Returns a value as it may be shown. */
     public String get(String name) {
-        return all.getOrDefault(name, "unknown");
+        return masked.getOrDefault(name, all.getOrDefault(name, "unknown"));
     }
 
-    /** Leaves out the path and the commit of a program, because its hash says whether it has changed. */
+    /** Leaves out the path, the commit and the typed options, because the hash and the variables cover them. */
     public Conditions withoutDescriptions() {
         Map<String, String> others = new LinkedHashMap<>(all);
         others.keySet().removeAll(DESCRIPTIVE);
-        return new Conditions(others);
+        return new Conditions(others, masked);
     }
 
     /** Returns the names of the conditions that differ. */

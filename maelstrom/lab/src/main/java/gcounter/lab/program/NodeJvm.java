@@ -13,7 +13,11 @@ import java.util.Map;
 public record NodeJvm(Path jdk, String options) {
     /** Returns this process's environment, with the JDK and the options added. */
     public Map<String, String> environment(Path program) {
-        Map<String, String> environment = new HashMap<>(System.getenv());
+        return environment(program, System.getenv());
+    }
+
+    Map<String, String> environment(Path program, Map<String, String> inherited) {
+        Map<String, String> environment = new HashMap<>(inherited);
         if (jdk != null) {
             environment.put("JAVA_HOME", jdk.toString());
         }

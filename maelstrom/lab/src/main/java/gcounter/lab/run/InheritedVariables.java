@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.JvmOptions;
+import gcounter.lab.program.Secrets;
 import gcounter.services.shell.CommandText;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +15,12 @@ import java.util.stream.Collectors;
 /**
  * The environment variables that a run passes on to the JVMs that it measures, and that change how they run. Immutable.
  *
- * @param values the value of each variable, by name
+ * @param values the value of each variable, by name. {@link Secrets} are masked, also in the record of an earlier run
  */
 public record InheritedVariables(@JsonValue Map<String, String> values) {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public InheritedVariables {
-        values = new TreeMap<>(values);
+        values = new TreeMap<>(Secrets.maskVariables(values));
     }
 
     /**

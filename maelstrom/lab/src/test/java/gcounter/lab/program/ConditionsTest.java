@@ -30,7 +30,7 @@ class ConditionsTest {
     }
 
     private Conditions conditions(Map<String, String> environment) throws Exception {
-        return Conditions.of(program, environment).withoutDescriptions();
+        return Conditions.of(program, new NodeJvm(null, ""), environment).withoutDescriptions();
     }
 
     @Test
@@ -72,6 +72,15 @@ class ConditionsTest {
         Conditions after = conditions(Map.of("COUNTER_JAVA_OPTS", "-Xint"));
         assertThat(after.differences(before)).isNotEmpty();
         assertThat(after.all()).containsEntry("COUNTER_JAVA_OPTS", "-Xint");
+    }
+
+    @Test
+    void maskWhatIsInheritedAndKeepWhatIsTyped() throws Exception {
+        Map<String, String> inherited = Map.of("COUNTER_JAVA_OPTS", "-Da=secret", "MAVEN_OPTS", "secret");
+
+        assertThat(Conditions.of(program, new NodeJvm(null, "-Db=typed"), inherited).all())
+                .containsEntry("COUNTER_JAVA_OPTS", "-Da=*** -Db=***").containsEntry("MAVEN_OPTS", "***")
+                .containsEntry("java-opts", "-Db=typed");
     }
 
     @Test

@@ -57,7 +57,7 @@ class RevisionIT {
     }
 
     private static String commit(Path build) throws Exception {
-        return Conditions.of(build.resolve("text"), Map.of()).all().get("commit");
+        return Conditions.of(build.resolve("text"), new NodeJvm(null, ""), Map.of()).all().get("commit");
     }
 
     @Test

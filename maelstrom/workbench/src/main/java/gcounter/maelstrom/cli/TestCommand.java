@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cli;
 
+import gcounter.lab.program.Secrets;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.run.TestException;
 import gcounter.maelstrom.run.TestOptions;
@@ -117,6 +118,7 @@ final class TestCommand implements Callable<Integer> {
      */
     TestOptions options() {
         OptionRules.requireRange("--test-count", testCount, 1, MOST_TESTS);
-        return flags.options(Launcher.WORKBENCH.command(spec.commandLine().getParseResult().originalArgs()));
+        List<String> typed = spec.commandLine().getParseResult().originalArgs();
+        return flags.options(Launcher.WORKBENCH.command(Secrets.maskPassword(typed)));
     }
 }

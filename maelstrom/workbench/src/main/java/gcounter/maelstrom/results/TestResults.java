@@ -2,6 +2,7 @@ package gcounter.maelstrom.results;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import gcounter.lab.program.Secrets;
 import gcounter.maelstrom.check.AvailabilityResult;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
@@ -40,8 +41,9 @@ import java.util.stream.Collectors;
  * @param test         the options
  * @param version      the workbench's version
  * @param conditions   what the test was measured with: {@code program} (its path), {@code program-hash} (a hash of its
- *                     files), {@code commit}, {@code jdk}, {@code processors}, {@code cpu-quota}, and each environment
- *                     variable that changes how programs run. {@code compare} shows the conditions that differ
+ *                     files), {@code commit}, {@code jdk}, {@code processors}, {@code cpu-quota}, {@code java-opts} as
+ *                     typed, and each environment variable that changes how programs run, with its {@link Secrets}
+ *                     masked. {@code compare} shows the conditions that differ
  * @param cause        why the test went wrong; null if no node and no operation did
  */
 public record TestResults(
@@ -70,7 +72,7 @@ public record TestResults(
         valid = Objects.requireNonNullElse(valid, Verdict.UNKNOWN);
         errors = Objects.requireNonNullElse(errors, List.of());
         faults = Objects.requireNonNullElse(faults, List.of());
-        conditions = Objects.requireNonNullElse(conditions, Map.of());
+        conditions = Secrets.maskVariables(Objects.requireNonNullElse(conditions, Map.of()));
     }
 
     public TestResults withCause(CauseResult found) {

@@ -1,13 +1,18 @@
 package gcounter.maelstrom.run;
 
+import com.google.common.escape.Escaper;
+import com.google.common.escape.Escapers;
+import gcounter.lab.program.LoggedProcess;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,11 +21,13 @@ import java.util.stream.Stream;
  * this JVM.
  */
 public final class TestProcess {
-    private static final int MOST_SECONDS = 5;
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final long SIGNAL_MILLIS = 200;
+    private static final Escaper IN_ARGUMENT_FILE = Escapers.builder().addEscape('\\', "\\\\").addEscape('"', "\\\"")
+            .addEscape('\n', "\\n").addEscape('\r', "\\r").build();
 
     private final String main;
-    private Process process;
+    private LoggedProcess process;
     private boolean closed;
 
     /** @param main the class that runs a command line */
@@ -37,19 +44,27 @@ public final class TestProcess {
     public int run(List<String> arguments, Path directory, Path output) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.add("@/dev/stdin"); // this JVM's options may hold passwords, and all users can read a command line
         command.addAll(List.of("-Dmaelstrom.columns=0", "-Dmaelstrom.colour=false", "-cp", classPath(), main));
         command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile())
-                .redirectErrorStream(true).redirectOutput(output.toFile());
         synchronized (this) {
             requireOpen();
-            process = builder.start();
+            process = new LoggedProcess(new ProcessBuilder(command).directory(directory.toFile()), output);
         }
-        process.getOutputStream().close();
+        sendOptions();
         int status = process.waitFor();
         requireOpen();
         return status;
+    }
+
+    private void sendOptions() {
+        try (Writer file = new OutputStreamWriter(process.stdin(), System.getProperty("native.encoding"))) {
+            for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
+                file.write('"' + IN_ARGUMENT_FILE.escape(option) + "\"\n");
+            }
+        } catch (IOException e) {
+            // The process has ended already. Its status and its output say why.
+        }
     }
 
     private synchronized void requireOpen() throws InterruptedException {
@@ -81,10 +96,9 @@ public final class TestProcess {
     public synchronized boolean close() {
         boolean wasOpen = !closed;
         closed = true;
-        if (process != null && process.isAlive()) {
-            process.destroy();
+        if (process != null) {
             try {
-                process.waitFor(MOST_SECONDS, TimeUnit.SECONDS);
+                process.stop(PATIENCE);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

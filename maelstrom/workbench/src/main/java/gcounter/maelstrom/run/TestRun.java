@@ -115,7 +115,7 @@ public final class TestRun {
         TestDirectory store = TestDirectory.create(directory, TestOptions.WORKLOAD, Instant.now());
         long origin = System.nanoTime();
         Map<String, String> environment = options.nodes().jvm().environment(options.nodes().bin());
-        Conditions conditions = Conditions.of(options.nodes().bin(), environment);
+        Conditions conditions = Conditions.of(options.nodes().bin(), options.nodes().jvm(), System.getenv());
         try (Recorder recorder = new Recorder(options.nodes().bin(), environment, options.nodes().profile());
              Conductor conductor = new Conductor(options, () -> System.nanoTime() - origin, inbox, cluster, console);
              LiveFile file = new LiveFile(store.directory(), options.command(), ResultsJson.tree(options.results()));

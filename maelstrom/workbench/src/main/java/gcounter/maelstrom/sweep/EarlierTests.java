@@ -84,7 +84,7 @@ final class EarlierTests {
     private Conditions now(Series series) throws InterruptedException {
         Conditions now = conditions.get(series);
         if (now == null) {
-            now = Conditions.of(series.bin(), series.variant().jvm().environment(series.bin()));
+            now = Conditions.of(series.bin(), series.variant().jvm(), System.getenv());
             conditions.put(series, now);
         }
         return now;

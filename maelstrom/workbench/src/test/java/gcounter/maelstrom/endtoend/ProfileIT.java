@@ -57,7 +57,8 @@ class ProfileIT extends WorkbenchTest {
     @Test
     void recordsTheConditionsOfATest() throws Exception {
         assertThat(workbench.run("correct", "--java-opts=-Dsome=thing")).as(workbench.err.toString()).isZero();
-        assertThat(workbench.results().at("/conditions/JAVA_TOOL_OPTIONS").asText()).isEqualTo("-Dsome=thing");
+        assertThat(workbench.results().at("/conditions/JAVA_TOOL_OPTIONS").asText()).isEqualTo("-Dsome=***");
+        assertThat(workbench.results().at("/conditions/java-opts").asText()).isEqualTo("-Dsome=thing");
         assertThat(workbench.results().at("/conditions/program-hash").asText()).hasSize(16);
     }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.Machine;
+import gcounter.lab.program.NodeJvm;
 import gcounter.lab.run.Environment;
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Release;
@@ -74,7 +75,7 @@ class ReleasedSweepTest {
         ObjectMapper json = new ObjectMapper();
         JsonNode results = json.readTree(file);
         if (results.path("conditions") instanceof ObjectNode recorded) {
-            Conditions.of(program, System.getenv()).all().forEach((name, value) -> {
+            Conditions.of(program, new NodeJvm(null, ""), System.getenv()).all().forEach((name, value) -> {
                 if (recorded.has(name) || System.getenv(name) != null) {
                     recorded.put(name, value);
                 }

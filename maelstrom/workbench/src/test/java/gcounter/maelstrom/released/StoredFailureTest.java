@@ -83,7 +83,9 @@ class StoredFailureTest {
     void compareShowsOnlyTheOptionsThatALoadHas() {
         run("compare", store.resolve(failed), store.resolve(load));
         assertThat(out.toString()).contains("not valid").containsPattern("time-limit +2 +1.5\n")
-                .containsPattern("check-fresh +true +–\n").containsPattern("retry +– +true\n");
+                .containsPattern("check-fresh +true +–\n").containsPattern("retry +– +true\n")
+                .doesNotContain(Release.PASSWORD);
+        assertThat(store.resolve("compare.html")).content().doesNotContain(Release.PASSWORD);
     }
 
     @Test

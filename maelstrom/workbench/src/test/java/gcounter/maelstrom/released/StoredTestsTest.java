@@ -74,7 +74,7 @@ class StoredTestsTest {
                     ? ResultsJson.read(Files.readString(file), LoadResults.class)
                     : StoredResults.readWhole(file, file.toString());
             assertThat(values(ResultsJson.text(results))).as(file.toString())
-                    .containsAllEntriesOf(values(Files.readString(file)));
+                    .containsAllEntriesOf(values(Files.readString(file).replace(Release.PASSWORD, "***")));
         }
     }
 

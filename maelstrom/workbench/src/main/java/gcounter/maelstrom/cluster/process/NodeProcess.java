@@ -2,9 +2,11 @@ package gcounter.maelstrom.cluster.process;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import gcounter.lab.program.CpuClock;
+import gcounter.lab.program.LogFilter;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Writer;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * One process of a node, with its pipes and their threads. Its messages go to the inbox, followed by its exit. If a
  * child process keeps the pipes open, the exit is reported after a second. Stderr goes straight to the log file, unless
- * the user wants to see it.
+ * it has to be shown or masked.
  */
 final class NodeProcess {
     private static final Duration READER_TIMEOUT = Duration.ofSeconds(1);
@@ -59,8 +61,8 @@ final class NodeProcess {
         this.incarnation = incarnation;
         this.earlierCpuSeconds = earlierCpuSeconds;
         this.inbox = inbox;
-        if (program.console() != null) {
-            readers.add(thread("stderr", this::showStderr));
+        if (program.needsStderrThread()) {
+            readers.add(thread("stderr", this::copyStderr));
         }
         stdin = new StdinWriter(process.getOutputStream());
         stdout = new StdoutReader(program.index(), incarnation, program.name(), process.getInputStream(), inbox,
@@ -90,18 +92,26 @@ final class NodeProcess {
         inbox.put(new NodeEvent.Exited(program.index(), incarnation, dead.exitValue()));
     }
 
-    /** Copies each line of stderr into the log, and shows it. */
-    private void showStderr() {
-        try (BufferedReader lines = process.errorReader(StandardCharsets.UTF_8);
-             Writer log = Files.newBufferedWriter(program.logFile(), StandardOpenOption.CREATE,
-                     StandardOpenOption.APPEND)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                log.write(line + "\n");
-                log.flush();
-                program.console().accept(line);
+    /** Copies stderr into the log, and shows it if the user has asked for that. */
+    private void copyStderr() {
+        try (InputStream stderr = process.getErrorStream();
+             OutputStream log = LogFilter.INHERITED.before(
+                     Files.newOutputStream(program.logFile(), StandardOpenOption.CREATE, StandardOpenOption.APPEND))) {
+            if (program.console() == null) {
+                stderr.transferTo(log);
+            } else {
+                showStderr(log);
             }
         } catch (IOException e) {
             // Reading from a killed process may fail.
+        }
+    }
+
+    private void showStderr(OutputStream log) throws IOException {
+        BufferedReader lines = process.errorReader(StandardCharsets.UTF_8);
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            log.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+            program.console().accept(LogFilter.INHERITED.mask(line));
         }
     }
 
@@ -171,7 +181,9 @@ final class NodeProcess {
     void kill() {
         noteDescendants();
         readCpu();
-        process.destroyForcibly();
+        if (process.isAlive()) { // otherwise this would only close the pipes, whose ends may still be unread
+            process.destroyForcibly();
+        }
         killDescendants();
         // A child may have started more processes since they were listed.
         descendants.forEach(child -> child.descendants().forEach(ProcessHandle::destroyForcibly));

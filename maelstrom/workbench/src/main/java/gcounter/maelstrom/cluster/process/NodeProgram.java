@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cluster.process;
 
+import gcounter.lab.program.LogFilter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,9 +24,14 @@ record NodeProgram(int index, String name, List<String> command, Map<String, Str
     Process start() throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir")));
         builder.environment().putAll(environment);
-        if (console == null) {
+        if (!needsStderrThread()) {
             builder.redirectError(ProcessBuilder.Redirect.appendTo(logFile.toFile()));
         }
         return builder.start();
+    }
+
+    /** Returns whether stderr has to be shown or masked. Otherwise it goes straight to the file, at no cost to us. */
+    boolean needsStderrThread() {
+        return console != null || LogFilter.INHERITED.isNeeded();
     }
 }
