@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     private static final String COMMIT = "target/commit";
     private static final String NODE = "counter-node";
     private static final int LINES = 20;
+    /** The untracked files that a build needs. Any other may be private, such as {@code .env} or a key. */
+    private static final List<String> BUILD_INPUTS = List.of(":(glob)**/src/**/*.java",
+            ":(glob)**/src/main/resources/**/[!.]*", ":(glob)**/pom.xml", ":(glob)counter-bench/*-node");
 
     /** There is no such revision, or it can't be built. The message says why, in a sentence. */
     public static final class BuildException extends Exception {
@@ -82,23 +86,28 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
             throw new BuildException("'" + launcher + "' is none of this repository's launchers, so no other revision "
                     + "of it can be built.");
         }
-        Path program = build(name, modules).resolve(repository.toRealPath().relativize(launcher.toRealPath()));
+        Path program = build(launcher, name, modules).resolve(inRepository(launcher));
         if (!Files.exists(program)) {
             throw new BuildException("'" + name + "' has no " + repository.relativize(launcher) + ".", true);
         }
         return program;
     }
 
+    private Path inRepository(Path file) throws IOException {
+        return repository.toRealPath().relativize(file.toRealPath());
+    }
+
     /**
      * Builds modules of a revision, unless that was done before.
      *
-     * @param name    a name that git knows, such as {@code HEAD~3}; or {@link #WORKING_TREE}
-     * @param modules as in Maven's {@code -pl}; their dependencies are built as well
+     * @param launcher is part of the working tree, even if git does not track it
+     * @param name     a name that git knows, such as {@code HEAD~3}; or {@link #WORKING_TREE}
+     * @param modules  as in Maven's {@code -pl}; their dependencies are built as well
      * @return a directory that looks like the repository
      */
-    public Path build(String name, String modules) throws BuildException, InterruptedException, IOException {
+    Path build(Path launcher, String name, String modules) throws BuildException, InterruptedException, IOException {
         Files.createDirectories(builds);
-        String tree = tree(name);
+        String tree = tree(launcher, name);
         Path directory = builds.resolve(tree);
         Path built = directory.resolve("target/built-" + modules);
         // If two processes need the same revision, one builds and the other waits.
@@ -162,7 +171,8 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         List<String> sources = Stream.of(ProgramFiles.of(launcher).modules().split(","))
                 .map(module -> module + "/src/main/").toList();
         try {
-            String names = git(Map.of(), "diff-tree", "-r", "-z", "--name-only", tree(from), tree(to));
+            String names = git(Map.of(), "diff-tree", "-r", "-z", "--name-only", tree(launcher, from),
+                    tree(launcher, to));
             return Stream.of(names.split("\0")).filter(name -> !name.isEmpty())
                     .sorted(Comparator.comparing(name -> sources.stream().noneMatch(name::startsWith))).toList();
         } catch (Command.Failed e) {
@@ -171,26 +181,43 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     }
 
     /** The hash of a revision's files. */
-    private String tree(String name) throws BuildException, InterruptedException, IOException {
-        if (!name.equals(WORKING_TREE)) {
-            try {
-                return git(Map.of(), "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{tree}");
-            } catch (Command.Failed e) {
-                throw new BuildException("'" + name + "' is no revision of " + repository + ".");
-            }
+    private String tree(Path launcher, String name) throws BuildException, InterruptedException, IOException {
+        if (name.equals(WORKING_TREE)) {
+            return workingTree(launcher);
         }
+        try {
+            return git(Map.of(), "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{tree}");
+        } catch (Command.Failed e) {
+            throw new BuildException("'" + name + "' is no revision of " + repository + ".");
+        }
+    }
+
+    /** Stores the tracked files as they are now, and the untracked {@link #BUILD_INPUTS}. Returns their hash. */
+    private String workingTree(Path launcher) throws BuildException, InterruptedException, IOException {
+        List<String> untracked = new ArrayList<>(List.of("--others", "--exclude-standard", "--"));
+        untracked.addAll(BUILD_INPUTS);
+        untracked.add(":(literal)" + inRepository(launcher));
         // A temporary index leaves the user's index unchanged.
         Path index = Files.createTempDirectory(builds, "index").resolve("index");
+        Map<String, String> inIndex = Map.of(INDEX, index.toString());
         try {
-            git(Map.of(INDEX, index.toString()), "read-tree", "HEAD");
-            git(Map.of(INDEX, index.toString()), "add", "--all");
-            return git(Map.of(INDEX, index.toString()), "write-tree");
+            Command.run(repository, inIndex, List.of("git", "update-index", "--index-info"), files(List.of("--stage")));
+            git(inIndex, "add", "--update");
+            Command.run(repository, inIndex, List.of("git", "update-index", "--add", "--stdin"), files(untracked));
+            return git(inIndex, "write-tree");
         } catch (Command.Failed e) {
             throw new BuildException("git can't read the working tree of " + repository + ": " + e.getMessage());
         } finally {
             Files.deleteIfExists(index);
             Files.deleteIfExists(index.getParent());
         }
+    }
+
+    /** Lists files, one in each line. Git quotes unusual names in a way that it reads again. */
+    private String files(List<String> selection) throws Command.Failed, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("git", "-c", "core.quotePath=true", "ls-files"));
+        command.addAll(selection);
+        return Command.run(repository, Map.of(), command);
     }
 
     private void export(String tree, Path directory) throws BuildException, InterruptedException, IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.common.collect.Iterables;
 import gcounter.testkit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,10 @@ class RevisionIT {
         return Command.run(repository, Map.of(), command);
     }
 
+    private Path build(String name, String modules) throws Exception {
+        return revisions.build(repository.resolve("text"), name, modules);
+    }
+
     private String text(Path build) throws Exception {
         return Files.readString(build.resolve("text"));
     }
@@ -63,8 +68,8 @@ class RevisionIT {
     @Test
     void buildsRevisionsAndTheWorkingTreeSideBySide() throws Exception {
         Files.writeString(repository.resolve("text"), "third");
-        Path before = revisions.build("HEAD~1", ".");
-        Path now = revisions.build(Revision.WORKING_TREE, ".");
+        Path before = build("HEAD~1", ".");
+        Path now = build(Revision.WORKING_TREE, ".");
         Files.writeString(repository.resolve("text"), "fourth");
 
         assertThat(text(before)).isEqualTo("first");
@@ -73,7 +78,7 @@ class RevisionIT {
         assertThat(commit(now)).isEqualTo(git("rev-parse", "--short=10", "HEAD") + " with changes");
         assertThat(git("diff", "--cached", "--name-only")).isEmpty();
         assertThat(lines).hasSize(2);
-        assertThat(revisions.build("HEAD~1", ".")).isEqualTo(before);
+        assertThat(build("HEAD~1", ".")).isEqualTo(before);
         assertThat(lines).hasSize(2);
     }
 
@@ -96,7 +101,7 @@ class RevisionIT {
         Path jar = Files.createDirectory(repository.resolve("counter-bench/target")).resolve("counter-bench-app.jar");
         setTime(Files.createFile(jar), -60);
 
-        Throwable failure = catchThrowable(() -> revisions.build(Revision.WORKING_TREE, "counter-bench"));
+        Throwable failure = catchThrowable(() -> build(Revision.WORKING_TREE, "counter-bench"));
 
         if (copies) {
             assertThat(failure).isNull();
@@ -118,12 +123,13 @@ class RevisionIT {
         git("config", "core.autocrlf", "true");
         git("config", "core.symlinks", "false");
 
-        assertThat(Files.readString(revisions.build("HEAD", ".").resolve("link"))).isEqualTo("a line\n");
+        assertThat(Files.readString(build("HEAD", ".").resolve("link"))).isEqualTo("a line\n");
     }
 
     @Test
     void namesTheFilesInWhichRevisionsDiffer() throws Exception {
         Files.writeString(repository.resolve("a new file"), "");
+        git("add", "a new file");
         Files.createDirectories(revisions.builds());
         Path launcher = repository.resolve("text");
 
@@ -133,8 +139,31 @@ class RevisionIT {
     }
 
     @Test
+    void takesOnlyThoseUntrackedFilesThatABuildNeeds() throws Exception {
+        List<String> needed = List.of("a/pom.xml", "a/src/main/java/b/New \"one\".java", "a/src/main/resources/a.css",
+                "counter-bench/mine-node", "launcher", "staged");
+        List<String> others = List.of(".env", "key.pem", "notes/mine-node", "a/src/main/java/key.pem",
+                "a/src/main/resources/.env", "a/src/test/resources/key.pem", "text");
+        for (String name : Iterables.concat(needed, others)) {
+            Files.createDirectories(repository.resolve(name).getParent());
+            Files.writeString(repository.resolve(name), "the content of " + name);
+        }
+        git("add", "--intent-to-add", "staged");
+        git("rm", "--cached", "-q", "text");
+
+        Path build = revisions.build(repository.resolve("launcher"), Revision.WORKING_TREE, ".");
+
+        assertThat(needed).allSatisfy(name -> assertThat(build.resolve(name)).hasContent("the content of " + name));
+        for (String name : others) {
+            assertThat(build.resolve(name)).doesNotExist();
+            String blob = git("hash-object", name);
+            assertThatThrownBy(() -> git("cat-file", "-e", blob)).as(name).isInstanceOf(Command.Failed.class);
+        }
+    }
+
+    @Test
     void rejectsWhatIsNoRevision() {
-        assertThatThrownBy(() -> revisions.build("nonsense", ".")).isInstanceOf(Revision.BuildException.class)
+        assertThatThrownBy(() -> build("nonsense", ".")).isInstanceOf(Revision.BuildException.class)
                 .hasMessage("'nonsense' is no revision of " + repository + ".");
     }
 }
