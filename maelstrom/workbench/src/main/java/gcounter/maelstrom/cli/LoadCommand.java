@@ -35,18 +35,18 @@ import picocli.CommandLine.Spec;
         customSynopsis = "maelstrom load --connect NAME=HOST:PORT [--connect ...] [OPTIONS]",
         description = {"Sends adds and reads to a counter on a real network (counterd), and checks the results as "
             + "a test does.", ""},
-        footer = {"", LoadCommand.PERMANENT, "",
+        footer = {"",
+            "Its adds can't be undone, and each may be as large as 2^40. So it refuses a counter that is not 0, unless "
+                + "--initial-value names its value. Give the daemons a --cluster of their own.", "",
             "This command injects no faults: kill, disconnect and restart nodes yourself while it runs. When a "
                 + "connection is lost, its operations count as in doubt, or are repeated with --retry. The node's "
                 + "clients pause until it is reachable again, and the final reads wait for all nodes. With TLS, each "
                 + "node's certificate must contain the node's name.", "",
-            "The counter may start at any value, but no other client may add to it during the load. Results are "
+            "No other client may add to the counter during the load. Results are "
                 + "written to store/load/TIME/. \"maelstrom serve\" shows them, even while the load runs.", "",
-            "Exit status: 0 valid, 1 not valid, 2 can't tell, 254 bad arguments, 255 the nodes could not be reached."})
+            "Exit status: 0 valid, 1 not valid, 2 can't tell, 254 bad arguments or another initial value, 255 the "
+                + "nodes could not be reached."})
 final class LoadCommand implements Callable<Integer> {
-    static final String PERMANENT = "The adds of this load are permanent, and each may be as large as 2^40. Use "
-            + "daemons with a --cluster of their own, not a counter whose value matters.";
-
     private static final int MOST_CONNECTIONS = 1000;
     private static final int MOST_CLIENTS = 4096;
 
@@ -88,6 +88,11 @@ final class LoadCommand implements Callable<Integer> {
                 + "must be exact. Default: off")
     private boolean retry;
 
+    @Option(names = "--initial-value", paramLabel = "N", defaultValue = "0",
+            description = "The counter's value before the load. If it has another, nothing is added. Default: "
+                + "${DEFAULT-VALUE}")
+    private long initialValue;
+
     @Option(names = "--seed", paramLabel = "NUMBER",
             description = "Repeat the random choices: operations and their times. Default: a new seed each time")
     private Long seed;
@@ -104,7 +109,6 @@ final class LoadCommand implements Callable<Integer> {
         LoadOptions options = options();
         PrintWriter out = spec.commandLine().getOut();
         Console console = new Console(spec.commandLine().getErr());
-        console.line(PERMANENT);
         try {
             LoadResults result = run(options, console);
             out.println(ResultsJson.text(result));
@@ -134,7 +138,7 @@ final class LoadCommand implements Callable<Integer> {
                 progress.over();
                 store.writeResults(result);
                 return result;
-            } catch (IOException e) {
+            } catch (IOException | OptionRules.InvalidOptionException e) {
                 file.failed(e.getMessage());
                 throw e;
             }
@@ -159,6 +163,7 @@ final class LoadCommand implements Callable<Integer> {
         OptionRules.requireRange("--rate", rate, 0.001, 1e9);
         OptionRules.requireRange("--time-limit", timeLimit, 0.1, 1e6);
         OptionRules.requireRange("--recovery-time", recoveryTime, 0, 1e6);
+        OptionRules.requireRange("--initial-value", initialValue, 0, Long.MAX_VALUE);
         Map<String, HostAndPort> targets = NetworkFlags.addresses("--connect", nodes);
         int clients = OptionRules.clients(concurrency, targets.size());
         OptionRules.requireRange("--connections", connections, 1, MOST_CONNECTIONS);
@@ -166,6 +171,6 @@ final class LoadCommand implements Callable<Integer> {
                 "--concurrency comes to " + clients + " clients, but " + MOST_CLIENTS
                 + " for each connection are the most");
         return new LoadOptions(targets, tls.credentials(), connections, rate, clients, timeLimit, recoveryTime,
-                retry, seed == null ? new SplittableRandom().nextLong() : seed);
+                retry, initialValue, seed == null ? new SplittableRandom().nextLong() : seed);
     }
 }

@@ -25,12 +25,11 @@ final class LoadEvaluation {
     }
 
     /**
-     * @param initial  the counter's initial value
      * @param achieved operations started per second
      * @param repeats  the adds that were repeated; null without {@code --retry}
      */
-    static LoadResults judge(LoadOptions options, long initial, History history, UnsolicitedReplies unsolicited,
-                             OwnDelays ownDelays, double achieved, Repeats repeats) {
+    static LoadResults judge(LoadOptions options, History history, UnsolicitedReplies unsolicited, OwnDelays ownDelays,
+                             double achieved, Repeats repeats) {
         WorkloadResult workload = new WorkloadCheck(options.names(), RuleSet.ALL).check(history, unsolicited);
         StatsResult stats = OutcomeChecks.stats(history);
         CheckResult verdict = workload.orWorse(stats);
@@ -42,7 +41,7 @@ final class LoadEvaluation {
         LatencyResult latency = LatencyResult.of(new LatencySummary(history, 0), DelayResult.of(ownDelays, null));
         RateResult rate = RateResult.of(options.rate(), Math.round(achieved * 10) / 10.0);
         String warning = WorkloadCheck.warning(workload, true);
-        return new LoadResults(verdict.valid(), verdict.reason(), initial, workload, stats, latency, rate,
-                options.results(), ProgramVersion.number(), retry, warning.isEmpty() ? null : warning);
+        return new LoadResults(verdict.valid(), verdict.reason(), options.initialValue(), workload, stats, latency,
+                rate, options.results(), ProgramVersion.number(), retry, warning.isEmpty() ? null : warning);
     }
 }

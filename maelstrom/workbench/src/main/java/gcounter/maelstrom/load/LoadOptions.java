@@ -17,10 +17,11 @@ import java.util.Map;
  * @param timeLimit     seconds of operations
  * @param recoveryTime  seconds from the last operation to the final reads
  * @param retry         whether an add that is in doubt is repeated with its key
+ * @param initialValue  the value that the counter must have before the load
  * @param seed          decides the operations and their times
  */
 public record LoadOptions(Map<String, HostAndPort> nodes, Credentials tls, int connections, double rate, int clients,
-                          double timeLimit, double recoveryTime, boolean retry, long seed) {
+                          double timeLimit, double recoveryTime, boolean retry, long initialValue, long seed) {
     List<String> names() {
         return List.copyOf(nodes.keySet());
     }

@@ -21,7 +21,8 @@ final class LoadRehearsal extends WorkbenchRehearsal<History> {
     protected History run() throws IOException {
         try (StandInServer server = new StandInServer(NODE)) {
             Map<String, HostAndPort> nodes = Map.of(NODE, server.address());
-            LoadOptions options = new LoadOptions(nodes, null, 1, RATE, CLIENTS, SECONDS, 0, load.retry(), load.seed());
+            LoadOptions options =
+                    new LoadOptions(nodes, null, 1, RATE, CLIENTS, SECONDS, 0, load.retry(), 0, load.seed());
             return new LoadRun(options, line -> {}).runUnchecked();
         }
     }

@@ -22,6 +22,7 @@ import gcounter.maelstrom.workload.RequestWriter;
 import gcounter.maelstrom.workload.Schedule;
 import gcounter.maelstrom.workload.StallMeter;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
+import gcounter.services.flags.OptionRules;
 import gcounter.services.message.JsonBuffer;
 import gcounter.services.message.Reply;
 import gcounter.services.tls.ReloadingSslContext;
@@ -70,7 +71,6 @@ public final class LoadRun {
     private String phase = "starting";
     private int turns;
     private boolean asking;
-    private long offset;
     private long start;
     private long asked;
     private double lasted;
@@ -116,6 +116,7 @@ public final class LoadRun {
      * Runs the load to its end, and returns the result of the checks.
      *
      * @throws IOException when the nodes could not be asked; the message is a sentence
+     * @throws OptionRules.InvalidOptionException if the counter does not have the initial value
      */
     public LoadResults run() throws IOException, InterruptedException {
         loop.setOwningThread(Thread.currentThread());
@@ -127,15 +128,21 @@ public final class LoadRun {
             connect();
             await(this::agreed, () -> allUp() ? "The nodes don't agree on the counter's value: "
                     + "is there another who adds, or one of them cut off?" : noConnection());
-            offset = initial.value();
-            console.accept("The counter stands at " + offset + ".");
+            requireInitialValue(initial.value());
             ask();
             finish();
         } finally {
             end();
         }
-        return LoadEvaluation.judge(options, offset, history, unsolicited, clients.ownDelay().delays(), asked / lasted,
+        return LoadEvaluation.judge(options, history, unsolicited, clients.ownDelay().delays(), asked / lasted,
                 repeats);
+    }
+
+    private void requireInitialValue(long value) {
+        OptionRules.require(value == options.initialValue(), "The counter stands at " + value + ", and not at "
+                + options.initialValue() + ", so nothing was added. A load adds trillions, which can't be undone. "
+                + "If this counter is only for tests, give --initial-value " + value);
+        console.accept("The counter stands at " + value + ".");
     }
 
     /** Only sends the operations, and returns them. */
@@ -292,6 +299,7 @@ public final class LoadRun {
 
     /** Subtracts the initial value from the result of a read. */
     private Reply relative(Reply reply) {
+        long offset = options.initialValue();
         return offset == 0 || !reply.integral() ? reply : new Reply(reply.client(), reply.inReplyTo(), reply.type(),
                 reply.code(), true, reply.value() - offset, reply.extras());
     }

@@ -31,9 +31,10 @@ class LoadEvaluationTest {
         history.complete(begin(Operation.FINAL_READ, 0), history.size(), 1);
         Map<String, HostAndPort> nodes = Map.of("n0", HostAndPort.fromParts("127.0.0.1", 1));
         LoadOptions options = new LoadOptions(nodes, /* tls= */ null, /* connections= */ 1, /* rate= */ 1,
-                /* clients= */ 1, /* timeLimit= */ 1, /* recoveryTime= */ 0, /* retry= */ false, /* seed= */ 1);
+                /* clients= */ 1, /* timeLimit= */ 1, /* recoveryTime= */ 0, /* retry= */ false,
+                /* initialValue= */ 0, /* seed= */ 1);
         UnsolicitedReplies unsolicited = new UnsolicitedReplies(history, (node, time) -> false);
-        return LoadEvaluation.judge(options, 0, history, unsolicited, new OwnDelays(), 1, null);
+        return LoadEvaluation.judge(options, history, unsolicited, new OwnDelays(), 1, null);
     }
 
     @Test

@@ -29,7 +29,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -51,6 +53,7 @@ class LoadIT {
     private final StringWriter err = new StringWriter();
     private final ConcurrentLinkedQueue<String> told = new ConcurrentLinkedQueue<>();
     private final ExecutorService other = Executors.newCachedThreadPool();
+    private long initialValue;
 
     @AfterEach
     void stop() {
@@ -69,7 +72,7 @@ class LoadIT {
     private LoadRun load(Map<String, HostAndPort> addresses, Credentials tls, int connections, double timeLimit,
             boolean retry) throws IOException {
         return new LoadRun(new LoadOptions(addresses, tls, connections, 300, 4 * addresses.size(), timeLimit, 1.5,
-                retry, 1), told::add);
+                retry, initialValue, 1), told::add);
     }
 
     @Test
@@ -81,10 +84,27 @@ class LoadIT {
             try (Talker talker = new Talker(daemons.address("n0"), "n0")) {
                 talker.add("me", 1000);
             }
+            initialValue = 1000;
             LoadResults finding = load(daemons, 2, 3, null, 2).run();
             assertThat(finding.valid()).as(finding::toString).isEqualTo(Verdict.VALID);
             assertThat(finding.base()).isEqualTo(1000L);
             assertThat(told).contains("The counter stands at 1000.");
+        }
+    }
+
+    @Test
+    void addsNothingToACounterUnlessItsValueIsNamed(@TempDir Path directory) throws Exception {
+        try (Daemons daemons = new Daemons(1)) {
+            daemons.start("n0");
+            HostAndPort node = daemons.address("n0");
+            try (Talker talker = new Talker(node, "n0")) {
+                talker.add("me", 42);
+            }
+
+            assertThat(command(directory, node, "0.5")).isEqualTo(254);
+            assertThat(err.toString()).contains("The counter stands at 42, and not at 0", "give --initial-value 42.");
+            assertThat(command(directory, node, "0.5", "--initial-value=41")).isEqualTo(254);
+            assertThat(command(directory, node, "0.5", "--initial-value=42")).as(err::toString).isZero();
         }
     }
 
@@ -107,7 +127,7 @@ class LoadIT {
             wire.heal();
 
             assertThat(exit.get()).as(out::toString).isZero();
-            assertThat(err.toString()).containsSubsequence("adds of this load are permanent", "The counter stands");
+            assertThat(err.toString()).contains("The counter stands at 0.");
             assertThat(get(web)).doesNotContain("class=\"card\"").contains("<td class=\"state\">valid</td>");
             JsonNode results = new ObjectMapper().readTree(stored(directory, "results.json").toFile());
             assertThat(results.at("/latency/add/p99").asDouble()).isPositive();
@@ -128,9 +148,12 @@ class LoadIT {
     }
 
     /** Runs {@code maelstrom load}, and returns its exit status. The first operation of its seed is an add. */
-    private int command(Path directory, HostAndPort node, String timeLimit) {
-        return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute("load",
-                "--connect", "n0=" + node, "--time-limit", timeLimit, "--recovery-time", "0", "--retry", "--seed", "1");
+    private int command(Path directory, HostAndPort node, String timeLimit, String... more) {
+        List<String> arguments = new ArrayList<>(List.of("load", "--connect", "n0=" + node, "--time-limit", timeLimit,
+                "--recovery-time", "0", "--retry", "--seed", "1"));
+        arguments.addAll(List.of(more));
+        return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
+                .execute(arguments.toArray(String[]::new));
     }
 
     /** Returns a file of the only load in the store. */

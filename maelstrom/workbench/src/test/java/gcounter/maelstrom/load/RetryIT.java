@@ -21,7 +21,8 @@ class RetryIT {
     private final long seed = Long.getLong("retry.seed", System.nanoTime());
 
     private LoadResults load(FlakyNodes nodes) throws Exception {
-        return new LoadRun(new LoadOptions(nodes.addresses(), null, 2, 300, 12, 2, 0, true, seed), line -> { }).run();
+        LoadOptions options = new LoadOptions(nodes.addresses(), null, 2, 300, 12, 2, 0, true, 0, seed);
+        return new LoadRun(options, line -> { }).run();
     }
 
     private String told(LoadResults finding) {
