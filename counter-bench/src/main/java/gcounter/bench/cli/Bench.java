@@ -38,7 +38,8 @@ import picocli.CommandLine.Parameters;
         footer = {"", "A run leaves results.json (JMH's format), results.environment.json, report.html, report.txt,"
             + " report.md, verdicts.json, plots/ and jmh.log in store/bench/<time>, or where --out says."})
 public final class Bench {
-    static final String OUT_HELP = "Where the files go; store/bench/<time> when not given.";
+    static final String OUT_HELP = "Where the files go. It must not hold another run's results. Default: "
+            + "store/bench/<time>";
 
     private static final int BAD_ARGUMENTS = 254;
     private static final int FAILED = 255;

@@ -8,7 +8,6 @@ import gcounter.bench.tool.runner.Experiment;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.RatioVerdict;
-import gcounter.services.flags.OptionRules;
 import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -48,11 +47,17 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
 
     /** Creates {@code store/bench/<time>}. It becomes {@code latest} at once, even if the run fails. */
     private static Path newInStore() throws IOException {
-        Path path = Path.of("store", "bench", TIME.format(LocalDateTime.now(ZoneOffset.UTC)));
-        Files.createDirectories(path);
-        Path latest = path.resolveSibling("latest");
-        Files.deleteIfExists(latest);
-        Files.createSymbolicLink(latest, path.getFileName());
+        Path store = Files.createDirectories(Path.of("store", "bench"));
+        LocalDateTime time = LocalDateTime.now(ZoneOffset.UTC);
+        while (Files.exists(store.resolve(TIME.format(time)))) {
+            time = time.plusSeconds(1);
+        }
+        Path path = Files.createDirectory(store.resolve(TIME.format(time)));
+        Path latest = store.resolve("latest");
+        if (Files.isSymbolicLink(latest) || !Files.exists(latest)) { // anything else is the user's
+            Files.deleteIfExists(latest);
+            Files.createSymbolicLink(latest, path.getFileName());
+        }
         return path;
     }
 
@@ -93,11 +98,5 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
         report.warning().ifPresent(err::println);
         out.println(report.answer());
         out.flush();
-    }
-
-    /** Refuses to write over the results that a command reads. */
-    static void requireDistinct(Path results, Path output) throws IOException {
-        OptionRules.require(!Files.exists(output) || !Files.isSameFile(results, output),
-                "the verdicts would replace the results in " + results + "; choose another directory with --out");
     }
 }

@@ -10,6 +10,7 @@ import gcounter.bench.tool.runner.BenchmarkRun;
 import gcounter.bench.tool.runner.BuiltVariant;
 import gcounter.bench.tool.runner.Calibration;
 import gcounter.bench.tool.runner.Experiment;
+import gcounter.bench.tool.runner.RunFiles;
 import gcounter.bench.tool.runner.WorkingTree;
 import gcounter.bench.wholenode.NodeBenchmark;
 import gcounter.lab.comparison.Finding;
@@ -22,6 +23,7 @@ import gcounter.lab.program.CpuClock;
 import gcounter.lab.program.NodeJvm;
 import gcounter.lab.program.Revision;
 import gcounter.lab.report.RatioLabel;
+import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.run.RunDirectory;
@@ -66,6 +68,7 @@ final class CalibrateCommand implements Callable<Integer> {
     private static final Calibration EXPLAINED = new Calibration(Calibration.Kind.EXPLAINED, 10);
     private static final Calibration BURSTS = new Calibration(Calibration.Kind.BURSTS, 10);
     private static final int SAME_PER_CONTROL = 20;
+    private static final String COMMAND = "bench calibrate";
     private static final String UNFINISHED = "unfinished";
     private static final double PERCENT = 100;
     private static final String COLD_AND_WARM = "NodeBenchmark -p node=counter -p mix=mixed -p window=4096";
@@ -105,7 +108,7 @@ final class CalibrateCommand implements Callable<Integer> {
             description = "How long the rounds of each experiment may take. Default: ${DEFAULT-VALUE}")
     private Duration budget;
 
-    @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)
+    @Option(names = "--out", paramLabel = "DIR", description = "Where the files go. Default: store/bench/<time>")
     private Path wanted;
 
     private final BenchContext context;
@@ -128,6 +131,7 @@ final class CalibrateCommand implements Callable<Integer> {
                     + " system; run it on Linux");
         }
         Path directory = context.directory(wanted).path();
+        requireNoOtherResults(directory.resolve(Results.FILE));
         EnvironmentProbe probe = WorkingTree.probe(context.home());
         List<Score> scores = new ArrayList<>();
         // The kinds take turns, so that a noisy hour affects all alike.
@@ -160,8 +164,17 @@ final class CalibrateCommand implements Callable<Integer> {
         return Calibration.isPassed(scores) ? 0 : NOT_PASSED;
     }
 
+    /** The results of an earlier calibration may be replaced, because they only sum up experiments that are kept. */
+    private static void requireNoOtherResults(Path results) {
+        Path record = Environment.beside(results);
+        Environment earlier = Environment.read(record);
+        if (earlier == null || !earlier.command().startsWith(COMMAND)) {
+            RunFiles.requireAbsent(List.of(results, record));
+        }
+    }
+
     private String command() {
-        return "bench calibrate --same " + same + " --slower " + slower + " --percent " + percent + " --explained "
+        return COMMAND + " --same " + same + " --slower " + slower + " --percent " + percent + " --explained "
                 + explained + " --bursts " + bursts + " --controls " + controls
                 + " --budget " + budget.toSeconds() + "s";
     }

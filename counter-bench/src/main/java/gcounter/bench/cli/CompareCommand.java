@@ -46,8 +46,6 @@ final class CompareCommand implements Callable<Integer> {
         Criteria criteria = new Criteria("", flags.excluded(), flags.gateWithThreshold(), flags.listsAll());
         ComparedResults compared = ComparedResults.of(Results.read(old), Results.read(now), criteria);
         BenchReport report = new BenchReport(compared, List.of(), criteria.listsAll());
-        BenchContext.requireDistinct(old, directory.resolve(BenchReport.COMPARISON_JSON));
-        BenchContext.requireDistinct(now, directory.resolve(BenchReport.COMPARISON_JSON));
         Path page = directory.resolve(BenchReport.COMPARISON_PAGE);
         try {
             report.writeComparison(directory);

@@ -2,7 +2,9 @@ package gcounter.bench.cli;
 
 import gcounter.bench.tool.readme.FigureTable;
 import gcounter.bench.tool.readme.Readmes;
+import gcounter.bench.tool.readme.WorkbenchRuns;
 import gcounter.bench.tool.results.Results;
+import gcounter.bench.tool.runner.RunFiles;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.services.flags.TimeSpan;
@@ -64,6 +66,9 @@ final class FullCommand implements Callable<Integer> {
         Readmes readmes = new Readmes(context.home());
         List<FigureTable> tables = readmes.tables(List.of());
         RunDirectory directory = context.directory(wanted);
+        if (!directory.isResumed() && !Files.exists(directory.results())) { // the run itself refuses earlier results
+            RunFiles.requireAbsent(WorkbenchRuns.filesIn(directory.path()));
+        }
         List<Results> results = ReadmeCommand.measure(context, directory,
                 Stream.concat(REPORTED.stream(), tables.stream()).toList(),
                 alternate.addTo(List.of("full", "--budget", budget.toSeconds() + "s")), StoppingRule.forMany(budget),

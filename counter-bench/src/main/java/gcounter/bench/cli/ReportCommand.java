@@ -52,7 +52,6 @@ final class ReportCommand implements Callable<Integer> {
         if (isGate) {
             requireVariants(criteria.select(stored), criteria);
         }
-        BenchContext.requireDistinct(results, target.resolve(BenchReport.JSON));
         BenchReport report;
         try {
             report = BenchReport.write(stored, criteria, target);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs of a moment, in this JVM. They need the list of benchmarks that JMH's annotation processor writes. */
 class RunIT {
@@ -122,15 +123,20 @@ class RunIT {
     @Test
     @Thorough
     void namesTheVariablesThatReachAMeasuredJvmAndThoseOfLaterRounds() throws Exception {
-        Map<String, String> variables = Map.of("COUNTER_JAVA_OPTS", "-Da=1", "JDK_JAVA_OPTIONS", "-Db=2");
+        Map<String, String> variables = Map.of("COUNTER_JAVA_OPTS", "-Xss2m", "JDK_JAVA_OPTIONS", "-Db=2");
 
         assertThat(runWith(variables, "ParserBenchmark", "parser=shapes"))
-                .contains("processes inherited JDK_JAVA_OPTIONS=-Db=2.");
+                .contains("processes inherited JDK_JAVA_OPTIONS='-Db=***'.");
+        Files.move(directory.resolve("run"), directory.resolve("first run"));
         assertThat(runWith(variables, "OneAddBenchmark", "node=counter"))
-                .contains("processes inherited COUNTER_JAVA_OPTS=-Da=1 JDK_JAVA_OPTIONS=-Db=2.");
+                .contains("processes inherited COUNTER_JAVA_OPTS=-Xss2m JDK_JAVA_OPTIONS='-Db=***'.");
+        try (Stream<Path> files = Files.find(directory, 3, (file, attributes) -> attributes.isRegularFile())) {
+            assertThat(files.filter(file -> !file.endsWith("log"))).anyMatch(file -> file.endsWith("jmh.log"))
+                    .allSatisfy(file -> assertThat(file).content().doesNotContain("-Db=2"));
+        }
 
-        String mixed = "Different inherited variables: COUNTER_JAVA_OPTS=-Da=1 JDK_JAVA_OPTIONS=-Db=2 for the first"
-                + " rounds, none for later ones.";
+        String mixed = "Different inherited variables: COUNTER_JAVA_OPTS=-Xss2m JDK_JAVA_OPTIONS='-Db=***' for the"
+                + " first rounds, none for later ones.";
         // As if it had been interrupted after the first of two rounds.
         Path run = directory.resolve("run");
         Files.writeString(run.resolve("results.environment.json"),
@@ -148,7 +154,7 @@ class RunIT {
         Files.writeString(record, Files.readString(record).replace("\"-f\", \"1\"", "\"-f\", \"100\""));
         String firstRound = Files.readString(run.resolve(Results.FILE));
 
-        Process resumed = start(Map.of("JDK_JAVA_OPTIONS", "-Db=2"), "resume", run.toString());
+        Process resumed = start(Map.of("JDK_JAVA_OPTIONS", "-Xss2m"), "resume", run.toString());
         Await.value("a second round", () -> Files.readString(run.resolve(Results.FILE)),
                 results -> !results.equals(firstRound) || !resumed.isAlive());
         List<ProcessHandle> forks = resumed.descendants().toList();
@@ -156,7 +162,7 @@ class RunIT {
         forks.forEach(ProcessHandle::destroyForcibly);
 
         assertThat(Results.read(run).environment().mixedVariables()).containsExactly(
-                "Different inherited variables: none for the first rounds, JDK_JAVA_OPTIONS=-Db=2 for later ones.");
+                "Different inherited variables: none for the first rounds, JDK_JAVA_OPTIONS=-Xss2m for later ones.");
     }
 
     private String runWith(Map<String, String> variables, String benchmark, String param) throws Exception {
@@ -196,7 +202,8 @@ class RunIT {
         // JMH writes numbers in the user's locale, and quotes those with a comma.
         Locale users = Locale.getDefault(Locale.Category.FORMAT);
         String cpu = String.format(users, "%f", scores.get(0).values("nodeCpu").mean());
-        assertThat(directory.resolve("r.csv")).content().containsAnyOf("," + cpu + ",", ",\"" + cpu + "\",");
+        assertThat(directory.resolve("r.csv")).content().containsAnyOf("," + cpu + ",", ",\"" + cpu + "\",")
+                .contains("'--slots 1");
         assertThat(directory.resolve("jmh.log")).content().containsOnlyOnce("# Fork: 1 of 1")
                 .contains("# Measurement: 4 iterations, 50 ms each");
         assertThat(Results.read(directory).scores()).extracting(score -> score.param("node"))
@@ -213,6 +220,7 @@ class RunIT {
                 .isZero();
         assertThat(log).content().contains("# Measurement: 1 iterations, 10 ms each");
         assertThat(csv).content().contains(",64,", ",lock", ",node");
+        assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
         assertThat(bench("run", "-l", "NodeBenchmark")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("NodeBenchmark.request").doesNotContain("AddPath");
     }
@@ -277,20 +285,30 @@ class RunIT {
     }
 
     @Test
-    @Thorough
-    void aRunThatFailsLeavesTheEarlierOne() throws Exception {
+    void aRunTakesTheDirectoryOfAnotherOnlyIfThatHasNoResult() throws Exception {
+        assertThat(run("-p", "capacity=3")).isEqualTo(254); // fails only in its fork
         assertThat(run()).as(err::toString).isZero();
         String results = Files.readString(directory.resolve("results.json"));
         Environment environment = Results.read(directory).environment();
 
-        assertThat(run("-prof", "nosuch")).isEqualTo(254);
-        assertThat(run("-p", "capacity=many")).isEqualTo(254);
-        assertThat(run("-p", "capacity=3")).isEqualTo(254); // fails only in its fork
+        assertThat(run()).isEqualTo(254);
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("holds the results of another run", "--out",
+                "bench resume " + directory);
         assertThat(directory.resolve("results.json")).hasContent(results);
         assertThat(Results.read(directory).environment()).isEqualTo(environment);
+    }
 
-        assertThat(run()).isZero();
-        assertThat(directory.resolve("previous.json")).hasContent(results);
+    @ParameterizedTest
+    @ValueSource(strings = {"-o", "-rff"})
+    void refusesToReplaceTheFileOfAnOption(String flag) throws Exception {
+        Path own = Files.writeString(directory.resolve("mine"), "Mine");
+
+        assertThat(run(flag, own.toString())).isEqualTo(254);
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains(own + " exists", "with " + flag);
+        assertThat(own).hasContent("Mine");
+        assertThat(directory.resolve("results.json")).doesNotExist();
     }
 
     @Test
@@ -315,7 +333,8 @@ class RunIT {
 
     @Test
     void namesTheDirectoryThatCantBeWritten() throws Exception {
-        Path obstacle = Files.createDirectory(directory.resolve("results.json.new"));
+        Path obstacle =
+                Files.createDirectory(directory.resolve(".results.json." + ProcessHandle.current().pid() + ".new"));
 
         assertThat(run()).isEqualTo(255);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("can't be stored in " + directory, "bench resume");
@@ -350,7 +369,7 @@ class RunIT {
 
     @Test
     @Thorough
-    void namesWhatIsWrong() {
+    void namesWhatIsWrong() throws Exception {
         assertThat(run("-wm", "BULK")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-wm BULK");
         assertThat(run("-foe", "false")).isEqualTo(254);
@@ -358,6 +377,7 @@ class RunIT {
         assertThat(run("-p", "path=none")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains("bench: no add path is called \"none\"; counter-bench/bench list shows all; JMH's log is");
+        Files.delete(directory.resolve("results.json")); // of the other paths
         assertThat(run("-p", "burst=0")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-p burst takes a number of adds from 1 on, not 0");
         assertThat(run("-p", "sink=none")).isEqualTo(254);

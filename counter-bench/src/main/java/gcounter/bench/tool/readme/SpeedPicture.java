@@ -8,10 +8,12 @@ import gcounter.lab.document.text.Html;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.stats.ForkValues;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A picture in a page of the manual: one ratio for each row, whether it is a win or a loss. The results of an
@@ -31,7 +33,10 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
         for (Measured one : measured(scores)) {
             plot.add(one.row.step().heading(), one.ratio.row(one.row.label()));
         }
-        Overview.write(plot, plots, id);
+        Files.createDirectories(plots);
+        for (Map.Entry<Path, String> picture : Overview.pictures(plot, plots, id).entrySet()) {
+            Files.writeString(picture.getKey(), picture.getValue());
+        }
     }
 
     /** Returns the HTML that shows the picture in a page, and its caption. */

@@ -7,6 +7,7 @@ import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
 import gcounter.bench.tool.runner.WorkingTree;
+import gcounter.lab.program.LoggedProcess;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.stats.StoppingRule;
@@ -22,7 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Measures tests of the workbench and a load on the daemon, and stores the figures in JMH's format. Main thread. */
 public final class WorkbenchRuns {
@@ -41,8 +42,10 @@ public final class WorkbenchRuns {
 
     private static final String TESTS = "workbench";
     private static final String DAEMON = "daemon";
+    private static final String BUILD = "daemon-build";
+    private static final String LOADS = "daemon-load";
     private static final double NANOS_PER_MICRO = 1000;
-    private static final long END_SECONDS = 10;
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path home;
@@ -85,7 +88,18 @@ public final class WorkbenchRuns {
         return row;
     }
 
+    /** Returns the files that tests and loads write to a run's directory. */
+    public static List<Path> filesIn(Path directory) {
+        Stream<String> ofEach = Stream.of(TESTS, DAEMON)
+                .flatMap(name -> Stream.of(name + ".json", name + ".environment.json", name + ".log"));
+        return Stream.concat(ofEach, Stream.of(BUILD + ".log", LOADS + ".log")).map(directory::resolve).toList();
+    }
+
+    /** Measures the tests, unless the run has done so before it was resumed. */
     public Results tests(String command) throws IOException, InterruptedException {
+        if (Files.exists(file(TESTS))) {
+            return Results.read(file(TESTS));
+        }
         Map<String, Score> byFlags = new LinkedHashMap<>();
         for (int round = 0; round < StoppingRule.RELIABLE_ROUNDS; round++) {
             for (String flags : FLAGS) {
@@ -102,10 +116,14 @@ public final class WorkbenchRuns {
         return score(TEST, flags, results, "messages", number(results, "/net/servers/msgs-per-op"));
     }
 
+    /** Measures the loads, unless the run has done so before it was resumed. */
     public Results daemon(String command) throws IOException, InterruptedException {
+        if (Files.exists(file(DAEMON))) {
+            return Results.read(file(DAEMON));
+        }
         String launcher = home.resolve("maelstrom/counterd").toString();
         // In a clone, the first start builds the daemon. The load would not wait for that.
-        start(DAEMON + "-build", List.of(launcher, "--version")).waitFor();
+        start(BUILD, List.of(launcher, "--version")).waitFor();
         Score score = load(launcher);
         while (score.rounds() < StoppingRule.RELIABLE_ROUNDS) {
             score = score.pooledWith(load(launcher));
@@ -117,18 +135,17 @@ public final class WorkbenchRuns {
     /** Starts a daemon, puts a load on it, and ends it. */
     private Score load(String launcher) throws IOException, InterruptedException {
         String address = "127.0.0.1:" + freePort();
-        Process daemon = start(DAEMON, List.of(launcher, "--listen", address));
+        LoggedProcess daemon = start(DAEMON, List.of(launcher, "--listen", address));
         try {
-            String output = workbench(List.of("load", "--connect", "n0=" + address), LOAD_FLAGS, DAEMON + "-load");
+            String output = workbench(List.of("load", "--connect", "n0=" + address), LOAD_FLAGS, LOADS);
             String json = output.substring(output.indexOf("\n{"), output.lastIndexOf("\n}") + 2);
             JsonNode results = JSON.readTree(json);
-            double cpu = daemon.toHandle().info().totalCpuDuration()
+            double cpu = daemon.handle().info().totalCpuDuration()
                     .map(time -> time.toNanos() / NANOS_PER_MICRO).orElse(Double.NaN);
             return score(LOAD, LOAD_FLAGS, results, AuxCounter.CPU, cpu / number(results, "/stats/ok-count"));
         } finally {
-            daemon.destroy();
-            if (!daemon.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
-                daemon.destroyForcibly();
+            if (!daemon.stop(PATIENCE)) {
+                daemon.handle().destroyForcibly();
             }
         }
     }
@@ -155,8 +172,12 @@ public final class WorkbenchRuns {
             throws IOException {
         Results results = new Results(scores,
                 probe.environment(command, List.of(), List.of("-XX:+UseSerialGC"), variables, Duration.ZERO));
-        results.write(directory.resolve(name + ".json"));
+        results.write(file(name));
         return results;
+    }
+
+    private Path file(String name) {
+        return directory.resolve(name + ".json");
     }
 
     /** Runs the workbench and returns its output. */
@@ -173,8 +194,8 @@ public final class WorkbenchRuns {
         return Files.readString(log);
     }
 
-    private Process start(String name, List<String> command) throws IOException {
-        return new ProcessBuilder(command).directory(Files.createDirectories(directory).toFile())
-                .redirectErrorStream(true).redirectOutput(directory.resolve(name + ".log").toFile()).start();
+    private LoggedProcess start(String name, List<String> command) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).directory(Files.createDirectories(directory).toFile());
+        return new LoggedProcess(builder, directory.resolve(name + ".log"));
     }
 }

@@ -20,6 +20,7 @@ import gcounter.lab.report.SummaryRows.Row;
 import gcounter.lab.report.TextRenderer;
 import gcounter.lab.run.RunDirectory;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The report on one run or on two: for a terminal, as a page, as Markdown and as JSON. The laboratory's
@@ -37,13 +39,11 @@ import java.util.Set;
  */
 public final class BenchReport {
     public static final String PAGE = "report.html";
-    public static final String JSON = "verdicts.json";
+    private static final String JSON = "verdicts.json";
     private static final String TEXT = "report.txt";
     private static final String MARKDOWN = "report.md";
-    /** The files of the report on one run. */
-    public static final List<String> FILES = List.of(PAGE, TEXT, MARKDOWN, JSON);
+    private static final String PLOTS = "plots";
     public static final String COMPARISON_PAGE = "comparison.html";
-    public static final String COMPARISON_JSON = "comparison.json";
 
     private final ComparedResults compared;
     private final List<ChartData> charts;
@@ -84,24 +84,38 @@ public final class BenchReport {
         ComparedResults compared = ComparedResults.of(results, criteria);
         Path graphs = directory.resolve(RunDirectory.FLAME_GRAPHS);
         BenchReport report = new BenchReport(compared, Profiles.explain(compared, graphs), criteria.listsAll());
-        report.writePlots(Files.createDirectories(directory.resolve("plots")));
         report.linkFlameGraphs(Explanation.plainGraphs(graphs));
-        Files.writeString(directory.resolve(TEXT), report.title() + "\n\n" + TextRenderer.render(report.blocks) + "\n");
-        report.write(directory.resolve(PAGE), directory.resolve(MARKDOWN), directory.resolve(JSON));
+        Map<Path, String> files =
+                report.texts(directory.resolve(PAGE), directory.resolve(MARKDOWN), directory.resolve(JSON));
+        files.put(directory.resolve(TEXT), report.title() + "\n\n" + TextRenderer.render(report.blocks) + "\n");
+        files.putAll(report.pictures(directory.resolve(PLOTS)));
+        new OwnFiles(directory).write(files);
         return report;
+    }
+
+    /** Returns the files that the report on a run may replace. Its results will decide the names of the plots. */
+    public static List<Path> filesIn(Path directory) throws IOException {
+        List<Path> files = new ArrayList<>(Stream.of(PAGE, TEXT, MARKDOWN, JSON).map(directory::resolve).toList());
+        if (Files.isDirectory(directory.resolve(PLOTS))) {
+            try (DirectoryStream<Path> plots = Files.newDirectoryStream(directory.resolve(PLOTS), "*.svg")) {
+                plots.forEach(files::add);
+            }
+        }
+        return files;
     }
 
     /** Writes the report on two runs, under names that leave the report of either in place. */
     public void writeComparison(Path directory) throws IOException {
-        Files.createDirectories(directory);
-        write(directory.resolve(COMPARISON_PAGE), directory.resolve("comparison.md"),
-                directory.resolve(COMPARISON_JSON));
+        new OwnFiles(directory).write(texts(directory.resolve(COMPARISON_PAGE), directory.resolve("comparison.md"),
+                directory.resolve("comparison.json")));
     }
 
-    private void write(Path page, Path markdown, Path json) throws IOException {
-        HtmlRenderer.render(title(), blocks).write(page);
-        Files.writeString(markdown, MarkdownRenderer.render(brief()));
-        Files.writeString(json, JsonRenderer.render(findings()));
+    private Map<Path, String> texts(Path page, Path markdown, Path json) throws IOException {
+        Map<Path, String> texts = new LinkedHashMap<>();
+        texts.put(page, HtmlRenderer.render(title(), blocks).text());
+        texts.put(markdown, MarkdownRenderer.render(brief()));
+        texts.put(json, JsonRenderer.render(findings()));
+        return texts;
     }
 
     public Findings findings() {
@@ -206,14 +220,13 @@ public final class BenchReport {
         }
     }
 
-    private void writePlots(Path pictures) throws IOException {
-        for (Map.Entry<String, Drawing> plot : plots.entrySet()) {
-            Files.writeString(pictures.resolve(plot.getKey() + ".svg"),
-                    plot.getValue().svg(Drawing.Screen.WIDE).text());
-        }
+    private Map<Path, String> pictures(Path directory) {
+        Map<Path, String> pictures = new LinkedHashMap<>();
+        plots.forEach((id, plot) -> pictures.put(directory.resolve(id + ".svg"), plot.svg(Drawing.Screen.WIDE).text()));
         if (!overview.isEmpty()) {
-            Overview.write(overview.plot(rows), pictures, Overview.ID);
+            pictures.putAll(Overview.pictures(overview.plot(rows), directory, Overview.ID));
         }
+        return pictures;
     }
 
     /** Links the plain graphs. The directory may also hold the differential graphs of earlier reports. */

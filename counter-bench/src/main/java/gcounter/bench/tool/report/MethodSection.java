@@ -167,7 +167,7 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
     Optional<Block> command(List<String> selection) {
         List<String> own = environment().map(Environment::arguments).orElse(List.of());
         List<String> arguments = new ArrayList<>(own.indexOf("run") == 0 ? own : selection);
-        // With the same --out, the command would overwrite this report.
+        // The directory of --out holds these results, so the command would refuse it.
         int out = arguments.indexOf("--out");
         if (out >= 0) {
             arguments.subList(out, out + 2).clear();

@@ -12,8 +12,6 @@ import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.SummaryRows;
 import gcounter.lab.report.SummaryRows.Row;
 import gcounter.lab.report.TextRenderer;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -131,10 +129,9 @@ public final class Overview {
         return plot;
     }
 
-    /** Writes an overview for wide and for narrow screens. */
-    public static void write(Drawing plot, Path directory, String id) throws IOException {
-        Files.createDirectories(directory);
-        Files.writeString(directory.resolve(id + ".svg"), plot.svg(Drawing.Screen.WIDE).text());
-        Files.writeString(directory.resolve(id + "-narrow.svg"), plot.svg(Drawing.Screen.NARROW).text());
+    /** Returns the files of an overview with their content, for wide and for narrow screens. */
+    public static Map<Path, String> pictures(Drawing plot, Path directory, String id) {
+        return Map.of(directory.resolve(id + ".svg"), plot.svg(Drawing.Screen.WIDE).text(),
+                directory.resolve(id + "-narrow.svg"), plot.svg(Drawing.Screen.NARROW).text());
     }
 }

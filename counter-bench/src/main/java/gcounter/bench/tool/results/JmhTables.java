@@ -3,18 +3,19 @@ package gcounter.bench.tool.results;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.primitives.Doubles;
+import gcounter.lab.document.text.Spreadsheet;
 import gcounter.lab.stats.ForkValues;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.AggregationPolicy;
@@ -79,8 +80,8 @@ public final class JmhTables {
         private final StoredFigure primary;
         private final TreeMap<String, Result> secondary = new TreeMap<>();
 
-        StoredResult(JmhEntry entry, Score score) {
-            super(params(entry), List.of());
+        StoredResult(JmhEntry entry, Score score, UnaryOperator<String> asCell) {
+            super(params(entry, asCell), List.of());
             primary = new StoredFigure("", entry.primaryMetric(), score.values(JmhCorrections.primaryFigure(score)));
             entry.secondaryMetrics().forEach((name, metric) ->
                     secondary.put(name, new StoredFigure(name, metric, score.values(name))));
@@ -98,22 +99,29 @@ public final class JmhTables {
     }
 
     /** @param results a file that {@code bench} has written */
-    public static void write(Path results, ResultFormatType format, Path table) throws IOException {
+    public static String text(Path results, ResultFormatType format) throws IOException {
+        boolean isForSpreadsheets = format == ResultFormatType.CSV || format == ResultFormatType.SCSV;
+        UnaryOperator<String> asCell = isForSpreadsheets ? JmhTables::cell : UnaryOperator.identity();
         List<RunResult> entries = new ArrayList<>();
         for (JsonNode entry : JSON.readTree(results.toFile())) {
-            entries.add(new StoredResult(JmhEntry.parse(entry), JmhEntry.read(entry)));
+            entries.add(new StoredResult(JmhEntry.parse(entry), JmhEntry.read(entry), asCell));
         }
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(text, false, StandardCharsets.UTF_8)) {
             ResultFormatFactory.getInstance(format, out).writeOut(entries);
         }
-        Files.write(table, text.toByteArray());
+        return text.toString(StandardCharsets.UTF_8);
+    }
+
+    /** JMH's parameters have no types, so one that looks like a number is a number. */
+    private static String cell(String param) {
+        return Doubles.tryParse(param) == null ? Spreadsheet.text(param) : param;
     }
 
     /** The formatters read only the benchmark, its mode, its threads and its parameters. */
-    private static BenchmarkParams params(JmhEntry entry) {
+    private static BenchmarkParams params(JmhEntry entry, UnaryOperator<String> asCell) {
         WorkloadParams params = new WorkloadParams();
-        entry.params().forEach((name, value) -> params.put(name, value, 0));
+        entry.params().forEach((name, value) -> params.put(name, asCell.apply(value), 0));
         return new BenchmarkParams(entry.benchmark(), "", false, entry.threads(), new int[0], List.of(), 0, 0, null,
                 null, Mode.deepValueOf(entry.mode()), params, TimeUnit.SECONDS, 1, "", List.of(), "", "", "", "", null);
     }

@@ -2,7 +2,6 @@ package gcounter.bench.tool.runner;
 
 import com.google.common.base.Stopwatch;
 import gcounter.bench.tool.report.BenchReport;
-import gcounter.bench.tool.results.JmhTables;
 import gcounter.bench.tool.results.Results;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Interruption;
@@ -18,15 +17,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
-import org.openjdk.jmh.results.format.ResultFormatType;
-import org.openjdk.jmh.runner.Defaults;
-import org.openjdk.jmh.runner.options.Options;
 
 /**
  * Runs an experiment with JMH: the rounds, then the profiles, then the report. It also writes the report after an
@@ -35,6 +29,7 @@ import org.openjdk.jmh.runner.options.Options;
 public final class BenchmarkRun {
     private final Experiment experiment;
     private final RunDirectory directory;
+    private final RunFiles files;
     private final Path file;
     private final PrintStream err;
     private final EnvironmentProbe probe;
@@ -51,6 +46,7 @@ public final class BenchmarkRun {
     public BenchmarkRun(Experiment experiment, Path home, RunDirectory directory, PrintStream err) {
         this.experiment = experiment;
         this.directory = directory;
+        this.files = new RunFiles(directory, experiment.jmh());
         this.file = directory.results();
         this.err = err;
         this.probe = WorkingTree.probe(home, experiment.variants());
@@ -65,6 +61,7 @@ public final class BenchmarkRun {
      * @throws IOException if a benchmark fails; earlier results are kept
      */
     public BenchReport measure(Duration extraBudget) throws IOException, InterruptedException {
+        files.check();
         List<String> skipped = new ArrayList<>();
         Platform platform = Platform.current();
         List<Trial> trials = trials(platform, line -> skipped.add("bench: " + line));
@@ -74,11 +71,11 @@ public final class BenchmarkRun {
         Environment now = environment(List.of());
         requireSameProgram(now);
         now.mixedVariables().forEach(line -> err.println("bench: " + line));
-        ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), directory.isResumed(),
-                platform.confinesNodes(), this::beforeFirstResult);
+        ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), platform.confinesNodes(),
+                this::beforeFirstResult);
         MachineLock lock = new MachineLock();
-        try (lock; JmhLog log = new JmhLog(experiment.jmh(), directory);
-                Interruption interruption = new Interruption(BenchmarkRun::stopForks, () -> sayHowToGoOn(results))) {
+        try (lock; JmhLog log = new JmhLog(files);
+                Interruption interruption = new Interruption(BenchmarkRun::stopForks, this::sayHowToGoOn)) {
             if (!Files.exists(file)) {
                 writeEnvironment(List.of()); // now, so that a killed run can be resumed
             }
@@ -96,7 +93,7 @@ public final class BenchmarkRun {
             throw e;
         } catch (IOException e) {
             throw new IOException("the run can't be stored in " + directory.path() + ": " + FileErrors.describe(e)
-                    + ". Check the free space and the permissions there. " + howToGoOn(results), e);
+                    + ". Check the free space and the permissions there. " + howToGoOn(), e);
         }
         if (report == null) {
             throw new ExperimentException("the time was over before the first round; --budget gives more");
@@ -124,31 +121,9 @@ public final class BenchmarkRun {
 
     /** A resumed run records its variables now, because a kill would keep its rounds and lose its last record. */
     private void beforeFirstResult() throws IOException {
-        if (!directory.isResumed() || !Files.exists(file)) {
-            replaceEarlierRun();
-        } else if (stored != null) {
+        if (stored != null) {
             writeEnvironment(stored.flags());
         }
-    }
-
-    /**
-     * Makes room for the first result of a new run. The results of an earlier run are renamed, because the new one may
-     * still fail. Its report is deleted, because it could be mistaken for that of the new one.
-     */
-    private void replaceEarlierRun() throws IOException {
-        if (Files.exists(file)) {
-            Path previous = file.resolveSibling("previous.json");
-            Files.move(file, previous, StandardCopyOption.REPLACE_EXISTING);
-            Files.deleteIfExists(Environment.beside(previous));
-            if (Files.exists(Environment.beside(file))) {
-                Files.move(Environment.beside(file), Environment.beside(previous));
-            }
-        }
-        for (String name : BenchReport.FILES) {
-            Files.deleteIfExists(file.resolveSibling(name));
-        }
-        directory.deleteFlameGraphs();
-        writeEnvironment(List.of());
     }
 
     private void run(List<Trial> trials, Rounds rounds, Forks forks) throws IOException, InterruptedException {
@@ -171,14 +146,12 @@ public final class BenchmarkRun {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
     }
 
-    private void sayHowToGoOn(ResultsFile results) {
-        err.println("bench: interrupted; what was measured is in " + directory.path() + ". " + howToGoOn(results));
+    private void sayHowToGoOn() {
+        err.println("bench: interrupted; what was measured is in " + directory.path() + ". " + howToGoOn());
     }
 
-    /** Before its first result, the directory may still describe an earlier run, or none. */
-    private String howToGoOn(ResultsFile results) {
-        boolean holdsThisRun = !results.scores().isEmpty() || !Files.exists(file);
-        if (holdsThisRun && Files.exists(Environment.beside(file)) && !experiment.arguments().isEmpty()) {
+    private String howToGoOn() {
+        if (Files.exists(Environment.beside(file)) && !experiment.arguments().isEmpty()) {
             return howToGoOn(directory.path());
         }
         return "To go on, repeat the command.";
@@ -208,17 +181,6 @@ public final class BenchmarkRun {
             writeEnvironment(results.sharedJvmOptions());
         }
         report = BenchReport.write(Results.read(file), experiment.criteria(), directory.path());
-        Options jmh = experiment.jmh();
-        if (jmh.getResult().hasValue() || jmh.getResultFormat().hasValue()) {
-            ResultFormatType type = jmh.getResultFormat().orElse(Defaults.RESULT_FORMAT);
-            String name = jmh.getResult().orElse(Defaults.RESULT_FILE_PREFIX + "."
-                    + type.toString().toLowerCase(Locale.ROOT));
-            Files.createDirectories(Path.of(name).toAbsolutePath().getParent());
-            if (type == ResultFormatType.JSON) {
-                Files.write(Path.of(name), Files.readAllBytes(file));
-            } else {
-                JmhTables.write(file, type, Path.of(name));
-            }
-        }
+        files.writeExport();
     }
 }

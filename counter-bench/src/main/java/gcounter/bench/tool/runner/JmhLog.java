@@ -3,7 +3,6 @@ package gcounter.bench.tool.runner;
 import com.google.common.io.ByteSource;
 import gcounter.bench.BadParameterException;
 import gcounter.lab.program.LogFilter;
-import gcounter.lab.run.RunDirectory;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -20,7 +19,6 @@ import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
-import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.VerboseMode;
 import org.openjdk.jmh.util.UnCloseablePrintStream;
 
@@ -38,12 +36,11 @@ final class JmhLog implements Closeable {
     private final PrintStream out;
     private final VerboseMode verbosity;
 
-    /** Opens the file that JMH's {@code -o} names, or else {@code jmh.log}. */
-    JmhLog(Options jmh, RunDirectory directory) throws IOException {
-        file = jmh.getOutput().hasValue() ? Path.of(jmh.getOutput().get()) : directory.path().resolve("jmh.log");
-        OutputStream log = new FileOutputStream(file.toFile(), directory.isResumed());
+    JmhLog(RunFiles files) throws IOException {
+        file = files.log();
+        OutputStream log = new FileOutputStream(file.toFile(), files.directory().isResumed());
         out = new PrintStream(LogFilter.INHERITED.before(log), true, StandardCharsets.UTF_8);
-        verbosity = jmh.verbosity().orElse(Defaults.VERBOSITY);
+        verbosity = files.jmh().verbosity().orElse(Defaults.VERBOSITY);
     }
 
     /** Returns a format that writes to the file. */

@@ -59,17 +59,16 @@ final class ResultsFile {
     /**
      * @param order    the order of the trials in the file, which decides their references
      * @param criteria decides which trials share their rounds
-     * @param keep     whether to keep the results that are in the file
      * @param canPin   whether this system pins the forks that ask for it
      */
-    ResultsFile(Path file, List<Trial> order, Criteria criteria, boolean keep, boolean canPin, Preparation preparation)
+    ResultsFile(Path file, List<Trial> order, Criteria criteria, boolean canPin, Preparation preparation)
             throws IOException {
         this.file = file;
         this.order = order;
         this.groups = Axes.cases(Trial.unmeasured(order), criteria);
         this.canPin = canPin;
         this.preparation = preparation;
-        if (keep && Files.exists(file)) {
+        if (Files.exists(file)) {
             scores = Results.read(file).scores();
             for (JsonNode entry : JSON.readTree(file.toFile())) {
                 append(entry);

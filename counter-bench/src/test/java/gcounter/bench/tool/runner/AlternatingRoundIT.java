@@ -49,7 +49,8 @@ class AlternatingRoundIT {
         Options jmh = new CommandLineOptions((selection + " -wi 1 -w 10ms -i 5 -r 200ms").split(" "));
         List<Trial> trials = Trial.of(jmh, REVISIONS.stream().map(this::variant).toList());
 
-        try (JmhLog log = new JmhLog(jmh, new RunDirectory(directory.resolve("results.json"), false));
+        RunDirectory run = new RunDirectory(directory.resolve("results.json"), false);
+        try (JmhLog log = new JmhLog(new RunFiles(run, jmh));
                 Interruption interruption = new Interruption(() -> { }, () -> { })) {
             AlternatingRound round = new AlternatingRound(
                     (one, first) -> ForkOptions.of(jmh, List.of(one), first, 1).build(), log, interruption);
