@@ -119,6 +119,6 @@ class ReportBrowserIT {
         WebElement sheet = browser.one(By.tagName("textarea"));
         sheet.sendKeys(Keys.chord(Keys.SHIFT, Keys.INSERT));
         assertThat(sheet.getDomProperty("value")).startsWith("quantity\toptions\t").containsPattern("\t6\\d{5}\tops/s")
-                .containsSubsequence("), better", "), worse", "speed\tbefore");
+                .containsSubsequence("), better", "), worse", "speed\tbefore").contains("\t'--read");
     }
 }

@@ -1,6 +1,9 @@
 // Lets the reader sort each table of figures by a column, and copy it for a spreadsheet.
 document.querySelectorAll(".data table").forEach(table => {
   const plain = cell => cell.matches(".n") ? cell.textContent.replace(/(?<=\d),(?=\d{3})/g, "") : cell.textContent;
+  // An apostrophe keeps a spreadsheet from taking a name for a formula.
+  const forSpreadsheet = cell => cell.matches(".n") ? plain(cell)
+    : cell.textContent.replace(/[\t\r\n]+/g, " ").replace(/^(?=\s*[=+@'"-])/, "'");
   const number = cell => parseFloat(cell.querySelector("[data-order]")?.dataset.order
     ?? (cell.matches(".n") ? plain(cell).replace("M", "e6") : ""));
   // Cells without a number come last in both directions.
@@ -21,7 +24,7 @@ document.querySelectorAll(".data table").forEach(table => {
   const copy = button("Copy table", () => {
     const write = event => {
       event.clipboardData.setData("text/plain",
-        [...table.rows].map(row => [...row.cells].map(plain).join("\t") + "\n").join(""));
+        [...table.rows].map(row => [...row.cells].map(forSpreadsheet).join("\t") + "\n").join(""));
       event.preventDefault();
     };
     document.addEventListener("copy", write);

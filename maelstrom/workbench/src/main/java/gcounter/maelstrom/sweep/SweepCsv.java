@@ -1,6 +1,15 @@
 package gcounter.maelstrom.sweep;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
+import com.fasterxml.jackson.dataformat.csv.CsvMapper;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import com.google.common.base.Joiner;
+import gcounter.lab.document.text.Spreadsheet;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -9,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 
 /**
  * Renders {@code sweep.csv}. Main thread.
@@ -19,16 +27,19 @@ import java.util.stream.Collectors;
 record SweepCsv(Map<Point, TestFigures> tests, List<SweepFigure> measured) {
     private static final String ADD_P50 = "add-p50";
     private static final String ADD_P99 = "add-p99";
+    private static final ObjectWriter CSV = new CsvMapper().writer()
+            .with(CsvGenerator.Feature.STRICT_CHECK_FOR_QUOTING)
+            .with(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN);
 
     /** Returns a line for each test, in the order in which they ran. */
-    String text() {
+    String text() throws JsonProcessingException {
         List<Map<String, Object>> rows = new ArrayList<>();
         tests.forEach((point, figures) -> {
             Map<String, Object> row = new LinkedHashMap<>();
             row.put("series", point.label());
             row.putAll(columns(point.series()));
             row.put("repetition", point.repetition());
-            row.put("asked", Point.figure(point.rate()));
+            row.put("asked", new BigDecimal(Point.figure(point.rate())));
             row.putAll(columns(figures.fixedColumns()));
             rows.add(row);
         });
@@ -42,8 +53,9 @@ record SweepCsv(Map<Point, TestFigures> tests, List<SweepFigure> measured) {
         head.addAll(List.of(ADD_P50, ADD_P99));
         fill(rows, ADD_P50, test -> test.adds().p50());
         fill(rows, ADD_P99, test -> test.adds().p99());
-        return String.join(",", head) + "\n" + rows.stream().map(row -> head.stream().map(row::get)
-                .map(SweepCsv::quoted).collect(Collectors.joining(",")) + "\n").collect(Collectors.joining());
+        rows.forEach(row -> row.replaceAll((column, value) -> cell(value)));
+        CsvSchema schema = CsvSchema.builder().addColumns(head, CsvSchema.ColumnType.STRING).build().withHeader();
+        return CSV.with(schema).writeValueAsString(rows);
     }
 
     private void fill(List<Map<String, Object>> rows, String column, ToDoubleFunction<TestFigures> figure) {
@@ -55,9 +67,10 @@ record SweepCsv(Map<Point, TestFigures> tests, List<SweepFigure> measured) {
         return SweepJson.MAPPER.convertValue(value, new TypeReference<Map<String, Object>>() { });
     }
 
-    private static String quoted(Object value) {
-        String text = value == null ? "" : value instanceof List<?> words ? words.stream().map(String::valueOf)
-                .collect(Collectors.joining(" ")) : value.toString();
-        return text.matches("[^\",\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
+    private static Object cell(Object value) {
+        if (value instanceof List<?> words) {
+            return cell(Joiner.on(' ').join(words));
+        }
+        return value instanceof String text ? Spreadsheet.text(text) : value;
     }
 }

@@ -144,7 +144,7 @@ public final class SweepReport {
         return comparisons;
     }
 
-    String csv() {
+    String csv() throws IOException {
         return new SweepCsv(tests, columns).text();
     }
 }
