@@ -6,6 +6,7 @@ import gcounter.bench.Home;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.measurement.Phase;
+import gcounter.lab.program.LoggedProcess;
 import gcounter.lab.stats.Ratio;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ final class ControlSweep {
     /** One node gets warm within such a test. Two rounds are the fewest that give an interval. */
     private static final String FLAGS =
             "--name control --node-count 1 --rate 400000 --concurrency 2000 --recovery-time 0 --repeat 2";
+    private static final String STORE = "store/sweep/control";
 
     private ControlSweep() {}
 
@@ -30,7 +32,7 @@ final class ControlSweep {
         Path done = Files.createDirectories(directory).resolve("sweep.json");
         if (!Files.exists(done)) {
             run(control, directory, budget);
-            Files.copy(directory.resolve("store/sweep/control/sweep.json"), done);
+            Files.copy(directory.resolve(STORE).resolve("sweep.json"), done);
         }
         JsonNode ratios = new ObjectMapper().readTree(done.toFile()).at("/differences/0/ratios");
         Map<Phase, Ratio> byPhase = new EnumMap<>(Phase.class);
@@ -45,13 +47,16 @@ final class ControlSweep {
         command.addAll(List.of("--budget", Math.max(1, budget.toSeconds()) + "s"));
         command.addAll(List.of(FLAGS.split(" ")));
         command.addAll(control.sweepArguments());
+        if (Files.exists(directory.resolve(STORE))) {
+            command.add("--resume");
+        }
         Path log = directory.resolve("output.txt");
-        Process sweep = new ProcessBuilder(command).directory(directory.toFile())
-                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        Interruption interruption = new Interruption(sweep::destroy, () -> { });
+        LoggedProcess sweep = new LoggedProcess(new ProcessBuilder(command).directory(directory.toFile()), log);
+        Interruption interruption = new Interruption(sweep.handle()::destroy, () -> { });
         try (interruption) {
-            if (sweep.waitFor() != 0) {
-                throw new ExperimentException("the sweep ended with status " + sweep.exitValue() + "; see " + log);
+            int status = sweep.waitFor();
+            if (status != 0) {
+                throw new ExperimentException("the sweep ended with status " + status + "; see " + log);
             }
         }
     }

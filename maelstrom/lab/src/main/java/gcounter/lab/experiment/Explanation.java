@@ -146,7 +146,6 @@ public record Explanation(String title, Comparison cpu, List<Change> changes, Li
             return Optional.empty();
         }
         List<String> words = new ArrayList<>(arguments);
-        words.remove("--again");
         words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), List.of("--profile", "cpu"));
         return Optional.of("To see why: " + launcher.command(words));
     }

@@ -2,7 +2,6 @@ package gcounter.lab.run;
 
 import gcounter.lab.program.Conditions;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -60,16 +59,5 @@ public record RunDirectory(Path results, boolean isResumed) {
         // The mark for uncommitted changes also appears when only a page has changed.
         String commit = withCommit ? run.commit().replace("+", "") : "";
         return new Conditions(Map.of("machine", run.machine(), "commit", commit));
-    }
-
-    /** Deletes the flame graphs of an earlier run, because they could be mistaken for those of a new one. */
-    public void deleteFlameGraphs() throws IOException {
-        if (Files.isDirectory(flameGraphs())) {
-            try (var graphs = Files.newDirectoryStream(flameGraphs(), "*-{cpu,alloc,lock}.html")) {
-                for (Path graph : graphs) {
-                    Files.delete(graph);
-                }
-            }
-        }
     }
 }

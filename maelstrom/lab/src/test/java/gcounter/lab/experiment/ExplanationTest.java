@@ -33,7 +33,7 @@ class ExplanationTest {
 
     @Test
     void namesTheCommandThatExplainsADifference() {
-        List<String> typed = List.of("sweep", "--again", "--with", "a b", "--", "x");
+        List<String> typed = List.of("sweep", "--with", "a b", "--", "x");
 
         assertThat(Explanation.hint(findings(Phase.WARM, 2), Launcher.WORKBENCH, typed))
                 .hasValue("To see why: maelstrom/maelstrom sweep --with 'a b' --profile cpu -- x");

@@ -19,6 +19,7 @@ import gcounter.maelstrom.sweep.SeriesFlags;
 import gcounter.maelstrom.sweep.Sweep;
 import gcounter.maelstrom.sweep.SweepDirectory;
 import gcounter.maelstrom.sweep.SweepReport;
+import gcounter.maelstrom.sweep.SweepStore;
 import gcounter.maelstrom.sweep.SweepTests;
 import gcounter.node.ProgramVersion;
 import gcounter.services.flags.ExitStatus;
@@ -28,11 +29,13 @@ import gcounter.services.flags.TimeSpan;
 import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -49,11 +52,9 @@ import picocli.CommandLine.Spec;
         description = {"Compares clusters, or finds out how much load they carry. It runs a short test for every "
             + "combination of the values given, and draws latency against throughput.", ""},
         footer = {"",
-            "Each test runs in a process of its own. Results are written to",
-            "store/sweep/NAME/: table.txt, sweep.csv, sweep.json, report.html and the tests.",
-            "After an interruption, finished tests are reported, and the same command",
-            "continues where it stopped. It repeats tests whose program, JDK or environment",
-            "has changed since.", "",
+            "Each test runs in a process of its own. Each sweep gets a new directory below",
+            "store/sweep/, with table.txt, sweep.csv, sweep.json, report.html and the tests.",
+            "After an interruption, finished tests are reported, and --resume goes on.", "",
             "To find out whether a change matters, compare with the revision before it. The",
             "variants take turns, and the answer is a ratio with its confidence interval:",
             "  maelstrom sweep --bin maelstrom/counter --rev HEAD~1 --budget 5m",
@@ -67,9 +68,9 @@ import picocli.CommandLine.Spec;
             "  maelstrom sweep --name mine --bin ours=maelstrom/counter --bin mine=./my-node",
             "      --rate 1000,2000,4000,8000 --node-count 1,3 --concurrency 50n", "",
             "Exit status: 0 all tests are valid, 1 one is not valid, 2 can't tell for one,",
-            "254 bad arguments, 255 a test could not run."})
+            "254 bad arguments, 255 a test could not run, or the sweep can't be resumed."})
 final class SweepCommand implements Callable<Integer> {
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
+    private static final Pattern NAME = Pattern.compile("(?!\\.+$)[A-Za-z0-9_.-]{1,64}");
     private static final double MOST = 1000;
     private static final int FEWEST_AT_KNEE = 3;
     private static final int WARM_UP = 4;
@@ -106,9 +107,14 @@ final class SweepCommand implements Callable<Integer> {
                 + "90s, 5m, 1h. Default: only the rounds of --repeat")
     private Duration budget;
 
+    @Option(names = "--resume",
+            description = "Go on with the sweep that --name names, or else with the newest one that had these flags, "
+                + "and keep its tests. --repeat and --budget may differ. Refuses if the program, the JDK, the "
+                + "environment or the machine has changed. Default: a new sweep")
+    private boolean resume;
+
     @Option(names = "--again",
-            description = "Start afresh: delete the results of an earlier run of this sweep. Default: keep what was "
-                + "measured under the same conditions")
+            description = "Delete the results of the sweep that --name names, and start afresh. Default: off")
     private boolean again;
 
     @Option(names = "--profile", paramLabel = "WHAT", hideParamSyntax = true,
@@ -139,7 +145,8 @@ final class SweepCommand implements Callable<Integer> {
     private String more = "";
 
     @Option(names = "--name", paramLabel = "NAME",
-            description = "The sweep's directory below store/sweep. Default: derived from the flags")
+            description = "The sweep's directory below store/sweep. If it exists, --resume or --again is needed. "
+                + "Default: the time")
     private String name;
 
     @Parameters(paramLabel = "ARGUMENTS", arity = "0..*",
@@ -147,10 +154,15 @@ final class SweepCommand implements Callable<Integer> {
     private List<String> arguments = List.of();
 
     private final Path directory;
+    private final SweepStore sweeps;
+
+    /** A grid, and the directory that has its finished tests. */
+    record StoredSweep(Grid grid, SweepDirectory store) {}
 
     /** @param directory where the store goes */
     SweepCommand(Path directory) {
         this.directory = directory;
+        this.sweeps = new SweepStore(directory);
     }
 
     /** @throws OptionRules.InvalidOptionException if a flag is invalid */
@@ -161,18 +173,9 @@ final class SweepCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Console console = new Console(spec.commandLine().getErr());
-        Grid grid = grid(true);
+        Grid grid = newGrid();
         try {
-            if (continuesWithoutLatencies()) {
-                console.line("The stored tests have no latencies, because they are all warm-up. To get some, "
-                        + "add --again.");
-                warmUp = FULL_WARM_UP;
-                grid = grid(true);
-            }
-            // Compared series are profiled after the rounds, unless a stored sweep has profiled them in each test.
-            boolean explains = profile != null && grid.compares() && (again || !store(grid).holds(grid));
-            grid = grid(!explains);
-            return run(grid, explains, console);
+            return resume ? resume(console) : start(grid, console);
         } catch (Revision.BuildException e) {
             console.line(e.getMessage());
             return bisect && e.isBrokenRevision() ? OverallVerdict.UNDECIDED.bisectStatus() : ExitStatus.COULD_NOT_RUN;
@@ -180,54 +183,89 @@ final class SweepCommand implements Callable<Integer> {
             console.line(e.getMessage());
             return ExitStatus.COULD_NOT_RUN;
         } catch (IOException e) {
-            console.line("The sweep can't be stored in '" + store(grid).directory() + "': "
-                    + FileErrors.describe(e) + ".");
+            console.line("The sweep can't be stored in '" + sweeps.directory() + "': " + FileErrors.describe(e) + ".");
             return ExitStatus.COULD_NOT_RUN;
         }
     }
 
-    /** Releases up to 1.4.0 stored tests of 4 s with a warm-up of 4 s. Their command still continues such a sweep. */
-    boolean continuesWithoutLatencies() throws IOException {
-        return !again && timeLimit == WARM_UP && warmUp == null && !isStored(warmUp()) && isStored(FULL_WARM_UP);
+    /** Compared series are profiled after the rounds, and others in each test. */
+    private Grid newGrid() {
+        Grid profiled = grid(true);
+        return profiled.compares() ? grid(false) : profiled;
     }
 
-    private boolean isStored(String warmUpSeconds) throws IOException {
-        Grid profiled = grid(true, warmUpSeconds);
-        Grid plain = grid(false, warmUpSeconds);
-        return store(profiled).holds(profiled) || store(plain).holds(plain);
-    }
-
-    private SweepDirectory store(Grid grid) {
-        return new SweepDirectory(directory.resolve("store/sweep").resolve(name == null ? grid.defaultName() : name));
-    }
-
-    private int run(Grid grid, boolean explains, Console console)
-            throws IOException, InterruptedException, Revision.BuildException {
-        SweepDirectory store = store(grid);
-        Builds builds = grid.builds(console::line);
-        Grid built = grid.built(builds); // first, so that a mistyped revision deletes nothing
-        if (again) {
-            store.clear();
+    private int start(Grid grid, Console console) throws IOException, InterruptedException, Revision.BuildException {
+        SweepDirectory named = name == null ? null : sweeps.named(name);
+        if (named != null && Files.exists(named.directory())) {
+            OptionRules.require(again, "'" + named.directory() + "' exists: go on with --resume, replace its results "
+                    + "with --again, or choose another --name");
         }
-        OptionRules.require(store.open(grid), "'" + store.directory()
-                + "' holds a sweep with other flags: choose another --name, or replace it with --again");
+        Builds builds = grid.builds(console::line);
+        grid.built(builds); // first, so that a mistyped revision deletes nothing
+        if (named != null && again) {
+            named.clear();
+        }
+        return run(new StoredSweep(grid, named == null ? sweeps.create() : named), builds, console);
+    }
+
+    private int resume(Console console) throws IOException, InterruptedException, Revision.BuildException {
+        StoredSweep stored = stored();
+        return run(stored, stored.grid.builds(console::line), console);
+    }
+
+    /** Finds the sweep to resume. */
+    StoredSweep stored() throws IOException {
+        for (Grid grid : storedForms()) {
+            Optional<SweepDirectory> found = sweeps.find(name, grid);
+            if (found.isPresent()) {
+                return new StoredSweep(grid, found.get());
+            }
+        }
+        Path place = name == null ? sweeps.directory() : sweeps.named(name).directory();
+        throw new OptionRules.InvalidOptionException("'" + place + "' holds no sweep with these flags: give those of "
+                + "the sweep that is to go on, or start a new one without --resume");
+    }
+
+    /**
+     * Returns the grids that a stored sweep with these flags may have. Early releases profiled compared series in each
+     * test, and those up to 1.4.0 gave tests of 4 s a warm-up of 4 s.
+     */
+    private List<Grid> storedForms() {
+        List<Grid> grids = new ArrayList<>(List.of(newGrid(), grid(true)));
+        if (timeLimit == WARM_UP && warmUp == null) {
+            grids.addAll(List.of(grid(true, FULL_WARM_UP), grid(!grids.get(0).compares(), FULL_WARM_UP)));
+        }
+        return grids;
+    }
+
+    private int run(StoredSweep stored, Builds builds, Console console)
+            throws IOException, InterruptedException, Revision.BuildException {
+        Grid grid = stored.grid;
+        SweepDirectory store = stored.store;
         TestProcess process = new TestProcess(Main.class.getName());
-        Sweep sweep = new Sweep(new SweepTests(built, store, process), budget,
+        Sweep sweep = new Sweep(new SweepTests(grid.built(builds), store, process), budget,
                 environment(grid.provenance(builds), store.run().elapsed()), console::line);
+        sweep.readEarlierTests();
+        store.store(grid);
+        String goOn = Launcher.WORKBENCH.command(typed().resuming(store));
         Interruption interruption = new Interruption(process::close,
-                () -> console.line("Interrupted; the same command goes on where it stopped."));
+                () -> console.line("Interrupted. To go on: " + goOn));
         try (interruption) {
             try {
                 sweep.run();
-                if (explains) {
+                if (profile != null && !grid.profilesEachTest(profile)) {
                     sweep.explain(profile);
                 }
             } finally {
                 process.close();
-                show(sweep.report(), store.directory(), console);
+                show(sweep.report(), store, console);
             }
         }
         return status(sweep.report());
+    }
+
+    private SweepArguments typed() {
+        return new SweepArguments(spec.commandLine().getParseResult().originalArgs(), more, name);
     }
 
     /** @param earlier how long the sweep took before this start */
@@ -244,19 +282,20 @@ final class SweepCommand implements Callable<Integer> {
         return bisect ? outcome.bisectStatus() : status;
     }
 
-    private void show(SweepReport report, Path sweep, Console console) throws IOException {
+    private void show(SweepReport report, SweepDirectory store, Console console) throws IOException {
         if (report == null) {
             return;
         }
-        List<String> typed = spec.commandLine().getParseResult().originalArgs();
-        report.write(sweep, Launcher.WORKBENCH.portableCommand(typed));
+        Path sweep = store.directory();
+        report.write(sweep, Launcher.WORKBENCH.portableCommand(typed().shown()));
         PrintWriter out = spec.commandLine().getOut();
         out.println(report.figures(sweep));
         out.println("Report: " + sweep.resolve("report.html"));
         out.print(report.answer());
         out.flush();
         if (profile == null) {
-            Explanation.hint(report.answers().findings(), Launcher.WORKBENCH, typed).ifPresent(console::line);
+            Explanation.hint(report.answers().findings(), Launcher.WORKBENCH, typed().resuming(store))
+                    .ifPresent(console::line);
         }
     }
 
@@ -279,7 +318,8 @@ final class SweepCommand implements Callable<Integer> {
         OptionRules.require(!findKnee || rates.size() == 1, "--rate has " + rates.size()
                 + " values, but --find-knee takes the one to begin with");
         OptionRules.require(name == null || NAME.matcher(name).matches(), "--name is '" + name
-                + "', but has to be of letters, digits, '_', '.' and '-'");
+                + "', but has to be of letters, digits, '_', '.' and '-', and more than dots");
+        OptionRules.require(!(resume && again), "--resume keeps a sweep's results, and --again deletes them: give one");
         OptionRules.require(!bisect || grid.compares() && (budget != null || repetitions > 1),
                 "--bisect needs two variants to compare, as with --rev, and --budget or --repeat");
         for (Point point : grid.points()) {
@@ -303,9 +343,7 @@ final class SweepCommand implements Callable<Integer> {
         if (profile != null && profilesEachTest) {
             flags.add("--profile=" + profile);
         }
-        if (!more.isBlank()) {
-            flags.addAll(List.of(more.strip().split("\\s+")));
-        }
+        flags.addAll(SweepArguments.testFlags(more));
         return flags;
     }
 }

@@ -33,7 +33,7 @@ final class WebCommand implements Callable<Integer> {
             "--deltas", "--availability", "--check-fresh", "--warm-up", "--seed");
     private static final List<String> SWEEP = List.of("--bin", "--rate", "--find-knee", "--most-p99",
             "--node-count", "--latency", "--concurrency", "--repeat", "--time-limit", "--warm-up", "--recovery-time",
-            "--with", "--name");
+            "--with", "--name", "--resume", "--again");
 
     @Spec
     private CommandSpec spec;

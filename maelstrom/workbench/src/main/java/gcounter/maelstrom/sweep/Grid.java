@@ -2,13 +2,13 @@ package gcounter.maelstrom.sweep;
 
 import gcounter.lab.comparison.Axis;
 import gcounter.lab.experiment.Builds;
+import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Revision;
 import gcounter.lab.run.Provenance;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -37,6 +37,11 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
     /** Returns whether series are compared at the same rates. */
     public boolean compares() {
         return series.size() > 1 && !isSearch();
+    }
+
+    /** Returns whether each test draws its own flame graphs. */
+    public boolean profilesEachTest(Profile profile) {
+        return flags.contains("--profile=" + profile);
     }
 
     String label(Series one) {
@@ -94,12 +99,6 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
                     builds.provenance(one.bin(), one.variant(), reference.variant()).withProgram(program));
         }
         return all;
-    }
-
-    /** Returns the directory's name for a sweep without {@code --name}. It must be the same in every release. */
-    public String defaultName() {
-        return String.format(Locale.ROOT, "%08x", ("Grid[setups=" + series + ", rates=" + rates + ", repetitions="
-                + repetitions + ", mostP99=" + mostP99 + ", flags=" + flags + "]").hashCode());
     }
 
     /** Returns the content of {@code grid.json}, which identifies the sweep. */

@@ -67,14 +67,6 @@ public record Series(@JsonSerialize(using = ToStringSerializer.class) Path bin, 
         return label.isEmpty() ? name : label;
     }
 
-    /** This text must never change, because its hash names the directory of a sweep without {@code --name}. */
-    @Override
-    public String toString() {
-        return "Setup[bin=" + bin + ", name=" + name + ", arguments=" + arguments + ", argumentsName=" + argumentsName
-                + ", nodes=" + nodes + ", latency=" + latency + ", concurrency=" + concurrency
-                + (variant.equals(Variant.NONE) ? "" : ", variant=" + variant) + "]";
-    }
-
     private static String part(List<Series> all, Function<Series, Object> property, String text) {
         return all.stream().map(property).distinct().count() > 1 ? text : "";
     }

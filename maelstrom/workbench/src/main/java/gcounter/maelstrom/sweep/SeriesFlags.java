@@ -49,7 +49,7 @@ public final class SeriesFlags {
                 series.addAll(series(program, label, set, arguments));
             }
         }
-        OptionRules.require(series.stream().map(Series::toString).distinct().count() == series.size(),
+        OptionRules.require(series.stream().distinct().count() == series.size(),
                 "Two variants of the sweep are the same");
         OptionRules.require(series.stream().map(one -> one.label(series)).distinct().count() == series.size(),
                 "Two variants have the same name: put a name and '=' before their values to set them apart");

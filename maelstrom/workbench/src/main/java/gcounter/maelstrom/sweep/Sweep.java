@@ -14,6 +14,7 @@ import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +40,6 @@ public final class Sweep {
 
     private final Grid grid;
     private final SweepTests tests;
-    private final Duration budget;
     private final Consumer<String> console;
     private final EarlierTests earlier;
     private final Supplier<Environment> environment;
@@ -58,7 +58,6 @@ public final class Sweep {
         this.environment = environment;
         this.grid = tests.grid();
         this.tests = tests;
-        this.budget = budget;
         this.console = console;
         this.earlier = new EarlierTests(tests.store());
         this.rounds = budget == null ? Rounds.exactly(grid.repetitions())
@@ -66,25 +65,32 @@ public final class Sweep {
         this.progress = rounds.progress(grid.series().size() * grid.rates().size(), measuring::elapsed);
     }
 
-    public void run() throws IOException, InterruptedException {
-        List<String> changes = tests.store().run().changes(environment.get());
-        if (!changes.isEmpty()) {
-            console.accept("All tests run again. " + String.join(" ", changes));
-            tests.store().forgetAll();
+    /**
+     * Takes over the finished tests in the directory. Call it before {@link #run}. It changes no file.
+     *
+     * @throws ExperimentException if they have measured something else
+     */
+    public void readEarlierTests() throws ExperimentException, InterruptedException {
+        earlier.requireNone(tests.store().run().changes(environment.get()));
+        Map<Point, TestFigures> found = earlier.findAll(grid);
+        if (!grid.isSearch()) { // a search takes them one by one, as it reaches them
+            finished.putAll(found);
         }
+    }
+
+    public void run() throws IOException, InterruptedException {
         if (grid.isSearch()) {
             search();
             CpuQuota.current().ifPresent(quota -> console.accept("A CPU quota of " + quota + " applies. The kernel "
                     + "pauses a test that has used it up, so consider a higher --most-p99."));
             return;
         }
-        finished.putAll(earlier.findAll(grid, grid.compares() && (budget != null || grid.repetitions() > 1)));
         if (!finished.isEmpty()) {
             console.accept(finished.size() + " of " + Math.max(finished.size(), grid.points().size())
                     + " tests have been run before.");
         }
-        if (!earlier.remark().isEmpty()) {
-            console.accept(earlier.remark());
+        if (!finished.values().stream().allMatch(TestFigures::hasConditions)) {
+            console.accept("They did not record their program, so this sweep can't check that it is still the same.");
         }
         if (grid.compares() && finished.size() < grid.points().size()) {
             for (Point point : grid.points().subList(0, grid.series().size())) {
@@ -95,11 +101,14 @@ public final class Sweep {
                 line -> console.accept("sweep: " + line));
     }
 
-    /** Profiles every series at every rate, to explain the differences. */
+    /** Profiles every series at every rate, to explain the differences. A resumed sweep keeps its graphs. */
     public void explain(Profile profile) throws IOException, InterruptedException {
         for (double rate : grid.rates()) {
             for (Series series : grid.series()) {
                 Point point = grid.point(series, rate, 0);
+                if (Files.exists(tests.store().flameGraph(point, profile))) {
+                    continue;
+                }
                 console.accept("Profiling " + point.title());
                 if (!tests.profile(point, profile)) {
                     console.accept("There is no flame graph of " + point.label()
@@ -117,7 +126,7 @@ public final class Sweep {
     /** A program goes by the name of its file, because each revision of it is in another directory. */
     private Explanation.Side side(String label, double rate, Profile profile) {
         Series series = grid.series().stream().filter(one -> grid.label(one).equals(label)).findFirst().orElseThrow();
-        Path graph = tests.store().run().flameGraphs().resolve(profile.file(grid.point(series, rate, 0).id()));
+        Path graph = tests.store().flameGraph(grid.point(series, rate, 0), profile);
         return new Explanation.Side(series.bin().getFileName().toString(), graph);
     }
 
@@ -125,7 +134,7 @@ public final class Sweep {
     public SweepReport report() {
         Stream<String> ignoredOptions = finished.keySet().stream()
                 .flatMap(point -> tests.store().ignoredOptions(point).stream()).distinct();
-        // Earlier tests had the same variables, or they would have run again.
+        // Earlier tests had the same variables, or the sweep would have refused them.
         Stream<String> variables = InheritedVariables.ofNodes().remark().stream();
         List<String> warnings = Stream.concat(variables, ignoredOptions).toList();
         return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, warnings);
@@ -209,8 +218,8 @@ public final class Sweep {
             console.accept(point.label() + " did not carry " + Numbers.format(point.rate()) + "/s while other programs "
                     + "used " + Math.round(PERCENT * figures.others()) + " % of the processors.");
         }
-        throw new ExperimentException("The machine is too busy to find a knee. The same command goes on where it "
-                + "stopped: start it when the machine is quiet.");
+        throw new ExperimentException("The machine is too busy to find a knee. When it is quiet, repeat the command "
+                + "with --resume.");
     }
 
     private TestFigures measureAndRecord(Point point) throws IOException, InterruptedException {

@@ -31,8 +31,8 @@ final class SweepAnswers {
         if (lackRounds.isEmpty()) {
             return new ComparisonReport(findings, all, sentences, explanations);
         }
-        sentences.add("Can't tell from one round whether the variants differ: add --repeat "
-                + StoppingRule.RELIABLE_ROUNDS + ", or --budget 5m.");
+        sentences.add("Can't tell from one round whether the variants differ: add --resume, and --repeat "
+                + StoppingRule.RELIABLE_ROUNDS + " or --budget 5m.");
         return new ComparisonReport(findings.withoutAdvice(), all, sentences, explanations);
     }
 

@@ -3,6 +3,7 @@ package gcounter.maelstrom.sweep;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.profile.Profile;
 import gcounter.lab.run.AtomicFile;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.RunDirectory;
@@ -14,7 +15,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,32 +22,46 @@ import java.util.stream.Stream;
 /**
  * The files of a sweep: its grid, and a directory for each test. A test's results are copied to the top of its
  * directory when it has finished, so an interrupted sweep knows where to go on.
- * {@code sweep.environment.json} records the machine, and what each series is. On another machine, all tests run again.
+ * {@code sweep.environment.json} records the machine, and what each series is.
  *
  * @param directory need not exist yet
  */
 public record SweepDirectory(Path directory) {
     /** The directories of tests, as {@link Point#id} names them. */
     private static final Pattern TEST = Pattern.compile("\\d{3,}-.+-\\d+");
+    /** The part of {@code grid.json} that may change when a sweep is resumed. */
+    private static final Pattern ROUNDS = Pattern.compile("\"repetitions\" : \\d+");
     /** A baseline warns within so many bytes of its log. */
     private static final int LOG_START = 1 << 13;
 
-    /** Returns what the directory has in common with that of benchmarks. A sweep always goes on where it stopped. */
+    /** Returns what the directory has in common with that of benchmarks. */
     public RunDirectory run() {
         return new RunDirectory(directory.resolve("sweep.json"), true);
     }
 
-    /** Creates the directory for a grid. Returns false if it holds a sweep with another grid. */
-    public boolean open(Grid grid) throws IOException {
-        if (!Files.exists(gridFile())) {
-            Files.createDirectories(directory);
-            Files.writeString(gridFile(), text(grid));
-        }
-        return holds(grid);
+    /** Stores the grid, and creates the directory if it is missing. */
+    public void store(Grid grid) throws IOException {
+        Files.createDirectories(directory);
+        AtomicFile.write(gridFile(), text(grid));
     }
 
-    public boolean holds(Grid grid) throws IOException {
-        return Files.exists(gridFile()) && Files.readString(gridFile()).equals(text(grid));
+    /** Returns whether the directory has a sweep with this grid, apart from the number of rounds. */
+    boolean holds(Grid grid) {
+        try {
+            String stored = Files.readString(gridFile());
+            return withoutRounds(stored).equals(withoutRounds(text(grid)));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static String withoutRounds(String grid) {
+        return ROUNDS.matcher(grid).replaceFirst("");
+    }
+
+    /** Returns when the sweep was started or last resumed, in milliseconds. */
+    long started() {
+        return gridFile().toFile().lastModified();
     }
 
     private Path gridFile() {
@@ -69,6 +83,11 @@ public record SweepDirectory(Path directory) {
         return directory.resolve(point.id()).resolve("store").resolve("latest");
     }
 
+    /** Returns the file for the flame graph of a test's series at its rate. */
+    Path flameGraph(Point point, Profile profile) {
+        return run().flameGraphs().resolve(profile.file(point.id()));
+    }
+
     boolean hasResults(Point point) {
         return Files.exists(latest(point).resolve("results.json"));
     }
@@ -85,37 +104,22 @@ public record SweepDirectory(Path directory) {
         return directory.resolve(point.id()).resolve("results.json");
     }
 
-    /** Deletes all tests, so that a sweep starts afresh. */
+    /** Deletes all that a sweep has measured. The grid goes first, so that nobody resumes a part of it. */
     public void clear() throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
         }
         Files.deleteIfExists(gridFile());
-        forgetAll();
-        for (Path test : tests()) {
-            MoreFiles.deleteRecursively(test, RecursiveDeleteOption.ALLOW_INSECURE);
-        }
-    }
-
-    private List<Path> tests() throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> TEST.matcher(file.getFileName().toString()).matches())
-                    .filter(Files::isDirectory).toList();
+            for (Path file : files.filter(this::isMeasured).toList()) {
+                MoreFiles.deleteRecursively(file, RecursiveDeleteOption.ALLOW_INSECURE);
+            }
         }
     }
 
-    /** Marks all tests as not finished. The record goes last, so that an interruption leaves no test without it. */
-    void forgetAll() throws IOException {
-        for (Path test : tests()) {
-            Files.deleteIfExists(test.resolve("results.json"));
-        }
-        run().deleteFlameGraphs();
-        Files.deleteIfExists(Environment.beside(run().results()));
-    }
-
-    /** Marks a test as not finished, so that it runs again. */
-    void forget(Point point) throws IOException {
-        Files.deleteIfExists(finished(point));
+    private boolean isMeasured(Path file) {
+        boolean isTest = Files.isDirectory(file) && TEST.matcher(file.getFileName().toString()).matches();
+        return isTest || file.equals(run().flameGraphs()) || file.equals(Environment.beside(run().results()));
     }
 
     /** Returns the line in which a baseline has named the options that it ignored in a test. */

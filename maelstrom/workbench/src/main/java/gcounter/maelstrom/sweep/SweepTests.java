@@ -7,7 +7,6 @@ import gcounter.lab.profile.ScratchDirectory;
 import gcounter.maelstrom.run.TestProcess;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,12 +43,11 @@ public record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
             }
             File[] nodes = scratch.path().resolve("store/latest/profile").toFile()
                     .listFiles((directory, name) -> name.endsWith(".html"));
-            Path graph = store.run().flameGraphs().resolve(profile.file(point.id()));
             if (nodes == null || nodes.length == 0) {
-                Files.deleteIfExists(graph); // the graph of an earlier run does not explain this one
                 return false;
             }
-            Stacks.read(Stream.of(nodes).map(File::toPath).toList()).draw(point.title(), graph);
+            Stacks.read(Stream.of(nodes).map(File::toPath).toList())
+                    .draw(point.title(), store.flameGraph(point, profile));
             return true;
         }
     }

@@ -60,6 +60,11 @@ record TestFigures(TestResults results) {
         return others() > MOST_OTHERS;
     }
 
+    /** The first release recorded none. */
+    boolean hasConditions() {
+        return !results.conditions().isEmpty();
+    }
+
     boolean hasLatencies() {
         return !Double.isNaN(get(SweepFigure.P99));
     }

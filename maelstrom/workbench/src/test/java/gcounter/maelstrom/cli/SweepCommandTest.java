@@ -3,6 +3,7 @@ package gcounter.maelstrom.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gcounter.maelstrom.sweep.Grid;
 import gcounter.maelstrom.sweep.Point;
 import gcounter.maelstrom.sweep.SweepDirectory;
 import gcounter.services.flags.OptionRules;
@@ -74,14 +75,13 @@ class SweepCommandTest {
                 .containsSequence("--warm-up", warmUp);
     }
 
+    /** Early releases stored sweeps with these flags for the same command. */
     @ParameterizedTest
-    @CsvSource({"--name=old, true", "--name=old --again, false", "--name=new, false"})
-    void continuesWithoutLatenciesOnlyIfTheStoredSweepWasAllWarmUp(String flags, boolean continues,
-            @TempDir Path directory) throws IOException {
-        new SweepDirectory(directory.resolve("store/sweep/old"))
-                .open(command(directory, "--time-limit=4", "--warm-up=4").grid(true));
-        SweepCommand sweep = command(directory, ("--time-limit=4 " + flags).split(" "));
+    @CsvSource({"--time-limit=4, --warm-up=4", "--profile=cpu --rev=HEAD, --warm-up=4"})
+    void resumesAnOlderFormOfItsGrid(String flags, String stored, @TempDir Path directory) throws IOException {
+        Grid older = command(directory, (flags + " " + stored).split(" ")).grid(true);
+        new SweepDirectory(directory.resolve("store/sweep/1a2b3c4d")).store(older);
 
-        assertThat(sweep.continuesWithoutLatencies()).isEqualTo(continues);
+        assertThat(command(directory, flags.split(" ")).stored().grid()).isEqualTo(older);
     }
 }

@@ -55,13 +55,13 @@ class ReleasedSweepTest {
         measuredHere("002-ours-100-1", program);
         replace("001-ours-50-1/results.json", "{\n  \"valid?\" : true", "{\n  \"valid?\" : " + valid);
 
-        assertThat(run("sweep", "--name", "sample", "--bin", "ours=" + program, "--node-count", "1", "--rate",
+        assertThat(run("sweep", "--resume", "--bin", "ours=" + program, "--node-count", "1", "--rate",
                 "50,100", "--concurrency", "4n", "--time-limit", "2", "--warm-up", "1", "--recovery-time", "0"))
                 .as(out.toString()).isEqualTo(status);
         assertThat(out.toString()).contains(release.expected("sweep.rate"), release.expected("sweep.p99"));
     }
 
-    /** A sweep repeats tests from other machines. Older releases recorded no machine. */
+    /** A sweep refuses tests from other machines. Older releases recorded no machine. */
     private void recordThisMachine() throws IOException {
         Path file = directory.resolve("store/sweep/sample/sweep.environment.json");
         if (Files.exists(file)) {
@@ -69,7 +69,7 @@ class ReleasedSweepTest {
         }
     }
 
-    /** Gives the recorded conditions this machine's values, because a sweep repeats tests under other conditions. */
+    /** Gives the recorded conditions this machine's values, because a sweep refuses tests under other conditions. */
     private void measuredHere(String point, Path program) throws IOException, InterruptedException {
         File file = directory.resolve("store/sweep/sample/" + point + "/results.json").toFile();
         ObjectMapper json = new ObjectMapper();

@@ -129,7 +129,8 @@ class SeriesComparisonTest {
         round(1, 0);
         assertThat(answer()).element(1).asString().contains("1.20× (no interval)");
         assertThat(answer()).last()
-                .isEqualTo("Can't tell from one round whether the variants differ: add --repeat 6, or --budget 5m.");
+                .isEqualTo("Can't tell from one round whether the variants differ: add --resume, and --repeat 6 or "
+                        + "--budget 5m.");
     }
 
     @Test

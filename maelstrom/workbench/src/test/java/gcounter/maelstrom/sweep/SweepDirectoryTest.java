@@ -60,7 +60,7 @@ class SweepDirectoryTest {
     }
 
     private Map<Point, TestFigures> finished(Grid grid) throws Exception {
-        return new EarlierTests(store).findAll(grid, false);
+        return new EarlierTests(store).findAll(grid);
     }
 
     @Test
@@ -71,15 +71,15 @@ class SweepDirectoryTest {
     }
 
     @Test
-    void repeatsAllComparedTestsIfOneProgramHasChanged() throws Exception {
+    void refusesAllTestsIfOneProgramHasChanged() throws Exception {
         Grid grid = grid(1000);
         finish(grid.points().get(0), "true", 1000, 4);
         finish(grid.points().get(1), "true", 1000, 4);
         Path results = store.directory().resolve(grid.points().get(1).id()).resolve("results.json");
         Files.writeString(results, "{\"conditions\": {\"program\": \"old\"}," + Files.readString(results).substring(1));
-        EarlierTests earlier = new EarlierTests(store);
-        assertThat(earlier.findAll(grid, true)).isEmpty();
-        assertThat(earlier.remark()).startsWith("2 tests run again");
+        assertThatThrownBy(() -> finished(grid)).isInstanceOf(ExperimentException.class)
+                .hasMessageContainingAll("Different program-hash: ", "without --resume");
+        assertThat(results).exists();
     }
 
     @Test
@@ -96,16 +96,30 @@ class SweepDirectoryTest {
     }
 
     @Test
-    void theSameGridIsOpenedAgainAndAnotherIsNot() throws Exception {
-        assertThat(store.open(grid(1, 2))).isTrue();
-        assertThat(store.open(grid(1, 2))).isTrue();
-        assertThat(store.open(grid(1, 3))).isFalse();
+    void holdsItsGridWithAnyNumberOfRounds() throws Exception {
+        Grid grid = grid(1, 2);
+        assertThat(store.holds(grid)).isFalse();
+        store.store(grid);
+        assertThat(store.holds(grid)).isTrue();
+        assertThat(store.holds(new Grid(grid.series(), grid.rates(), 12, Double.NaN, grid.flags()))).isTrue();
+        assertThat(store.holds(grid(1, 3))).isFalse();
+    }
+
+    @Test
+    void theCsvKeepsTextAsText() throws Exception {
+        Series odd = new Series(Path.of("/bin/one"), "@a", List.of("=1+1", "\"b\""), "", 1, 0, "2000",
+                new Variant("", "0123", "", "c\rd"));
+        Grid grid = new Grid(List.of(odd), List.of(0.0000001), 1, Double.NaN, List.of());
+        finish(grid.points().get(0), "true", 1, 4);
+
+        assertThat(new SweepReport(grid, finished(grid), List.of(), List.of()).csv())
+                .contains("\n'@a,/bin/one,\"'=1+1 \"\"b\"\"\",1,0,2000,'0123,\"c\rd\",1,0.0000001,1.0,-9999999.0,");
     }
 
     @Test
     void remembersOnlyFinishedTests() throws Exception {
         Grid grid = grid(1000, 2000);
-        store.open(grid);
+        store.store(grid);
         TestFigures figures = finish(grid.points().get(0), "true", 1000, 4);
         store.begin(grid.points().get(1));
         assertThat(finished(grid)).containsExactly(Map.entry(grid.points().get(0), figures));
@@ -119,7 +133,7 @@ class SweepDirectoryTest {
     @Test
     void namesADamagedResultsFile() throws Exception {
         Grid grid = grid(1000);
-        store.open(grid);
+        store.store(grid);
         finish(grid.points().get(0), "true", 1000, 4);
         Path results = directory.resolve("s/001-one-1-node-0-ms-latency-1000-1/results.json");
         Files.writeString(results, "{\n\"rate\": {");
@@ -130,7 +144,7 @@ class SweepDirectoryTest {
     @Test
     void curvesAreMediansWithTheirKnees() throws Exception {
         Grid grid = grid(1000, 2000);
-        store.open(grid);
+        store.store(grid);
         double[] latencies = {2, 3, 40, 300, 4, 5, 20, 500};
         for (Point point : grid.points()) {
             boolean tooMuch = point.series().equals(TWO) && point.rate() == 2000;
@@ -147,7 +161,7 @@ class SweepDirectoryTest {
             two, quick, 3 nodes, 10 ms latency | 2,000 | 1,500 | 1.5 | 400 | 300 – 500 | 150 | 0.5 | node | valid
             """);
         assertThat(report.csv().lines()).hasSize(9).element(1).isEqualTo(
-                "\"one, 1 node, 0 ms latency\",/bin/one,--ack local,1,0,4n,1,1000,1000.0,0.0,,1.5,2.0,2.0,8.0,9.0,"
+                "\"one, 1 node, 0 ms latency\",/bin/one,'--ack local,1,0,4n,1,1000,1000.0,0.0,,1.5,2.0,2.0,8.0,9.0,"
                 + "7,1,2,0.5,100.0,true,,2.5,7.0");
         report.write(directory.resolve("s"), "maelstrom sweep");
         assertThat(directory.resolve("s/sweep.json")).exists();
@@ -157,7 +171,7 @@ class SweepDirectoryTest {
     @Test
     void aTestWithoutLatenciesIsSaidToBeOne() throws Exception {
         Grid grid = new Grid(List.of(ONE), List.of(1000.0, 2000.0), 1, Double.NaN, List.of());
-        store.open(grid);
+        store.store(grid);
         finish(grid.points().get(0), "true", 1000, 4);
         finish(grid.points().get(1), "\"unknown\"", 2000, 0, 0);
         SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
@@ -176,7 +190,7 @@ class SweepDirectoryTest {
     @Test
     void theWorstVerdictOfTheRepetitionsCounts() throws Exception {
         Grid grid = new Grid(List.of(ONE), List.of(1000.0), 3, Double.NaN, List.of());
-        store.open(grid);
+        store.store(grid);
         finish(grid.points().get(0), "true", 1000, 1);
         finish(grid.points().get(1), "\"unknown\"", 1000, 1);
         SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());

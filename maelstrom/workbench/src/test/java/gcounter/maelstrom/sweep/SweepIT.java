@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,30 +75,64 @@ class SweepIT {
         assertThat(Files.readAllLines(sweep.resolve("sweep.csv"))).hasSize(3);
         Files.delete(sweep.resolve("002-good-100-1/results.json"));
         err.getBuffer().setLength(0);
-        assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
+        assertThat(sweep("--name", "mine", "--rate", "100,50", "--resume", "--", "correct")).isZero();
         assertThat(err.toString()).startsWith("1 of 2 tests have been run before.\n[2/2] good at 100/s");
         assertThat(sweep.resolve("report.html")).content().contains("good: " + bin.toRealPath(), "Machine: ");
 
-        assertThat(sweep("--name", "mine", "--rate", "100", "--", "correct")).isEqualTo(254);
-        assertThat(err.toString()).contains("holds a sweep with other flags");
+        assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isEqualTo(254);
+        assertThat(err.toString()).contains("exists: go on with --resume, replace its results with --again");
+        assertThat(sweep("--name", "mine", "--rate", "100", "--resume", "--", "correct")).isEqualTo(254);
+        assertThat(err.toString()).contains("holds no sweep with these flags");
     }
 
     @Test
     @Thorough
-    void runsAllTestsAgainOnAnotherMachine() throws Exception {
+    void eachSweepIsNewAndTheNewestCanGetMoreRounds() throws Exception {
+        assertThat(sweep("--rate", "100", "--", "correct")).isZero();
+        assertThat(sweep("--rate", "100", "--", "correct")).isZero();
+        assertThat(err.toString()).doesNotContain("run before");
+
+        assertThat(sweep("--rate", "100", "--repeat", "2", "--resume", "--", "correct")).isZero();
+
+        assertThat(err.toString()).contains("1 of 2 tests have been run before.\n[2/2]");
+        try (Stream<Path> sweeps = Files.list(directory.resolve("store/sweep"))) {
+            assertThat(sweeps.sorted()).map(sweep -> Files.readAllLines(sweep.resolve("sweep.csv")).size())
+                    .containsExactly(2, 3);
+        }
+    }
+
+    @Test
+    @Thorough
+    void onlyAgainReplacesTheResultsOfAnEditedProgram() throws Exception {
+        assertThat(sweep("--name", "mine", "--rate", "100", "--", "correct")).isZero();
+        Path results = directory.resolve("store/sweep/mine/001-good-100-1/results.json");
+        String first = Files.readString(results);
+        Programs.write(bin, Files.readString(bin) + "# edited\n");
+
+        assertThat(sweep("--name", "mine", "--rate", "100", "--resume", "--", "correct")).isEqualTo(255);
+        assertThat(err.toString()).contains("Different program-hash: ");
+        assertThat(results).hasContent(first);
+
+        assertThat(sweep("--name", "mine", "--rate", "100", "--again", "--", "correct")).isZero();
+        assertThat(results).content().isNotEqualTo(first);
+    }
+
+    @Test
+    @Thorough
+    void refusesToResumeOnAnotherMachine() throws Exception {
         assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
         Path environment = directory.resolve("store/sweep/mine/sweep.environment.json");
         Files.writeString(environment, Files.readString(environment).replace("processor", "abacus"));
         err.getBuffer().setLength(0);
 
-        assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
+        assertThat(sweep("--name", "mine", "--rate", "100,50", "--resume", "--", "correct")).isEqualTo(255);
 
-        assertThat(err.toString()).startsWith("All tests run again. Different machine: ").contains("[1/2]");
+        assertThat(err.toString()).contains("Different machine: ").doesNotContain("[1/2]");
     }
 
     @Test
     @Thorough
-    void namesInheritedVariablesAndRunsAgainWithoutThem() throws Exception {
+    void namesInheritedVariablesAndRefusesToResumeWithoutThem() throws Exception {
         String[] flags = {"--name", "mine", "--rate", "100", "--", "correct"};
         String remark = "The measured processes inherited COUNTER_JAVA_OPTS=-Xint.";
         Path report = directory.resolve("store/sweep/mine/report.html");
@@ -113,9 +148,9 @@ class SweepIT {
         assertThat(log).content().containsOnlyOnce(remark);
         assertThat(report).content().containsOnlyOnce(remark);
 
-        assertThat(sweep(flags)).isZero();
-        assertThat(err.toString()).contains("again, because this has changed since: COUNTER_JAVA_OPTS.");
-        assertThat(report).content().doesNotContain("inherited");
+        assertThat(sweep("--resume", "--name", "mine", "--rate", "100", "--", "correct")).isEqualTo(255);
+        assertThat(err.toString()).contains("Different COUNTER_JAVA_OPTS: -Xint for the stored tests");
+        assertThat(report).content().containsOnlyOnce(remark);
     }
 
     @Test
@@ -126,11 +161,16 @@ class SweepIT {
         Path sweep = directory.resolve("store/sweep/variants");
         assertThat(out.toString()).contains("small against now", "Differential flame graph: ")
                 .doesNotContain("Where there is no verdict")
-                .containsOnlyOnce("Can't tell from one round whether the variants differ: add --repeat 6");
+                .containsOnlyOnce("Can't tell from one round whether the variants differ: add --resume");
         assertThat(sweep.resolve("002-small-100-1/results.json")).content().contains("-Xmx32m");
         assertThat(sweep.resolve("002-small-100-1/store/latest/profile")).doesNotExist();
         assertThat(sweep.resolve("report.html")).content().contains(" against now",
                 "href=\"002-small-100-1/store/latest/\"");
+
+        err.getBuffer().setLength(0);
+        assertThat(sweep("--name", "variants", "--rate", "100", "--java-opts", "small=-Xmx32m", "--profile", "cpu",
+                "--resume", "--", "correct")).isZero();
+        assertThat(err.toString()).isEqualTo("2 of 2 tests have been run before.\n");
     }
 
     @Test
@@ -183,6 +223,9 @@ class SweepIT {
         "--rate 1,2 --find-knee | --rate has 2 values, but --find-knee takes the one to begin with",
         "--rate 1 --bisect | --bisect needs two variants to compare",
         "--rate 1 --name a/b | --name is 'a/b'",
+        "--rate 1 --name .. --again | --name is '..'",
+        "--rate 1 --resume | holds no sweep with these flags",
+        "--rate 1 --resume --again | --resume keeps a sweep's results, and --again deletes them",
         "--rate 1 --bin /no/such | --bin is '/no/such', and there is no such file",
         "--rate 1 --concurrency 5x | --concurrency is '5x'",
         "--rate 1 --with --frobnicate | Unknown option: '--frobnicate'",
