@@ -55,12 +55,13 @@ class TestComparisonTest {
         Path b = run("b", "true", 100, 100, true);
         Path results = b.resolve("results.json");
         Files.writeString(results, Files.readString(results).replaceFirst("\\{", """
-                {"conditions": {"jdk": "25", "COUNTER_JAVA_OPTS": "-Xint <b>"},"""));
+                {"conditions": {"jdk": "25", "java-opts": "-Xint <b>", "COUNTER_JAVA_OPTS": "-Xint -Dkey=abc"},"""));
         TestComparison comparison = TestComparison.of(a, b);
         assertThat(comparison.text()).contains("Both had the same options.\n\n" + """
                 measured with      A  B
                 jdk                –  25
-                COUNTER_JAVA_OPTS  –  -Xint <b>
+                java-opts          –  -Xint <b>
+                COUNTER_JAVA_OPTS  –  -Xint -Dkey=***
                 """);
         assertThat(comparison.page(test -> "/" + test.getFileName()).text())
                 .contains("-Xint &lt;b&gt;", "<a href=\"/b\">" + b + "</a>")
