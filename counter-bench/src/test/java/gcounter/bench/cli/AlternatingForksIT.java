@@ -130,6 +130,7 @@ class AlternatingForksIT {
         assertThat(project.output()).contains("can't tell", HINT);
         assertThat(Results.read(directory.resolve("out")).environment().alternating()).isEmpty();
 
+        Files.move(directory.resolve("out"), directory.resolve("first run"));
         assertThat(Await.exit(startRun("locks --alternate"))).isEqualTo(255);
         assertThat(project.output()).contains("the file is in use", "use --no-alternate");
     }

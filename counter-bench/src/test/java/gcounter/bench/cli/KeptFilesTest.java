@@ -66,6 +66,7 @@ class KeptFilesTest extends AbstractReportTest {
         Release.C85BE85B.copyStore(directory.resolve("store"));
         Path run = directory.resolve("store/bench/experiment");
         assertThat(run.resolve("report.md")).content().contains(Release.PASSWORD);
+        Files.writeString(run.resolve("report.md"), "My conclusion", StandardOpenOption.APPEND);
 
         assertThat(Bench.execute(directory, System.err, System.err, "report", run.toString())).isZero();
 
@@ -73,6 +74,17 @@ class KeptFilesTest extends AbstractReportTest {
             assertThat(run.resolve(name)).content().contains("-Dhttps.proxyPassword=***")
                     .doesNotContain(Release.PASSWORD);
         }
+        assertThat(run.resolve("earlier-report/report.md")).content().endsWith("My conclusion");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-o, results.json", "-o, report.md", "-rff, results.json", "-rff, jmh.log"})
+    void aRunRefusesToWriteTwoThingsToOneFile(String flag, String name) throws IOException {
+        String file = directory.resolve(name).toString();
+
+        assertThat(bench(List.of("run", "ParserBenchmark", "-rf", "csv", flag, file), "")).isEqualTo(BAD_ARGUMENTS);
+
+        assertThat(output()).contains(file + " is one of the run's own files", flag);
     }
 
     @ParameterizedTest

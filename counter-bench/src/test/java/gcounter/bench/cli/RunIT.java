@@ -165,6 +165,19 @@ class RunIT {
                 "Different inherited variables: none for the first rounds, JDK_JAVA_OPTIONS=-Xss2m for later ones.");
     }
 
+    @Test
+    @Thorough
+    void aFlightRecordingOfJmhHasNoPassword() throws Exception {
+        Process run = start(Map.of("JDK_JAVA_OPTIONS", "-Db=SECRET"), "run", "ParserBenchmark", "-p", "parser=shapes",
+                "-f", "1", "-wi", "0", "-i", "1", "-r", "10ms", "-prof", "jfr", "--out", directory.toString());
+        assertThat(Await.exit(run)).isZero();
+
+        try (Stream<Path> files = Files.walk(directory)) {
+            assertThat(files.filter(file -> file.endsWith("profile.jfr"))).singleElement().satisfies(file ->
+                    assertThat(file).content(StandardCharsets.ISO_8859_1).isNotEmpty().doesNotContain("SECRET"));
+        }
+    }
+
     private String runWith(Map<String, String> variables, String benchmark, String param) throws Exception {
         return benchWith(variables, "run", benchmark, "-p", param, "-f", "1", "-wi", "0", "-i", "1", "-r", "50ms",
                 "--out", directory.resolve("run").toString());
@@ -377,11 +390,13 @@ class RunIT {
         assertThat(run("-p", "path=none")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains("bench: no add path is called \"none\"; counter-bench/bench list shows all; JMH's log is");
-        Files.delete(directory.resolve("results.json")); // of the other paths
+        Files.delete(directory.resolve("results.json")); // of the values that work
         assertThat(run("-p", "burst=0")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-p burst takes a number of adds from 1 on, not 0");
+        Files.deleteIfExists(directory.resolve("results.json"));
         assertThat(run("-p", "sink=none")).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("-p sink takes replies or checksum");
+        Files.deleteIfExists(directory.resolve("results.json"));
         assertThat(bench("run", "NodeBenchmark", "-p", "window=0", "--out", directory.toString())).isEqualTo(254);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("the window must be at least 1 request, not 0");
         assertThat(bench("run", "NoSuchBenchmark", "--out", directory.toString())).isEqualTo(254);

@@ -17,12 +17,13 @@ import java.util.regex.Pattern;
  * Writes files that {@code bench} derives from results, and replaces only those that it has written itself. A ledger in
  * the directory has the checksum of each, so a file that the user has written or edited is not mistaken for one. The
  * ledger only grows, and a file enters it before it is written. So neither a crash nor a second process makes it
- * wrong. Immutable.
+ * wrong. A report without a ledger may have been edited, so it is copied to {@value #EARLIER} first. Immutable.
  *
  * @param directory holds the ledger
  */
 public record OwnFiles(Path directory) {
     private static final String LEDGER = ".bench-checksums";
+    private static final String EARLIER = "earlier-report";
 
     private static final String TITLE = "(?i:Benchmarks|Benchmarks of the counter|How fast the counter is"
             + "|The experiment|The new run against the old one)";
@@ -37,7 +38,8 @@ public record OwnFiles(Path directory) {
 
     /** Writes all files, or none if one of them must not be replaced. */
     public void write(Map<Path, String> texts) throws IOException {
-        requireReplaceable(texts.keySet());
+        requireReplaceable(texts.keySet(), true);
+        keepUnlisted(texts.keySet());
         List<String> entries = new ArrayList<>();
         texts.forEach((file, text) -> entries.add(entry(file, text.getBytes(StandardCharsets.UTF_8))));
         entries.removeAll(ledger());
@@ -49,13 +51,32 @@ public record OwnFiles(Path directory) {
         }
     }
 
-    /** @throws OptionRules.InvalidOptionException if one of the files has content that is not from {@code bench} */
-    public void requireReplaceable(Collection<Path> files) throws IOException {
+    private void keepUnlisted(Collection<Path> files) throws IOException {
+        List<String> ledger = ledger();
+        for (Path file : files) {
+            if (hasContent(file) && !isListed(file, ledger)) {
+                Path copies = Files.createDirectories(directory.resolve(EARLIER));
+                Path copy = copies.resolve(file.getFileName());
+                if (!Files.exists(copy) || Files.mismatch(file, copy) >= 0) {
+                    Files.copy(file, copy);
+                }
+            }
+        }
+    }
+
+    /**
+     * Checks that none of the files has content that is not from {@code bench}.
+     *
+     * @param hasOut whether the command can write to another directory
+     * @throws OptionRules.InvalidOptionException if one has
+     */
+    public void requireReplaceable(Collection<Path> files, boolean hasOut) throws IOException {
         List<String> ledger = ledger();
         for (Path file : files) {
             if (hasContent(file) && !isOwn(file, ledger)) {
-                throw new OptionRules.InvalidOptionException(file + " would be replaced, but bench did not write it, or"
-                        + " it has been edited; move it away, or choose another directory with --out");
+                throw new OptionRules.InvalidOptionException(file + " is where the report goes, but bench did not write"
+                        + " it, or it has been edited; move it away"
+                        + (hasOut ? ", or choose another directory with --out" : ""));
             }
         }
     }
@@ -72,10 +93,14 @@ public record OwnFiles(Path directory) {
 
     private static boolean isOwn(Path file, List<String> ledger) throws IOException {
         byte[] content = Files.readAllBytes(file);
-        if (ledger.stream().anyMatch(entry -> entry.endsWith("  " + file.getFileName()))) {
+        if (isListed(file, ledger)) {
             return ledger.contains(entry(file, content));
         }
         return OF_EARLIER_RELEASE.matcher(new String(content, StandardCharsets.UTF_8)).lookingAt();
+    }
+
+    private static boolean isListed(Path file, List<String> ledger) {
+        return ledger.stream().anyMatch(entry -> entry.endsWith("  " + file.getFileName()));
     }
 
     private static String entry(Path file, byte[] content) {

@@ -61,7 +61,6 @@ public final class BenchmarkRun {
      * @throws IOException if a benchmark fails; earlier results are kept
      */
     public BenchReport measure(Duration extraBudget) throws IOException, InterruptedException {
-        files.check();
         List<String> skipped = new ArrayList<>();
         Platform platform = Platform.current();
         List<Trial> trials = trials(platform, line -> skipped.add("bench: " + line));
@@ -70,6 +69,7 @@ public final class BenchmarkRun {
                 line -> err.println("bench: " + line));
         Environment now = environment(List.of());
         requireSameProgram(now);
+        files.check();
         now.mixedVariables().forEach(line -> err.println("bench: " + line));
         ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), platform.confinesNodes(),
                 this::beforeFirstResult);

@@ -1,6 +1,7 @@
 package gcounter.bench.tool.runner;
 
 import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.profile.FlightRecording;
 import gcounter.services.flags.OptionRules.InvalidOptionException;
 import gcounter.services.shell.Launcher;
 import java.io.IOException;
@@ -26,8 +27,9 @@ record JmhProfilers(List<ProfilerConfig> asked, Path directory) {
 
     /** Every fork has this one, for the bytes that an operation allocates. */
     static final String GC = "gc";
+    private static final String JFR = "jfr";
     /** These write files, by default to the current directory. */
-    private static final Set<String> WRITERS = Set.of("jfr", "async");
+    private static final Set<String> WRITERS = Set.of(JFR, "async");
 
     /** Fails with the reason if a profiler can't start. JMH would write the reason only to its log. */
     static void check(List<ProfilerConfig> asked) throws ExperimentException {
@@ -52,10 +54,18 @@ record JmhProfilers(List<ProfilerConfig> asked, Path directory) {
         profilers.replaceAll(one -> !WRITERS.contains(one.getKlass()) || one.getOpts().contains("dir=") ? one
                 : new ProfilerConfig(one.getKlass(), "dir=" + directory.resolve(fork).toAbsolutePath()
                         + (one.getOpts().isEmpty() ? "" : ";" + one.getOpts())));
+        profilers.replaceAll(one -> one.getKlass().equals(JFR) ? withoutSecrets(one) : one);
         if (asked.stream().noneMatch(one -> one.getKlass().equals(GC))) {
             profilers.add(new ProfilerConfig(GC));
         }
         return profilers;
+    }
+
+    /** JMH passes the name of the configuration on to {@code JFR.start}, which takes single settings after it. */
+    private static ProfilerConfig withoutSecrets(ProfilerConfig jfr) {
+        String options = jfr.getOpts().contains("configName=") ? jfr.getOpts() : jfr.getOpts() + ";configName=profile";
+        String settings = String.join(" ", FlightRecording.WITHOUT_SECRETS);
+        return new ProfilerConfig(JFR, options.replaceFirst("configName=[^;]*", "$0 " + settings));
     }
 
     /** Stores the text that the profilers printed for a fork. */

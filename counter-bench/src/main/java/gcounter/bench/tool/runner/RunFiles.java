@@ -5,11 +5,13 @@ import gcounter.bench.tool.report.OwnFiles;
 import gcounter.bench.tool.results.JmhTables;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.RunDirectory;
+import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.OptionRules.InvalidOptionException;
 import gcounter.services.shell.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +51,7 @@ public record RunFiles(RunDirectory directory, Options jmh) {
             checkNewRun();
         }
         OwnFiles own = new OwnFiles(directory.path());
-        own.requireReplaceable(BenchReport.filesIn(directory.path()));
+        own.requireReplaceable(BenchReport.filesIn(directory.path()), !directory.isResumed());
         Path export = export().orElse(null);
         if (export != null && OwnFiles.hasContent(export) && !(directory.isResumed() && own.isOwn(export))) {
             throw taken(export, "-rff");
@@ -65,12 +67,26 @@ public record RunFiles(RunDirectory directory, Options jmh) {
                     + Launcher.BENCH.command("resume", directory.path().toString()));
         }
         if (!hasStarted) { // otherwise an earlier run has failed before its first result, and these files are its own
-            requireAbsent(List.of(directory.results(), record, directory.path().resolve(LOG), directory.flameGraphs(),
-                    directory.path().resolve(JmhProfilers.DIRECTORY)));
+            requireAbsent(List.of(directory.results(), record, directory.path().resolve(LOG)));
         }
+        requireAbsent(List.of(directory.flameGraphs(), directory.path().resolve(JmhProfilers.DIRECTORY)));
+        List<Path> ownFiles = new ArrayList<>(BenchReport.filesIn(directory.path()));
+        ownFiles.addAll(List.of(directory.results(), record));
+        requireApart(log(), ownFiles, "-o");
+        ownFiles.add(log());
+        export().ifPresent(export -> requireApart(export, ownFiles, "-rff"));
         if (jmh.getOutput().hasValue() && OwnFiles.hasContent(log())) {
             throw taken(log(), "-o");
         }
+    }
+
+    private static void requireApart(Path file, List<Path> ownFiles, String flag) {
+        OptionRules.require(ownFiles.stream().noneMatch(own -> isSamePath(file, own)),
+                file + " is one of the run's own files; name another file with " + flag);
+    }
+
+    private static boolean isSamePath(Path one, Path other) {
+        return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
     }
 
     private static InvalidOptionException taken(Path file, String flag) {
@@ -101,7 +117,7 @@ public record RunFiles(RunDirectory directory, Options jmh) {
         }
         String usualName = Defaults.RESULT_FILE_PREFIX + "." + format().toString().toLowerCase(Locale.ROOT);
         Path file = Path.of(jmh.getResult().orElse(usualName));
-        boolean isResults = file.toAbsolutePath().normalize().equals(directory.results().toAbsolutePath().normalize());
+        boolean isResults = isSamePath(file, directory.results());
         return isResults && format() == ResultFormatType.JSON ? Optional.empty() : Optional.of(file);
     }
 
