@@ -81,7 +81,14 @@ public record Conditions(Map<String, String> all, Map<String, String> masked) {
 
     /** Returns a sentence for each condition that differs, with the names of both sides. */
     public List<String> contrast(String side, Conditions others, String otherSide) {
-        return differences(others).stream().map(name -> "Different " + name + ": " + get(name) + " for " + side + ", "
-                + others.get(name) + " for " + otherSide + ".").toList();
+        return differences(others).stream().map(name -> contrast(name, side, others.get(name), otherSide)).toList();
+    }
+
+    private String contrast(String name, String side, String otherValue, String otherSide) {
+        if (get(name).equals(otherValue)) {
+            return "Different " + name + ": " + side + " and " + otherSide + " differ in a masked value of "
+                    + otherValue + ".";
+        }
+        return "Different " + name + ": " + get(name) + " for " + side + ", " + otherValue + " for " + otherSide + ".";
     }
 }

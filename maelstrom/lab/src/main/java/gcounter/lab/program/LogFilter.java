@@ -4,43 +4,62 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Masks {@link Secrets} in the output of a process that we start. A JVM announces its variables in a line "Picked up
- * ...". Their words can also appear without that prefix: a variable may have several lines, and an error may quote an
- * option. So the filter also masks each such word wherever it stands alone. Immutable.
+ * ...". Their words can also appear without that prefix: a variable may have several lines, an error may quote an
+ * option, and {@code -XshowSettings} lists the properties. So the filter also masks these forms of each such word,
+ * wherever they stand between white space or quotes. Immutable.
  */
 public final class LogFilter {
     /** For the processes that inherit this one's variables. */
     public static final LogFilter INHERITED = new LogFilter(System.getenv());
 
-    private static final Pattern TOKEN = Pattern.compile("\\S+");
     /** A longer line is filtered in pieces. Linux allows 128 KiB for a variable. */
     private static final int LONGEST_LINE = 1 << 20;
 
-    /** What is shown in place of each token that may be secret. */
+    /** What is shown in place of each text that may be secret. */
     private final Map<String, String> masks = new HashMap<>();
+    private final Pattern secret;
 
     LogFilter(Map<String, String> environment) {
-        Stream.concat(JvmOptions.JAVA_VARIABLES.stream(), Stream.of(JvmOptions.LAUNCHER_VARIABLE))
-                .flatMap(name -> Secrets.words(environment.getOrDefault(name, "")).stream())
-                .forEach(this::learn);
+        Stream<String> ofJava = JvmOptions.JAVA_VARIABLES.stream()
+                .flatMap(name -> Secrets.words(environment.getOrDefault(name, "")).stream());
+        // A launcher knows no quotes.
+        Stream<String> ofLauncher = Stream.of(environment.getOrDefault(JvmOptions.LAUNCHER_VARIABLE, "").split("\\s+"));
+        Stream.concat(ofJava, ofLauncher).filter(word -> !Secrets.maskWord(word).equals(word)).forEach(this::learn);
+        String longestFirst = masks.keySet().stream().sorted(Comparator.comparing(String::length).reversed())
+                .map(Pattern::quote).collect(Collectors.joining("|"));
+        secret = Pattern.compile("(?<![^\\s\"'])(?:" + longestFirst + ")(?![^\\s\"'])");
     }
 
-    /** A word with white space between its quotes has several tokens. */
     private void learn(String word) {
         String masked = Secrets.maskWord(word);
-        if (!masked.equals(word)) {
-            List<String> tokens = List.of(word.split("\\s+"));
-            tokens.forEach(token -> masks.put(token, Secrets.MASK));
-            masks.put(tokens.get(0), masked);
+        String unquoted = word.replaceAll("[\"']", "");
+        learn(word, masked);
+        learn(unquoted, masked);
+        learn(unquoted.replaceFirst("^-XX:[+-]?", ""), masked);
+        learn(asSetting(unquoted), asSetting(masked));
+    }
+
+    /** Output is filtered line by line, so each line of a text has a mask of its own. */
+    private void learn(String text, String masked) {
+        List<String> lines = text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+        for (int i = 0; i < lines.size(); i++) {
+            masks.put(lines.get(i), i == 0 ? masked : Secrets.MASK);
         }
+    }
+
+    private static String asSetting(String option) {
+        return option.replaceFirst("^-D([^=]+)=", "$1 = ");
     }
 
     /** Returns whether the variables have anything to hide. */
@@ -54,8 +73,7 @@ public final class LogFilter {
         if (!isNeeded()) {
             return masked;
         }
-        return TOKEN.matcher(masked)
-                .replaceAll(token -> Matcher.quoteReplacement(masks.getOrDefault(token.group(), token.group())));
+        return secret.matcher(masked).replaceAll(found -> Matcher.quoteReplacement(masks.get(found.group())));
     }
 
     /** Returns a stream that masks each line on its way to another. A line without secrets keeps its bytes. */

@@ -34,8 +34,8 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     private static final String NODE = "counter-node";
     private static final int LINES = 20;
     /** The untracked files that a build needs. Any other may be private, such as {@code .env} or a key. */
-    private static final List<String> BUILD_INPUTS = List.of(":(glob)**/src/**/*.java",
-            ":(glob)**/src/main/resources/**/[!.]*", ":(glob)**/pom.xml", ":(glob)counter-bench/*-node");
+    private static final List<String> BUILD_INPUTS =
+            List.of(":(glob)**/src/**/*.java", ":(glob)**/pom.xml", ":(glob)counter-bench/*-node");
 
     /** There is no such revision, or it can't be built. The message says why, in a sentence. */
     public static final class BuildException extends Exception {

@@ -60,7 +60,7 @@ public final class Secrets {
     }
 
     /** Masks options that are separated by white space. */
-    public static String maskOptions(String options) {
+    static String maskOptions(String options) {
         return words(options).stream().map(Secrets::maskWord).collect(Collectors.joining(" "));
     }
 

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LogFilterTest {
     private static final String OPTIONS = "-Xint -Da=first\n  -Db=\"second third\" -javaagent:a.jar=fourth";
@@ -21,7 +23,7 @@ class LogFilterTest {
                 .getBytes(StandardCharsets.UTF_8);
         for (int seed = 0; seed < SEEDS; seed++) {
             assertThat(filtered(output, new Random(seed))).asString(StandardCharsets.UTF_8).as("seed %d", seed)
-                    .isEqualTo("Picked up JAVA_TOOL_OPTIONS: -Xint -Da=***\n  -Db=*** *** ***\nready\n"
+                    .isEqualTo("Picked up JAVA_TOOL_OPTIONS: -Xint -Da=***\n  -Db=*** ***\nready\n"
                             + "Rejected: -Da=***");
         }
     }
@@ -53,6 +55,17 @@ class LogFilterTest {
     void masksAnAnnouncementOfVariablesThatItDoesNotKnow() {
         assertThat(FILTER.mask("NOTE: Picked up JDK_JAVA_OPTIONS: -Dc=$1\r\n"))
                 .isEqualTo("NOTE: Picked up JDK_JAVA_OPTIONS: -Dc=***\r\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            JAVA_TOOL_OPTIONS | -XX:Token=abc      | Unrecognized VM option 'Token=abc' | Unrecognized VM option '***'
+            JAVA_TOOL_OPTIONS | -Dkey='a b'        | key = a b                          | key = ***
+            JAVA_TOOL_OPTIONS | -Da="my node 1 ok" | node 1 of 3 is ready               | node 1 of 3 is ready
+            COUNTER_JAVA_OPTS | -Da="my abc ok"    | Could not find main class abc      | Could not find main class ***
+            """)
+    void masksWhatAJvmQuotesAndNoInnerWord(String variable, String value, String line, String shown) {
+        assertThat(new LogFilter(Map.of(variable, value)).mask(line)).isEqualTo(shown);
     }
 
     @Test

@@ -140,10 +140,10 @@ class RevisionIT {
 
     @Test
     void takesOnlyThoseUntrackedFilesThatABuildNeeds() throws Exception {
-        List<String> needed = List.of("a/pom.xml", "a/src/main/java/b/New \"one\".java", "a/src/main/resources/a.css",
+        List<String> needed = List.of("a/pom.xml", "a/src/main/java/b/New \"one\".java",
                 "counter-bench/mine-node", "launcher", "staged");
         List<String> others = List.of(".env", "key.pem", "notes/mine-node", "a/src/main/java/key.pem",
-                "a/src/main/resources/.env", "a/src/test/resources/key.pem", "text");
+                "a/src/main/resources/keystore.p12", "a/src/test/resources/key.pem", "text");
         for (String name : Iterables.concat(needed, others)) {
             Files.createDirectories(repository.resolve(name).getParent());
             Files.writeString(repository.resolve(name), "the content of " + name);
