@@ -163,7 +163,7 @@ final class LoadCommand implements Callable<Integer> {
         OptionRules.requireRange("--rate", rate, 0.001, 1e9);
         OptionRules.requireRange("--time-limit", timeLimit, 0.1, 1e6);
         OptionRules.requireRange("--recovery-time", recoveryTime, 0, 1e6);
-        OptionRules.requireRange("--initial-value", initialValue, 0, Long.MAX_VALUE);
+        OptionRules.require(initialValue >= 0, "--initial-value is " + initialValue + ", but has to be 0 or more");
         Map<String, HostAndPort> targets = NetworkFlags.addresses("--connect", nodes);
         int clients = OptionRules.clients(concurrency, targets.size());
         OptionRules.requireRange("--connections", connections, 1, MOST_CONNECTIONS);

@@ -17,24 +17,28 @@ record SweepArguments(List<String> typed, String with, String name) {
         return with.isBlank() ? List.of() : Secrets.maskPassword(List.of(with.strip().split("\\s+")));
     }
 
-    /** Returns the arguments as they were typed, except for a password. */
-    List<String> shown() {
-        if (!with.contains("--password")) {
-            return typed;
-        }
-        String masked = String.join(" ", testFlags(with));
-        return typed.stream().map(word -> word.replace(with, masked)).toList();
+    /** Returns the arguments that start such a sweep. They delete nothing, and have no password. */
+    List<String> starting() {
+        String masked = with.contains("--password") ? String.join(" ", testFlags(with)) : with;
+        List<String> words = new ArrayList<>(typed);
+        words.replaceAll(word -> word.replace(with, masked));
+        flagsOf(words).removeAll(List.of("--again", "--resume"));
+        return words;
     }
 
     /** Returns the arguments that go on with the sweep in a directory. */
     List<String> resuming(SweepDirectory store) {
-        List<String> words = new ArrayList<>(shown());
-        List<String> flags = words.subList(0, words.contains("--") ? words.indexOf("--") : words.size());
-        flags.removeAll(List.of("--again", "--resume"));
+        List<String> words = starting();
+        List<String> flags = flagsOf(words);
         if (name == null) {
             flags.addAll(List.of("--name", store.directory().getFileName().toString()));
         }
         flags.add("--resume");
         return words;
+    }
+
+    /** Returns a view of the words before the node's arguments. */
+    private static List<String> flagsOf(List<String> words) {
+        return words.subList(0, words.contains("--") ? words.indexOf("--") : words.size());
     }
 }

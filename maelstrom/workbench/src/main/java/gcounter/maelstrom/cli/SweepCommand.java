@@ -287,7 +287,7 @@ final class SweepCommand implements Callable<Integer> {
             return;
         }
         Path sweep = store.directory();
-        report.write(sweep, Launcher.WORKBENCH.portableCommand(typed().shown()));
+        report.write(sweep, Launcher.WORKBENCH.portableCommand(typed().starting()));
         PrintWriter out = spec.commandLine().getOut();
         out.println(report.figures(sweep));
         out.println("Report: " + sweep.resolve("report.html"));

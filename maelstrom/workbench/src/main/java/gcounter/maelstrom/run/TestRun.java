@@ -202,7 +202,7 @@ public final class TestRun {
     private void printStderr(NodesResult.Crash crash, TestDirectory store) {
         if (!interrupted && crash != null) {
             String log = store.directory().resolve("node-logs").resolve(crash.node() + ".log").toString();
-            // A node that has missed a deadline still runs, and may have written more since.
+            cluster.killAndAwait(); // a node that has missed a deadline still runs, and may have written more since
             List<String> stderr = cluster.lastStderr(options.nodes().names().indexOf(crash.node()));
             console.line(stderr.isEmpty() ? "Node " + crash.node() + " wrote nothing to stderr (" + log + ")."
                     : "The end of node " + crash.node() + "'s stderr, from " + log + ":\n  "

@@ -1,21 +1,26 @@
 package gcounter.maelstrom.sweep;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.program.Secrets;
 import gcounter.lab.run.AtomicFile;
-import gcounter.lab.run.Environment;
 import gcounter.lab.run.RunDirectory;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.NotATestException;
 import gcounter.maelstrom.store.StoredResults;
+import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,8 +34,9 @@ import java.util.stream.Stream;
 public record SweepDirectory(Path directory) {
     /** The directories of tests, as {@link Point#id} names them. */
     private static final Pattern TEST = Pattern.compile("\\d{3,}-.+-\\d+");
-    /** The part of {@code grid.json} that may change when a sweep is resumed. */
-    private static final Pattern ROUNDS = Pattern.compile("\"repetitions\" : \\d+");
+    /** The other files of a sweep, apart from its grid. */
+    private static final Set<String> RESULTS = Set.of(RunDirectory.FLAME_GRAPHS, "sweep.environment.json", "sweep.json",
+            "sweep.csv", "table.txt", "report.html");
     /** A baseline warns within so many bytes of its log. */
     private static final int LOG_START = 1 << 13;
 
@@ -48,15 +54,18 @@ public record SweepDirectory(Path directory) {
     /** Returns whether the directory has a sweep with this grid, apart from the number of rounds. */
     boolean holds(Grid grid) {
         try {
-            String stored = Files.readString(gridFile());
-            return withoutRounds(stored).equals(withoutRounds(text(grid)));
+            return identity(Files.readString(gridFile())).equals(identity(text(grid)));
         } catch (IOException e) {
             return false;
         }
     }
 
-    private static String withoutRounds(String grid) {
-        return ROUNDS.matcher(grid).replaceFirst("");
+    /** Leaves out the number of rounds, and masks the password that a grid of 1.14.0 may have. */
+    private static JsonNode identity(String text) throws IOException {
+        ObjectNode grid = SweepJson.MAPPER.readValue(text, ObjectNode.class);
+        List<String> flags = grid.path("flags").valueStream().map(JsonNode::asText).toList();
+        grid.set("flags", SweepJson.MAPPER.valueToTree(Secrets.maskPassword(flags)));
+        return grid.without("repetitions");
     }
 
     /** Returns when the sweep was started or last resumed, in milliseconds. */
@@ -104,22 +113,28 @@ public record SweepDirectory(Path directory) {
         return directory.resolve(point.id()).resolve("results.json");
     }
 
-    /** Deletes all that a sweep has measured. The grid goes first, so that nobody resumes a part of it. */
+    /**
+     * Deletes all that a sweep has measured. The grid goes first, so that nobody resumes a part of it.
+     *
+     * @throws OptionRules.InvalidOptionException if there is no grid, so that the files may be the user's
+     */
     public void clear() throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
         }
-        Files.deleteIfExists(gridFile());
+        boolean isSweep = Files.deleteIfExists(gridFile());
         try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.filter(this::isMeasured).toList()) {
+            for (Path file : files.filter(SweepDirectory::isResult).toList()) {
+                OptionRules.require(isSweep, "'" + directory + "' has no grid.json, so '" + file.getFileName()
+                        + "' may be yours: remove it, or choose another --name");
                 MoreFiles.deleteRecursively(file, RecursiveDeleteOption.ALLOW_INSECURE);
             }
         }
     }
 
-    private boolean isMeasured(Path file) {
-        boolean isTest = Files.isDirectory(file) && TEST.matcher(file.getFileName().toString()).matches();
-        return isTest || file.equals(run().flameGraphs()) || file.equals(Environment.beside(run().results()));
+    private static boolean isResult(Path file) {
+        String name = file.getFileName().toString();
+        return RESULTS.contains(name) || Files.isDirectory(file) && TEST.matcher(name).matches();
     }
 
     /** Returns the line in which a baseline has named the options that it ignored in a test. */

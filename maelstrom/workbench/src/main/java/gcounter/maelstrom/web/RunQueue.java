@@ -1,6 +1,7 @@
 package gcounter.maelstrom.web;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import gcounter.lab.program.Secrets;
 import gcounter.maelstrom.run.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +42,8 @@ public final class RunQueue implements AutoCloseable {
 
     private record Run(List<String> arguments, TestProcess process) {
         String command() {
-            return String.join(" ", arguments);
+            List<String> words = List.of(String.join(" ", arguments).split("\\s+")); // --with has several
+            return String.join(" ", Secrets.maskPassword(words));
         }
     }
 

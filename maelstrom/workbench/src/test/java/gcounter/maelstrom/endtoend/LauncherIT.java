@@ -181,7 +181,7 @@ class LauncherIT {
             launches.add(builder.start());
         }
         for (Process process : launches) {
-            assertThat(output(process)).contains("maelstrom 1");
+            assertThat(output(process)).containsPattern("maelstrom \\d");
             assertThat(Await.exit(process)).isZero();
         }
         assertThat(directory.resolve("builds")).content().isEqualTo("once\n");

@@ -84,6 +84,14 @@ class SecretsIT {
 
     @Test
     @Thorough
+    void theUnfinishedLineOfAHangingNodeIsShown() throws Exception {
+        String output = workbench("test", "printf 'waiting for the config' >&2; exec sleep 600", "--init-timeout", "5");
+
+        assertThat(output).contains("\n  waiting for the config");
+    }
+
+    @Test
+    @Thorough
     void aSweepStoresNoneAndPutsNoneOnACommandLine() throws Exception {
         Needs.linux();
         String output = workbench("sweep", "cat /proc/$PPID/cmdline >&2; exec '" + counter + "'", "--name", "s",
@@ -111,6 +119,7 @@ class SecretsIT {
         Path errors = tools.resolve("errors");
         ProcessBuilder builder = new ProcessBuilder(counter.toString()).redirectError(errors.toFile());
         builder.environment().put("COUNTER_JAVA_OPTS", "-XshowSettings:properties -Dd=SECRET#\"\\'$HOME*");
+        builder.environment().put("LD_LIBRARY_PATH", tools + ":" + System.getProperty("java.home") + "/lib/server");
         Process node = builder.start();
         try {
             Await.value("the properties", () -> Files.readString(errors),

@@ -106,6 +106,27 @@ class SweepDirectoryTest {
     }
 
     @Test
+    void holdsAGridThatWasStoredWithItsPassword() throws Exception {
+        store.store(new Grid(List.of(ONE), List.of(1.0), 1, Double.NaN, List.of("--password", "abc")));
+
+        assertThat(store.holds(new Grid(List.of(ONE), List.of(1.0), 1, Double.NaN, List.of("--password", "***"))))
+                .isTrue();
+    }
+
+    @Test
+    void clearsOnlyTheFilesOfASweep() throws Exception {
+        Path test = Files.createDirectories(store.directory().resolve("2026-notes-1"));
+        assertThatThrownBy(store::clear).hasMessageContaining("has no grid.json");
+        assertThat(test).exists();
+
+        store.store(grid(1));
+        Files.createFile(store.directory().resolve("report.html"));
+        Files.createFile(store.directory().resolve("notes.md"));
+        store.clear();
+        assertThat(store.directory().toFile().list()).containsExactly("notes.md");
+    }
+
+    @Test
     void theCsvKeepsTextAsText() throws Exception {
         Series odd = new Series(Path.of("/bin/one"), "@a", List.of("=1+1", "\"b\""), "", 1, 0, "2000",
                 new Variant("", "0123", "", "c\rd"));

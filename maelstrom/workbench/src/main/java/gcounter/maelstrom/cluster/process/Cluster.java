@@ -253,6 +253,11 @@ public final class Cluster {
         for (NodeProcess node : nodes) {
             node.hasExited(Math.max(0, deadline - System.nanoTime()));
         }
+        killAndAwait();
+    }
+
+    /** Kills all nodes, and waits until their logs are complete. */
+    public void killAndAwait() {
         kill();
         nodes.forEach(NodeProcess::join);
     }
