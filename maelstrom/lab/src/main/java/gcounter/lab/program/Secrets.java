@@ -87,6 +87,11 @@ public final class Secrets {
                 .replaceAll(found -> Matcher.quoteReplacement(found.group(1) + maskOptions(found.group(2))));
     }
 
+    /** Masks the value of {@code --password} in a command line. */
+    public static String maskPassword(String command) {
+        return String.join(" ", maskPassword(words(command)));
+    }
+
     /** Masks the value of Jepsen's {@code --password}. The node's arguments, after {@code --}, stay as typed. */
     public static List<String> maskPassword(List<String> arguments) {
         List<String> masked = new ArrayList<>(arguments);

@@ -13,12 +13,14 @@ import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.workload.Operation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Evidence that a write destroyed a part of the counter in the store.
@@ -36,7 +38,7 @@ import java.util.Set;
  * </ul>
  *
  * <p>A read that is lower than an earlier one at its node needs the first kind. For other low reads, the second kind is
- * tried before the third.
+ * tried before the third. If all overwrites together lost less than the read lacks, the cause says so.
  */
 final class Overwrite {
     private Overwrite() {
@@ -53,7 +55,49 @@ final class Overwrite {
         }
         return lastingLowering(writes)
                 .flatMap(write -> explainLowering(trace, write, read))
-                .or(() -> lostUpdate(trace, read));
+                .or(() -> lostUpdate(trace, read))
+                .map(cause -> cause.kind() == CauseKind.OVERWRITE ? withItsShare(cause, trace, writes, read) : cause);
+    }
+
+    /** If the node has another mistake too, shows its largest add, in which a wrong amount is easiest to see. */
+    private static Cause withItsShare(Cause cause, Trace trace, List<StoreLog.Write> writes, WrongRead read) {
+        List<ClientCall> adds = trace.calls().stream()
+                .filter(call -> call.operation() == Operation.ADD && call.request() != null).toList();
+        long overwritten = mostOverwritten(trace, adds, writes);
+        if (overwritten >= read.minError()) {
+            return cause;
+        }
+        List<Step> steps = new ArrayList<>(cause.steps());
+        adds.stream().max(Comparator.comparingLong(ClientCall::value)).ifPresent(add -> {
+            steps.add(Steps.of(add.request(), "the largest add"));
+            trace.store().writesOf(trace.sentDuring(add)).stream().findFirst()
+                    .ifPresent(write -> steps.add(Steps.of(write, "replaces " + write.before())));
+        });
+        return new Cause(cause.kind(), cause.finding(), steps, "Overwrites lost at most " + overwritten + " of the "
+                + read.minError() + " that the read lacks, so there is another mistake too. " + cause.advice());
+    }
+
+    /**
+     * Returns an upper bound on what writes destroyed. A write destroys what its key has gained since the value that it
+     * is based on. That is at least the lowest value that its node saw during the add, or 0 if it saw none.
+     */
+    private static long mostOverwritten(Trace trace, List<ClientCall> adds, List<StoreLog.Write> writes) {
+        StoreLog store = trace.store();
+        Map<StoreLog.Write, Long> bases = new HashMap<>();
+        for (ClientCall add : adds) {
+            List<Packet> sent = trace.sentDuring(add);
+            for (StoreLog.Write write : store.writesOf(sent)) {
+                long lowest = seenBefore(write, sent, store).mapToLong(store::amountIn).min().orElse(0);
+                bases.merge(write, lowest, Math::min);
+            }
+        }
+        return writes.stream().mapToLong(write -> Math.max(0, write.before() - bases.getOrDefault(write, 0L))).sum();
+    }
+
+    /** Returns the answers to these requests that revealed an amount before a write was sent. */
+    private static Stream<Packet> seenBefore(StoreLog.Write write, List<Packet> requests, StoreLog store) {
+        return requests.stream().flatMap(request -> request.replies().stream())
+                .filter(answer -> answer.id() < write.request().id() && store.revealsAmount(answer));
     }
 
     /** The last write that lowered a key while the store held at least the value that the earlier read returned. */
@@ -143,8 +187,7 @@ final class Overwrite {
                 continue; // the key grew by the whole delta
             }
             for (StoreLog.Write write : writes) {
-                Optional<Packet> basis = sent.stream().flatMap(request -> request.replies().stream())
-                        .filter(answer -> answer.id() < write.request().id() && store.revealsAmount(answer))
+                Optional<Packet> basis = seenBefore(write, sent, store)
                         .filter(answer -> store.amountIn(answer) + add.value() == write.after()).findFirst();
                 if (basis.isPresent() && write.request().type().equals("write")) {
                     List<Step> steps = steps(trace, write, basis.get().field("value"), read);

@@ -50,7 +50,7 @@ record ReplyCheck(History history, List<String> nodes, UnsolicitedReplies unsoli
 
     private String sentence(UnsolicitedReply reply, int row) {
         String node = nodes.get(reply.node());
-        String when = String.format(Locale.ROOT, " after %.3f s", reply.time() / NANOS);
+        String when = String.format(Locale.ROOT, " at %.3f s of the test", reply.time() / NANOS);
         if (reply.kind() == Kind.SECOND && row == Violations.NO_ROW) { // the only request that is not an operation
             return node + " answered init once more.";
         }

@@ -1,6 +1,8 @@
 package gcounter.maelstrom.report;
 
+import gcounter.lab.program.Secrets;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.store.JepsenLog;
 import gcounter.maelstrom.store.NotATestException;
 import gcounter.maelstrom.store.StoredResults;
 import gcounter.services.flags.FileErrors;
@@ -9,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
@@ -53,6 +56,11 @@ public record StoredTest(Path directory, StoredResults stored, Map<String, Histo
             }
         }
         return histograms;
+    }
+
+    /** Returns its command line with a masked password, if its log has one. */
+    Optional<String> command() {
+        return JepsenLog.command(directory).map(Secrets::maskPassword);
     }
 
     TestResults results() {

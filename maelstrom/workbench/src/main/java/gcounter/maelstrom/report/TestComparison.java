@@ -29,8 +29,15 @@ public record TestComparison(StoredTest a, StoredTest b) {
         return new TestComparison(StoredTest.load(a), StoredTest.load(b));
     }
 
+    /** The results of Jepsen's Maelstrom have no options, so the command lines take their place. */
     private List<List<String>> options() {
-        return differences(a.stored().options(), b.stored().options());
+        if (!a.stored().options().isEmpty() && !b.stored().options().isEmpty()) {
+            return differences(a.stored().options(), b.stored().options());
+        }
+        Optional<String> left = a.command();
+        Optional<String> right = b.command();
+        return left.isPresent() && left.equals(right) ? List.of()
+                : List.of(List.of("command line", left.orElse("unknown"), right.orElse("unknown")));
     }
 
     /** Tests of versions that recorded no conditions differ in all of them. */

@@ -36,7 +36,8 @@ final class MessageRouter {
     private static final int SHORT_QUOTE = 60;
     private static final int LONG_QUOTE = 1000;
     /** The start of an object, even in another notation than JSON. Go's struct <code>{n0 c1}</code> is not one. */
-    private static final Pattern LIKE_AN_OBJECT = Pattern.compile("\\{\\s*([\"}]|.*:|$)");
+    /** An object with one of a message's fields, or the first line of an object that has several. */
+    private static final Pattern LIKE_A_MESSAGE = Pattern.compile("\\{(?:.*\\b(?:src|dest|body)[\"']?\\s*:|$)");
 
     private final List<String> nodes;
     private final Map<String, Integer> places = new HashMap<>();
@@ -220,7 +221,7 @@ final class MessageRouter {
         if (unparsable.reason().equals(MessageParser.NO_SOURCE)) {
             return "Wait for init, and use its node_id as the src of each message";
         }
-        if (LIKE_AN_OBJECT.matcher(line).lookingAt()) {
+        if (LIKE_A_MESSAGE.matcher(line).lookingAt()) {
             return "Stdout is for messages only, and each is one JSON object with src, dest and body";
         }
         return "Stdout is for messages only, so log to stderr";

@@ -6,8 +6,12 @@ import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.workload.History;
 import gcounter.maelstrom.workload.Operation;
 import gcounter.maelstrom.workload.Outcome;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,15 +22,18 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Writes {@code jepsen.log} in Maelstrom's format: operations, faults, results, and the verdict in the last line. It is
- * written once, after the test.
+ * Writes {@code jepsen.log} in Maelstrom's format: the command line, operations, faults, results, and the verdict in
+ * the last line. It is written once, after the test.
  */
 public final class JepsenLog {
+    private static final String NAME = "jepsen.log";
+    private static final String COMMAND_FOLLOWS = "Command line:";
     /** A longer history is left out: its lines would take more time and room than they are worth. */
     private static final int MOST_OPERATIONS = 100_000;
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -69,13 +76,23 @@ public final class JepsenLog {
 
     private static void write(Path directory, Instant start, String command, Consumer<JepsenLog> rest)
             throws IOException {
-        try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(directory.resolve("jepsen.log")))) {
+        try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(directory.resolve(NAME)))) {
             JepsenLog log = new JepsenLog(out, start);
-            log.line(0, "test runner", "core", "Command line:\n" + command);
+            log.line(0, "test runner", "core", COMMAND_FOLLOWS + "\n" + command);
             rest.accept(log);
             if (out.checkError()) {
                 throw new IOException("jepsen.log could not be written to its end");
             }
+        }
+    }
+
+    /** Reads a test's command line, also from a log of Jepsen's Maelstrom. Empty if there is none. */
+    public static Optional<String> command(Path directory) {
+        try (BufferedReader log = new BufferedReader(
+                new InputStreamReader(Files.newInputStream(directory.resolve(NAME)), StandardCharsets.UTF_8))) {
+            return log.lines().dropWhile(line -> !line.endsWith(COMMAND_FOLLOWS)).skip(1).findFirst();
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.empty();
         }
     }
 

@@ -42,8 +42,7 @@ public final class RunQueue implements AutoCloseable {
 
     private record Run(List<String> arguments, TestProcess process) {
         String command() {
-            List<String> words = List.of(String.join(" ", arguments).split("\\s+")); // --with has several
-            return String.join(" ", Secrets.maskPassword(words));
+            return Secrets.maskPassword(String.join(" ", arguments));
         }
     }
 

@@ -217,6 +217,23 @@ class DiagnosisTest {
         assertThat(shapes).containsExactlyInAnyOrder("lowering", "equal writes", "lost update");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void overwritesAreSaidToExplainOnlyAPartIfTheNodeAlsoIgnoresItsDeltas(boolean ignoresDeltas) throws IOException {
+        int partial = 0;
+        for (int seed = 0; seed < 32; seed++) {
+            Simulation simulation = new Simulation(new Setup(Design.SHARED_KEY, Set.of(), Set.of(), seed),
+                    (node, number, delta, done) -> addBlindlyOnce(node, number, ignoresDeltas ? 1 : delta, done));
+            simulation.run();
+            String text = String.join(" ", simulation.diagnose().map(CauseResult::lines).orElse(List.of()));
+            if (text.contains("Overwrites lost at most")) {
+                assertThat(text).as("seed %d", seed).containsPattern("add \\d+ +the largest add");
+                partial++;
+            }
+        }
+        assertThat(partial > 0).as("%d causes explain only a part", partial).isEqualTo(ignoresDeltas);
+    }
+
     private static void addBlindlyOnce(ModelNode node, int number, long delta, Runnable done) {
         if (number != 3) {
             node.addByCas(delta, done);

@@ -46,7 +46,7 @@ class ReplyCheckTest {
         ViolationsResult result = results().get("late-replies");
         assertThat(result.valid()).isEqualTo(Verdict.INVALID);
         assertThat(result.reason())
-                .isEqualTo("n1 answered operation 0 of c7 after 6.001 s, 6.000 s after it had begun.");
+                .isEqualTo("n1 answered operation 0 of c7 at 6.001 s of the test, 6.000 s after it had begun.");
         assertThat(result.violations().get(0).around()).extracting(Violation.Row::operation).containsExactly(row);
     }
 
@@ -55,7 +55,7 @@ class ReplyCheckTest {
         timeline.added(0, 1).added(1, 2).added(0, 3).added(0, 4);
         unsolicited.add(new UnsolicitedReply(UnsolicitedReply.Kind.SECOND, 0, "c100", 2, SECOND));
         assertThat(results().get("second-replies").reason())
-                .isEqualTo("n0 answered operation 2 of c100 once more after 1.000 s.");
+                .isEqualTo("n0 answered operation 2 of c100 once more at 1.000 s of the test.");
     }
 
     @Test

@@ -69,7 +69,7 @@ class FirstNodeIT {
                         "total=0; echo '{\"dest\":\"seq-kv\",\"body\":{\"type\":\"read\",\"key\":1}}'",
                         "\\(no src\\)\\. Wait for init, and use its node_id as the src"),
                 new Mistake("prints its empty state", "sh", "total=0", "total=0; echo '{}'",
-                        "not a message: `\\{}` .* one JSON object with src, dest and body"),
+                        "not a message: `\\{}` .* log to stderr"),
                 new Mistake("prints the language's own notation", "py", "json.dumps(message)", "message",
                         "\\{'src': 'n0'.*not well-formed JSON: .*double.quote"),
                 new Mistake("prints JSON over several lines", "py", "json.dumps(message)",

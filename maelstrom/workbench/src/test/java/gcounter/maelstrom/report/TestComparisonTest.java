@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TestComparisonTest {
     @TempDir
@@ -66,6 +68,26 @@ class TestComparisonTest {
         assertThat(comparison.page(test -> "/" + test.getFileName()).text())
                 .contains("-Xint &lt;b&gt;", "<a href=\"/b\">" + b + "</a>")
                 .containsSubsequence("<h2>Ratios", "<h2>Latency", "<h2>All figures");
+    }
+
+    private Path ofJepsen(String name, String flags) throws Exception {
+        Path run = Files.createDirectories(directory.resolve(name));
+        Files.writeString(run.resolve("results.edn"), "{:stats {:count 7}, :workload {}, :valid? true}");
+        if (!flags.isEmpty()) {
+            Files.writeString(run.resolve("jepsen.log"), "INFO\tjepsen.core: Command line:\nlein run test " + flags);
+        }
+        return run;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --rate 1       | --rate 1 | Both had the same options.
+            --rate 1       | --rate 2 | command line  lein run test --rate 1  lein run test --rate 2
+            --password abc | ''       | command line  lein run test --password ***  unknown
+            ''             | ''       | command line  unknown  unknown
+            """)
+    void takesTheOptionsOfJepsensMaelstromFromItsLog(String a, String b, String line) throws Exception {
+        assertThat(TestComparison.of(ofJepsen("a", a), ofJepsen("b", b)).text()).contains(line);
     }
 
     @Test

@@ -22,7 +22,10 @@ class StrayLineAdviceTest {
             MESSAGE}                | true  | and so does --checks maelstrom
             {"dest":"n1","body":{}} | false | as the src of each message
             {"src":"n0","de         | false | with src, dest and body
-            ' {}'                   | false | with src, dest and body
+            ' {}'                   | false | so log to stderr
+            {"msg":"no body yet"}   | false | so log to stderr
+            {n0 map[n1:3]}          | false | so log to stderr
+            {"body":{}}             | false | with src, dest and body
             got MESSAGE             | false | so log to stderr
             {                       | false | with src, dest and body
             { src: n0, dest: c1 }   | false | with src, dest and body
