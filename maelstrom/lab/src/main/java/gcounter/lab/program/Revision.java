@@ -5,15 +5,12 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +28,6 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     private static final String INDEX = "GIT_INDEX_FILE";
     /** The file that records a build's commit, because a build has no repository. */
     private static final String COMMIT = "target/commit";
-    private static final String NODE = "counter-node";
     private static final int LINES = 20;
     /** The untracked files that a build needs. Any other may be private, such as {@code .env} or a key. */
     private static final List<String> BUILD_INPUTS =
@@ -117,9 +113,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
                 console.accept("Building " + (name.equals(WORKING_TREE) ? "the working tree" : name) + " in "
                         + directory);
                 export(tree, directory);
-                if (!name.equals(WORKING_TREE) || !copyJars(modules, directory)) {
-                    compile(name, modules, directory);
-                }
+                compile(name, modules, directory);
                 Files.createDirectories(built.getParent());
                 Files.writeString(built, name + "\n");
             }
@@ -237,40 +231,6 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     private String git(Map<String, String> environment, String... words) throws Command.Failed, InterruptedException {
         return Command.run(repository, environment, Stream.concat(Stream.of("git"),
                 Stream.of(words)).toList());
-    }
-
-    /** Copies the working tree's jars. Returns false if one is missing or older than its sources. */
-    private boolean copyJars(String modules, Path directory) throws IOException {
-        for (String module : modules.split(",")) {
-            String jar = module + "/target/" + module + "-app.jar";
-            Path built = repository.resolve(jar);
-            if (!Files.exists(built) || isOutOfDate(built, repository.resolve(module))) {
-                return false;
-            }
-            Files.createDirectories(directory.resolve(jar).getParent());
-            Files.copy(built, directory.resolve(jar), StandardCopyOption.REPLACE_EXISTING);
-        }
-        return true;
-    }
-
-    /** Every jar also holds the node's classes. A source of the node with a time in the future is no edit. */
-    private boolean isOutOfDate(Path jar, Path module) throws IOException {
-        Instant built = Files.getLastModifiedTime(jar).toInstant();
-        Path node = repository.resolve(NODE);
-        return hasFile(repository.resolve("pom.xml"), built::isBefore) || hasSource(module, built::isBefore)
-                || hasSource(node, time -> built.isBefore(time) && time.isBefore(Instant.now()));
-    }
-
-    private static boolean hasSource(Path module, Predicate<Instant> modified) throws IOException {
-        return Files.isDirectory(module)
-                && (hasFile(module.resolve("pom.xml"), modified) || hasFile(module.resolve("src/main"), modified));
-    }
-
-    private static boolean hasFile(Path top, Predicate<Instant> modified) throws IOException {
-        try (Stream<Path> files = Files.find(top, Integer.MAX_VALUE,
-                (file, attributes) -> modified.test(attributes.lastModifiedTime().toInstant()))) {
-            return files.findAny().isPresent();
-        }
     }
 
     private static void compile(String name, String modules, Path directory)

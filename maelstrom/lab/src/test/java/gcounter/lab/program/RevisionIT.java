@@ -2,24 +2,17 @@ package gcounter.lab.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.collect.Iterables;
 import gcounter.testkit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class RevisionIT {
     private static final String POM = """
@@ -80,38 +73,6 @@ class RevisionIT {
         assertThat(lines).hasSize(2);
         assertThat(build("HEAD~1", ".")).isEqualTo(before);
         assertThat(lines).hasSize(2);
-    }
-
-    /** The jar is an hour old. The root's pom has no modules, so only a copy of that jar can succeed. */
-    @ParameterizedTest
-    @CsvSource({"counter-bench, -90, true", "counter-bench, -30, false", "counter-node, -30, false",
-        "counter-node, 30, true"})
-    void copiesNoJarThatLacksAnEditOfItsSourcesOrTheNodes(String edited, int minutes, boolean copies)
-            throws Exception {
-        for (String module : List.of("counter-bench", "counter-node")) {
-            Files.createDirectories(repository.resolve(module + "/src/main"));
-            Files.writeString(repository.resolve(module + "/pom.xml"), POM);
-        }
-        Path source = Files.createFile(repository.resolve(edited + "/src/main/Source.java"));
-        try (Stream<Path> files = Files.walk(repository)) {
-            for (Path file : files.filter(one -> !one.startsWith(repository.resolve(".git"))).toList()) {
-                setTime(file, file.equals(source) ? minutes : -120);
-            }
-        }
-        Path jar = Files.createDirectory(repository.resolve("counter-bench/target")).resolve("counter-bench-app.jar");
-        setTime(Files.createFile(jar), -60);
-
-        Throwable failure = catchThrowable(() -> build(Revision.WORKING_TREE, "counter-bench"));
-
-        if (copies) {
-            assertThat(failure).isNull();
-        } else {
-            assertThat(failure).hasMessageContaining("can't be built");
-        }
-    }
-
-    private static void setTime(Path file, int minutesFromNow) throws Exception {
-        Files.setLastModifiedTime(file, FileTime.from(Instant.now().plus(Duration.ofMinutes(minutesFromNow))));
     }
 
     @Test

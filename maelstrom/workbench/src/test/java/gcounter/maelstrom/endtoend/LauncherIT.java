@@ -13,9 +13,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,12 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LauncherIT {
     private static final int SIGINT = 2;
     private static final Path LAUNCHERS = Path.of("..").toAbsolutePath();
-    /** Waits until the clock of the file system has advanced, as it does while Maven starts. */
-    private static final String AWAIT_TICK =
-            "touch before; until touch now && [ -n \"$(find now -newer before)\" ]; do :; done";
-    /** Writes the jars of a build that ends in the year 2099, and so after every edit. */
-    private static final String WRITE_JARS = "touch -t 209901010000 counter-node/target/counter-node-app.jar"
-            + " maelstrom/workbench/target/maelstrom-app.jar counter-bench/target/counter-bench-app.jar";
 
     @TempDir
     private Path directory;
@@ -57,19 +48,12 @@ class LauncherIT {
     /** A checkout with just what the launchers need, in a directory whose name has a space. */
     private Path checkout() throws IOException {
         Path root = directory.resolve("a checkout");
-        for (String module : List.of("counter-node", "maelstrom/services", "maelstrom/lab", "maelstrom/workbench",
-                "maelstrom/daemon", "counter-bench")) {
-            Files.createDirectories(root.resolve(module).resolve("src/main"));
-            Files.createDirectories(root.resolve(module).resolve("target"));
-            Files.createFile(root.resolve(module).resolve("pom.xml"));
+        for (String name : List.of(".mvn", "maelstrom/workbench/target", "maelstrom/daemon/target", "counter-bench")) {
+            Files.createDirectories(root.resolve(name));
         }
-        Files.createDirectory(root.resolve(".mvn"));
-        Files.createFile(root.resolve("pom.xml"));
         copy("maelstrom", root);
         copy("launcher.sh", root);
-        copy("../.mvn/build", root);
         copy("workbench/target/maelstrom-app.jar", root);
-        Files.createFile(root.resolve("counter-node/target/counter-node-app.jar"));
         return root;
     }
 
@@ -110,7 +94,6 @@ class LauncherIT {
     }
 
     private static void rearrangeAsPackage(Path checkout) throws IOException {
-        Files.delete(checkout.resolve(".mvn/build"));
         Files.move(checkout.resolve("maelstrom/workbench/target"), checkout.resolve("lib"));
         Files.move(checkout.resolve("maelstrom"), checkout.resolve("bin"));
     }
@@ -146,11 +129,12 @@ class LauncherIT {
     @Test
     void saysWhatIsMissing() throws Exception {
         Path root = checkout();
-        Files.delete(root.resolve("counter-node/target/counter-node-app.jar"));
+        Programs.write(root.resolve(".mvn/checksum"), "exit 1\n");
+        copy("../.mvn/build", root);
         ProcessBuilder builder = launch(directory, root.resolve("maelstrom/maelstrom"), "--version");
         builder.environment().put("PATH", tools());
         Process process = builder.start();
-        assertThat(output(process)).contains("not built yet, and no mvn found").hasLineCount(1);
+        assertThat(output(process)).contains("don't match their sources, and no mvn was found").hasLineCount(1);
         assertThat(Await.exit(process)).isEqualTo(255);
 
         builder.environment().remove("JAVA_HOME");
@@ -162,121 +146,6 @@ class LauncherIT {
         process = builder.start();
         assertThat(output(process)).contains("JAVA_HOME is /no/java").hasLineCount(1);
         assertThat(Await.exit(process)).isEqualTo(255);
-    }
-
-    @Test
-    @Thorough
-    void ofTwoFirstLaunchesAtOnceOneBuilds() throws Exception {
-        Needs.program("flock");
-        Path root = checkout();
-        Path jar = root.resolve("maelstrom/workbench/target/maelstrom-app.jar");
-        Path built = Files.move(jar, directory.resolve("built.jar"));
-        Path mvn = Files.createDirectory(directory.resolve("maven")).resolve("mvn");
-        Programs.write(mvn, "#!/bin/sh\necho once >>'" + directory.resolve("builds") + "'\nsleep 1\ncp '" + built
-                + "' '" + jar + "'\n");
-        List<Process> launches = new ArrayList<>();
-        for (int i = 0; i < 2; i++) {
-            ProcessBuilder builder = launch(directory, root.resolve("maelstrom/maelstrom"), "--version");
-            builder.environment().merge("PATH", mvn.getParent().toString(), (path, first) -> first + ":" + path);
-            launches.add(builder.start());
-        }
-        for (Process process : launches) {
-            assertThat(output(process)).containsPattern("maelstrom \\d");
-            assertThat(Await.exit(process)).isZero();
-        }
-        assertThat(directory.resolve("builds")).content().isEqualTo("once\n");
-    }
-
-    /** The edit is newer than the jars that the row names as old, and older than the others. */
-    @ParameterizedTest
-    @CsvSource({
-        "counter-bench/src/main,       counter-node maelstrom/workbench, false",
-        "maelstrom/workbench/src/main, counter-node counter-bench,       false",
-        "maelstrom/lab/pom.xml,        counter-node,                     false",
-        "counter-bench/src/main,       counter-bench,                    true",
-        "maelstrom/workbench/pom.xml,  maelstrom/workbench,              true",
-        "maelstrom/lab/src/main,       counter-bench,                    true",
-        "maelstrom/services/src/main,  maelstrom/workbench,              true",
-        "counter-node/src/main,        counter-bench,                    true",
-        "counter-node/src/main,        counter-node,                     true",
-        "pom.xml,                      counter-node,                     true"})
-    void comparesEachJarWithItsOwnSourcesAndThoseOfItsDependencies(String edited, String oldJars, boolean builds)
-            throws Exception {
-        Path root = checkout();
-        Instant edit = Instant.now().plus(Duration.ofHours(1));
-        Files.createFile(root.resolve("counter-bench/target/counter-bench-app.jar"));
-        Files.setLastModifiedTime(root.resolve(edited), FileTime.from(edit));
-        for (String module : List.of("counter-node", "maelstrom/workbench", "counter-bench")) {
-            String jar = module + "/target/" + module.replace("/workbench", "") + "-app.jar";
-            Instant built = edit.plusSeconds(oldJars.contains(module) ? -60 : 60);
-            Files.setLastModifiedTime(root.resolve(jar), FileTime.from(built));
-        }
-
-        Process process = build(root, "");
-
-        assertThat(output(process).startsWith("maelstrom: building")).isEqualTo(builds);
-        assertThat(Await.exit(process)).isZero();
-    }
-
-    /** Starts the launchers' build of the workbench and the benchmarks, with a script in place of Maven. */
-    private Process build(Path root, String maven) throws IOException {
-        Path mvn = Files.createTempDirectory(directory, "maven").resolve("mvn");
-        Programs.write(mvn, "#!/bin/sh\n" + maven + "\n");
-        ProcessBuilder builder = launch(directory, root.resolve(".mvn/build"), "maelstrom", "counter-node",
-                "maelstrom/services", "maelstrom/lab", "maelstrom/workbench", "counter-bench");
-        builder.environment().merge("PATH", mvn.getParent().toString(), (path, first) -> first + ":" + path);
-        return builder.start();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "touch README.md counter-bench/target/a, 0, false",
-        "touch counter-bench/src/main/Source,    0, true",
-        "touch counter-bench/src/main/Source,    1, true",
-        "rm counter-bench/src/main/Source,       0, true",
-        "touch maelstrom/lab/src/main/New,       0, true",
-        "touch counter-node/pom.xml,             0, true"})
-    void anEditDuringTheBuildMakesTheNextCommandBuildAgain(String edit, int mavenStatus, boolean buildsAgain)
-            throws Exception {
-        Path root = checkout();
-        Files.createFile(root.resolve("counter-bench/src/main/Source"));
-
-        Process first = build(root, String.join("\n", AWAIT_TICK, edit, WRITE_JARS, "exit " + mavenStatus));
-
-        assertThat(output(first).contains("may lack that edit")).isEqualTo(buildsAgain);
-        assertThat(Await.exit(first)).isEqualTo(mavenStatus == 0 ? 0 : 255);
-        assertThat(output(build(root, WRITE_JARS)).startsWith("maelstrom: building")).isEqualTo(buildsAgain);
-        assertThat(output(build(root, WRITE_JARS))).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"INT, 130", "TERM, 143"})
-    @Thorough
-    void anInterruptedBuildLeavesNoJarThatHidesAnEdit(String signal, int status) throws Exception {
-        assumeThat(signal.equals("INT") && ignoresInterrupts()).as("background jobs ignore SIGINT here").isFalse();
-        Path root = checkout();
-        String awaitSignal = "touch waiting; until [ -f sent ]; do sleep 0.1; done";
-        Process first = build(root, String.join("\n", AWAIT_TICK, "touch pom.xml", WRITE_JARS, awaitSignal));
-        Await.value("the jars", () -> Files.exists(root.resolve("waiting")), exists -> exists);
-
-        Signals.send(signal, first);
-        Files.createFile(root.resolve("sent"));
-
-        assertThat(Await.exit(first)).isEqualTo(status);
-        assertThat(output(build(root, WRITE_JARS))).startsWith("maelstrom: building");
-    }
-
-    /** The source's time lies between the start of the build and its end. */
-    @ParameterizedTest
-    @CsvSource({"true, false", "echo edit >counter-node/src/main/Future, true"})
-    void aSourceWithATimeInTheFutureIsNoEdit(String edit, boolean buildsAgain) throws Exception {
-        Path root = checkout();
-        Path future = Files.createFile(root.resolve("counter-node/src/main/Future"));
-        Files.setLastModifiedTime(future, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
-
-        assertThat(output(build(root, String.join("\n", AWAIT_TICK, edit, WRITE_JARS)))).contains("building");
-
-        assertThat(output(build(root, WRITE_JARS)).contains("building")).isEqualTo(buildsAgain);
     }
 
     /** The second release starts just when the first has put its copy into the cache, and has not locked it yet. */
@@ -349,8 +218,8 @@ class LauncherIT {
         Process process = launch(directory.resolve(workingDirectory), root.resolve("maelstrom/maelstrom"),
                 ("sweep;" + arguments).split(";")).start();
 
-        assertThat(output(process)).isEqualTo("maelstrom counter-node maelstrom/services maelstrom/lab "
-                + "maelstrom/workbench" + (buildsThem ? " counter-bench" : "") + "\n");
+        assertThat(output(process))
+                .isEqualTo("maelstrom counter-node maelstrom/workbench" + (buildsThem ? " counter-bench" : "") + "\n");
     }
 
     /** A directory with the few tools that the launcher needs, and neither Java nor Maven. */
