@@ -46,7 +46,7 @@ record BaselineProgram(String name, String summary, PrintStream out) {
 
     private void serve(BaselineOptions options, Rehearsal.Node node) throws IOException {
         if (!options.ignored().isEmpty()) {
-            // A sweep looks for these words in a node's log.
+            // The workbench looks for these words in a node's log.
             System.err.println(name + ": ignores the options " + String.join(" ", options.ignored()));
         }
         Stdin stdin = new Stdin(new FileInputStream(FileDescriptor.in));

@@ -72,7 +72,6 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
     /** Runs an experiment, and prints the path of its report and then its answer. */
     BenchReport answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
         BenchReport report = new BenchmarkRun(experiment, home, directory, err).measure(extraBudget);
-        experiment.ignoredOptions().ifPresent(err::println);
         printAnswer(directory.path(), report);
         if (report.findings().counted(RatioVerdict.UNDECIDED).stream().anyMatch(Finding::needsForks)) {
             err.println("To add rounds: "

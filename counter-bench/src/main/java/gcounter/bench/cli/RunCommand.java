@@ -4,6 +4,7 @@ import gcounter.bench.tool.report.BenchReport;
 import gcounter.bench.tool.results.Criteria;
 import gcounter.bench.tool.runner.BuiltVariant;
 import gcounter.bench.tool.runner.Experiment;
+import gcounter.bench.tool.runner.RevisionCheck;
 import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Variant;
@@ -15,10 +16,12 @@ import gcounter.services.flags.ExitStatus;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TimeSpan;
 import gcounter.services.shell.Launcher;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -138,6 +141,7 @@ final class RunCommand implements Callable<Integer> {
         StoppingRule rule = budget == null ? null : StoppingRule.within(budget);
         Experiment experiment = new Experiment(typed, List.of(options), List.of(BuiltVariant.NONE), profile, rule,
                 criteria, alternate.alternation());
+        experiment.checkParameters(jmh);
         experiment.check(line -> context.err().println("bench: " + line));
         OptionRules.require(!(bisect || isGate) || wanted.size() > 1 || experiment.hasVariants(),
                 (bisect ? "--bisect needs" : "--threshold and --fail-on need") + " a variant to compare with, such as"
@@ -148,6 +152,11 @@ final class RunCommand implements Callable<Integer> {
             context.err().println("bench: " + e.getMessage());
             return bisect && e.isBrokenRevision() ? OverallVerdict.UNDECIDED.bisectStatus() : ExitStatus.COULD_NOT_RUN;
         }
+        Optional<String> refusal = refusal(new RevisionCheck(experiment), isGate);
+        if (refusal.isPresent()) {
+            context.err().println("bench: " + refusal.get());
+            return bisect ? OverallVerdict.UNDECIDED.bisectStatus() : ExitStatus.BAD_ARGUMENTS;
+        }
         BenchReport report = context.answer(context.directory(directory), experiment);
         if (profile == null) {
             Explanation.hint(report.findings(), Launcher.BENCH, typed).ifPresent(context.err()::println);
@@ -157,6 +166,12 @@ final class RunCommand implements Callable<Integer> {
             return outcome.bisectStatus();
         }
         return isGate ? outcome.status() : 0;
+    }
+
+    /** A gate and a bisect also ask about commits that leave the program unchanged, so they measure those. */
+    private Optional<String> refusal(RevisionCheck revisions, boolean isGate) throws IOException {
+        Optional<String> mixedCode = revisions.mixedCode();
+        return mixedCode.isPresent() || bisect || isGate ? mixedCode : revisions.unseenEdits();
     }
 
     /** Prints the list that one of JMH's options asks for. Returns false if none does. */

@@ -26,7 +26,6 @@ import org.openjdk.jmh.annotations.Warmup;
  * Measures the highest rate of a whole node, with a store that answers at once. The requests are rendered beforehand,
  * so the driver pays for little more than the pipes, and the node has most of the machine. An error reply or a wrong
  * total fails the run. The counters {@code nodeCpu} and {@code driverCpu} are microseconds of CPU time per request.
- * Plain JMH's table adds them up over all iterations, and {@code bench} corrects that.
  *
  * <p>Run with {@code counter-bench/bench run FloodBenchmark}.
  */

@@ -38,10 +38,14 @@ public enum NodeKind {
         this.ownOptions = ImmutableList.copyOf(ownOptions);
     }
 
+    Path program(NodeSettings settings) throws IOException {
+        return settings.counter() == null ? Home.launcher(launcher)
+                : settings.counter().getParent().resolveSibling(launcher);
+    }
+
     /** Starts one by its launcher. Only {@code counter} gets the options in the settings. */
     Process start(NodeSettings settings, String... options) throws IOException {
-        Path program = settings.counter() == null ? Home.launcher(launcher)
-                : settings.counter().getParent().resolveSibling(launcher);
+        Path program = program(settings);
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(ownOptions);
         command.addAll(List.of(options));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.lab.program.NodeJvm;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,11 @@ public record NodeSettings(Map<String, String> params, Path counter, NodeJvm jvm
     /** The kind of this node, or else the one that JMH has set. */
     NodeKind kind(NodeKind usual) {
         return NodeKind.valueOf(params.getOrDefault(NODE, usual.name()));
+    }
+
+    /** Returns the launcher of this node. */
+    public Path program() throws IOException {
+        return kind(NodeKind.counter).program(this);
     }
 
     /** The words for the command line of {@code counter}. */

@@ -102,19 +102,33 @@ class BaselineNodeIT {
         assertThat(output("mutex-node", "--rehearsal", "0")).isEmpty();
     }
 
+    /** Sweeps these nodes with two values of an option, and returns the exit status. */
+    private int sweepWithTwoOptions(String... nodes) throws Exception {
+        List<String> words = new ArrayList<>(Jvm.command("-jar", WORKBENCH.toString(), "sweep", "--name", "s",
+                "--node-count", "1", "--rate", "200", "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0",
+                "--node-args", "one=--slots 1", "--node-args", "two=--slots 2"));
+        List.of(nodes).forEach(node -> words.add("--bin=" + HOME.resolve(node)));
+        return Await.exit(new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile()).start());
+    }
+
     @Test
-    void aSweepRepeatsThatWarning() throws Exception {
-        Path log = directory.resolve("log");
-        ProcessBuilder sweep = new ProcessBuilder(Jvm.command("-jar", WORKBENCH.toString(), "sweep", "--name", "s",
-                "--bin", HOME.resolve("counter-bench/floor-node").toString(), "--node-count", "1", "--rate", "200",
-                "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0", "--repeat", "1", "--", "--slots", "1"));
-        sweep.directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+    void aSweepRefusesOptionsThatItsOnlyNodeIgnores() throws Exception {
+        assertThat(sweepWithTwoOptions("counter-bench/floor-node")).isEqualTo(254);
 
-        Await.exit(sweep.start());
+        assertThat(directory.resolve("log")).content().contains("floor-node ignores the options --slots 2 --slots 1");
+        assertThat(directory.resolve("store/sweep/s")).doesNotExist();
+    }
 
-        String warning = "floor-node: ignores the options --slots 1";
-        assertThat(log).content().endsWith(warning + "\n");
-        assertThat(directory.resolve("store/sweep/s/report.html")).content().contains(warning);
+    @Test
+    @Thorough
+    void aSweepComparesOptionsOnlyForTheNodeThatReadsThem() throws Exception {
+        assertThat(sweepWithTwoOptions("maelstrom/counter", "counter-bench/floor-node")).isLessThanOrEqualTo(2);
+
+        assertThat(directory.resolve("log")).content()
+                .contains("counter, two against counter, one", "floor-node, one against counter, one",
+                        "floor-node ran without the options --slots 1.", "floor-node, two gets no verdict")
+                .doesNotContain("floor-node, two against");
     }
 
     /** Runs a baseline without input, and returns its stdout and stderr. */

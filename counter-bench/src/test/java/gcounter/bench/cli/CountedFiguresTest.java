@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.bench.tool.results.JmhJson;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +68,28 @@ class CountedFiguresTest extends AbstractReportTest {
 
         assertThat(output()).contains("B.c hits 4.00× (3.91 to 4.09), worse").doesNotContain("old: time per operation");
         assertThat(directory.resolve("comparison.md")).content().doesNotContain("old: time per operation");
+    }
+
+    @Test
+    void aFigureThatIsInfiniteInSomeForksDoesNotPass() throws IOException {
+        double[][] someNever = {{10}, {Double.POSITIVE_INFINITY}, {10.1}, {9.9}};
+        List<JmhJson> now = List.of(result("B.c: 1 ns").secondary("hits", "ns/op", someNever));
+
+        assertThat(compare("--fail-on hits", figure("hits", 10, "ns/op"), now)).isEqualTo(CANT_TELL);
+        assertThat(output()).contains("B.c hits is infinite in 1 of the forks of new");
+        assertThat(compare("--fail-on hits", figure("hits", 1, "ns/op"), now)).isEqualTo(FAILS);
+    }
+
+    @Test
+    void aCountHasTheScoreThatItsRangeDescribes() throws IOException {
+        Map<String, Object> count = Map.of("score", 18, "scoreError", "NaN", "scoreUnit", "counts",
+                "rawData", new double[][] {{3, 3}, {4, 3}, {2, 3}});
+
+        assertThat(report("", List.of(result("B.c: 1 ns").field("secondaryMetrics", Map.of("gc.count", count)))))
+                .isZero();
+
+        assertThat(directory.resolve("report.txt")).content()
+                .containsPattern("gc.count +3 +counts +± 1.24 +2.5 to 3.5");
     }
 
     /** Returns a run of one benchmark, with a constant time and this secondary figure. */

@@ -97,7 +97,25 @@ class ProfiledReportTest extends AbstractReportTest {
                 "gcounter.bench.addpath.ContentionBenchmark.handlers2", forks(50)).param("path", path)).toList());
 
         assertThat(sides(TITLE)).isEqualTo(sides(VERDICT)).containsExactly("node against lock");
-        assertThat(output()).contains("% of CPU time, including warm-up", "Lane.store – 20.000 +20.000", DIFFERENTIAL);
+        assertThat(output()).contains("% of CPU time", "Lane.store – 20.000 +20.000", DIFFERENTIAL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"avgt, false", "ss, true"})
+    void onlyASingleShotIsExplainedWithItsCompiler(String mode, boolean hasCompiler) throws IOException {
+        List<JmhJson> results = results("B.c n=1: 10 ns", "B.c n=2: 20 ns");
+        results.forEach(result -> result.field("mode", mode));
+        Path file = Files.writeString(directory.resolve(Results.FILE), results.toString());
+        for (Score score : Results.read(file).scores()) {
+            String name = Profile.cpu.file(score.key().fileName());
+            new Stacks(Map.of("p/B.c_[j]", 80.0, "CompileBroker::compiler_thread_loop", 20.0))
+                    .draw(name, directory.resolve(RunDirectory.FLAME_GRAPHS).resolve(name));
+        }
+
+        assertThat(report("--by n", results)).isZero();
+
+        assertThat(output()).contains("% of CPU time");
+        assertThat(output().contains("\ncompiling ")).isEqualTo(hasCompiler);
     }
 
     @Test

@@ -10,6 +10,7 @@ import gcounter.testkit.Await;
 import gcounter.testkit.Jvm;
 import gcounter.testkit.Needs;
 import gcounter.testkit.Programs;
+import gcounter.testkit.Repository;
 import gcounter.testkit.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -27,6 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.Options;
 
 /** Runs of a moment, in this JVM. They need the list of benchmarks that JMH's annotation processor writes. */
 class RunIT {
@@ -122,7 +127,7 @@ class RunIT {
 
     @Test
     @Thorough
-    void namesTheVariablesThatReachAMeasuredJvmAndThoseOfLaterRounds() throws Exception {
+    void namesTheVariablesThatReachAMeasuredJvmAndResumesOnlyWithThem() throws Exception {
         Map<String, String> variables = Map.of("COUNTER_JAVA_OPTS", "-Xss2m", "JDK_JAVA_OPTIONS", "-Db=2");
 
         assertThat(runWith(variables, "ParserBenchmark", "parser=shapes"))
@@ -135,34 +140,38 @@ class RunIT {
                     .allSatisfy(file -> assertThat(file).content().doesNotContain("-Db=2"));
         }
 
-        String mixed = "Different inherited variables: COUNTER_JAVA_OPTS=-Xss2m JDK_JAVA_OPTIONS='-Db=***' for the"
-                + " first rounds, none for later ones.";
-        // As if it had been interrupted after the first of two rounds.
-        Path run = directory.resolve("run");
-        Files.writeString(run.resolve("results.environment.json"),
-                Files.readString(run.resolve("results.environment.json")).replace("\"-f\", \"1\"", "\"-f\", \"2\""));
-        assertThat(benchWith(Map.of(), "resume", run.toString())).contains("bench: " + mixed);
-        assertThat(run.resolve("report.txt")).content().containsOnlyOnce(mixed);
+        assertThat(Await.exit(start(Map.of(), "resume", directory.resolve("run").toString(), "--budget", "1m")))
+                .isEqualTo(255);
+        assertThat(directory.resolve("log")).content().contains("Different inherited variables:"
+                + " COUNTER_JAVA_OPTS=-Xss2m JDK_JAVA_OPTIONS='-Db=***' for the stored rounds, none for new ones.");
     }
 
     @Test
     @Thorough
-    void aResumeThatIsKilledHasRecordedTheVariablesOfItsRounds() throws Exception {
-        runWith(Map.of(), "ParserBenchmark", "parser=shapes");
-        Path run = directory.resolve("run");
-        Path record = run.resolve("results.environment.json");
-        Files.writeString(record, Files.readString(record).replace("\"-f\", \"1\"", "\"-f\", \"100\""));
-        String firstRound = Files.readString(run.resolve(Results.FILE));
+    void stopsBeforeItPoolsTheRoundsOfTwoNodes() throws Exception {
+        Path node = Files.createDirectory(directory.resolve("maelstrom")).resolve("counter");
+        Programs.write(node, "#!/bin/sh\n[ ! -f '" + directory.resolve("run/results.json") + "' ] || echo >>\"$0\"\n"
+                + "exec '" + Repository.path("maelstrom/counter") + "' \"$@\"\n");
 
-        Process resumed = start(Map.of("JDK_JAVA_OPTIONS", "-Xss2m"), "resume", run.toString());
-        Await.value("a second round", () -> Files.readString(run.resolve(Results.FILE)),
-                results -> !results.equals(firstRound) || !resumed.isAlive());
-        List<ProcessHandle> forks = resumed.descendants().toList();
-        Await.exit(resumed.destroyForcibly());
-        forks.forEach(ProcessHandle::destroyForcibly);
+        Process run = start(Map.of("GCOUNTER_HOME", directory.toString()), "run", "OneAddBenchmark", "-p",
+                "node=counter", "-f", "3", "-wi", "0", "-i", "1", "-r", "50ms", "--out", directory + "/run");
 
-        assertThat(Results.read(run).environment().mixedVariables()).containsExactly(
-                "Different inherited variables: none for the first rounds, JDK_JAVA_OPTIONS=-Xss2m for later ones.");
+        assertThat(Await.exit(run)).isEqualTo(255);
+        assertThat(directory.resolve("log")).content().contains(node + " has changed during the run");
+        assertThat(Results.read(directory.resolve("run")).scores().get(0).rounds()).isOne();
+    }
+
+    @Test
+    @Thorough
+    void plainJmhShowsTheMeanOfACounter() throws Exception {
+        Needs.linux();
+        Options options = new CommandLineOptions("FloodBenchmark", "-p", "node=counter", "-p", "mix=mixed", "-p",
+                "cores=all", "-f", "0", "-wi", "0", "-i", "3", "-r", "50ms");
+
+        Result<?> cpu = new Runner(options).runSingle().getSecondaryResults().get("nodeCpu");
+
+        assertThat(cpu.getStatistics().getN()).isEqualTo(3);
+        assertThat(cpu.getScore()).isPositive().isEqualTo(cpu.getStatistics().getMean());
     }
 
     @Test
@@ -211,7 +220,6 @@ class RunIT {
                 "-rf", "csv", "-rff", directory.resolve("r.csv").toString())).as(err::toString).isZero();
         List<Score> scores = Results.read(directory).scores();
         assertThat(scores).extracting(score -> score.param("options")).containsExactly("--slots 1", "");
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("mutex ran without --slots 1");
         // JMH writes numbers in the user's locale, and quotes those with a comma.
         Locale users = Locale.getDefault(Locale.Category.FORMAT);
         String cpu = String.format(users, "%f", scores.get(0).values("nodeCpu").mean());
@@ -327,21 +335,19 @@ class RunIT {
     @Test
     @Thorough
     void theNumberOfForksOverrulesTheBudget() throws Exception {
-        assertThat(bench("run", "AddPathBenchmark.handlers1$", "-p", "path=lock", "-p", "burst=64", "-p", "typo=1",
+        assertThat(bench("run", "AddPathBenchmark.handlers1$", "-p", "path=lock", "-p", "burst=64",
                 "-f", "2", "-wi", "0", "-i", "1", "-r", "600ms", "--budget", "1s", "--out", directory.toString()))
                 .isZero();
         assertThat(Results.read(directory).scores().get(0).rounds()).isEqualTo(2);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("--budget has no effect", "-p typo has no effect");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("--budget has no effect");
     }
 
     @Test
-    void warnsBeforeTheFirstForkAndInTheAnswerThatAPathIgnoresTheQueue() {
-        String warning = "-p queue has no effect on path=lock,node: only path=adder+queue reads it";
+    void refusesAParameterWithoutEffectBeforeTheFirstFork() {
+        assertThat(run("-p", "queue=xadd")).isEqualTo(254);
 
-        assertThat(run("-p", "queue=xadd")).as(err::toString).isZero();
-
-        assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("bench: " + warning);
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains(warning);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("queue has no effect on path=lock");
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test

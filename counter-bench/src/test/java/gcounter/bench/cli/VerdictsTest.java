@@ -178,14 +178,6 @@ class VerdictsTest {
     }
 
     @Test
-    void aForeignScoreIsJmhsEvenIfItIsASum() throws IOException {
-        Map<String, ?> count = Map.of("score", 10, "scoreUnit", "counts", "rawData", new int[][] {{1, 2}, {3, 4}});
-
-        assertThat(report(time("a.B.c", 1).field("secondaryMetrics", Map.of("gc.count", count))))
-                .contains("gc.count 10 counts");
-    }
-
-    @Test
     void variantsOfOneBenchmarkDoNotHideTheBaselinesOfAnother() throws IOException {
         assertThat(report(time("a.B.c", 1).param("variant", "old"), time("a.B.c", 3).param("variant", "new"),
                 JmhJson.node(forks(1)), JmhJson.node(forks(2)).param("node", "mutex")))

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,14 +101,15 @@ class WhatWasMeasuredTest extends AbstractReportTest {
     }
 
     @Test
-    void aComparisonOfQueuesNamesThePathThatHasNone() throws IOException {
-        assertThat(report("--by queue", twoValues(() -> addPath("node"), "queue", "array", "xadd"))).isZero();
+    void aComparisonOfQueuesIsRefusedForAPathThatHasNone() throws IOException {
+        assertThat(report("--by queue", twoValues(() -> addPath("node"), "queue", "array", "xadd")))
+                .isEqualTo(BAD_ARGUMENTS);
 
-        assertInAnswerAndReport("-p queue has no effect on path=node: only path=adder+queue reads it.");
+        assertThat(output()).contains("queue has no effect on path=node");
     }
 
     @Test
-    void aQueueThatIsReadGetsNoRemark() throws IOException {
+    void aQueueThatIsReadIsCompared() throws IOException {
         assertThat(report("--by queue", twoValues(() -> addPath("adder+queue"), "queue", "array", "xadd"))).isZero();
         assertThat(output()).contains("xadd against array").doesNotContain("no effect");
 
@@ -115,36 +117,15 @@ class WhatWasMeasuredTest extends AbstractReportTest {
         assertThat(output()).contains("y against x").doesNotContain("no effect");
     }
 
-    @ParameterizedTest
-    @CsvSource({"floor, true", "mutex, false"})
-    void aComparisonOfStoresNamesTheNodeThatUsesNone(String node, boolean warns) throws IOException {
-        Supplier<JmhJson> result =
-                () -> new JmhJson("gcounter.bench.wholenode.StoreBenchmark.add", forks(50)).param("node", node);
+    @Test
+    void onlyTheNodeThatUsesAStoreGetsAVerdictOnIt() throws IOException {
+        List<JmhJson> results = Stream.of("floor", "mutex").flatMap(node -> twoValues(
+                () -> new JmhJson("gcounter.bench.wholenode.StoreBenchmark.add", forks(50)).param("node", node),
+                "storeMicros", "0", "1000").stream()).toList();
 
-        assertThat(report("--by storeMicros", twoValues(result, "storeMicros", "0", "1000"))).isZero();
+        assertThat(report("--by storeMicros --threshold 5", results)).isEqualTo(PASSES);
 
-        assertThat(output().contains("-p storeMicros has no effect on node=floor")).isEqualTo(warns);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"databind, true", "scanner, false"})
-    void revisionsDoNotShareTheNodesOwnParser(String parser, boolean warns) throws IOException {
-        storeEnvironment("results", "'variants': {'before': {'revision': 'HEAD'}, 'now': {}}");
-        Supplier<JmhJson> result =
-                () -> new JmhJson("gcounter.bench.parser.ParserBenchmark.lines", forks(50)).param("parser", parser);
-
-        assertThat(report("", twoValues(result, "variant", "before", "now"))).isZero();
-
-        assertThat(output().contains("--rev replaces only")).isEqualTo(warns);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"lock, HEAD, true", "lock, '', false", "node, HEAD, false"})
-    void aReportSaysThatRevisionsShareTheirBaselines(String path, String revision, boolean warns) throws IOException {
-        storeEnvironment("results", "'variants': {'before': {'revision': '" + revision + "'}, 'now': {}}");
-
-        assertThat(report("", twoValues(() -> addPath(path), "variant", "before", "now"))).isZero();
-
-        assertThat(output().contains("the code of its baselines is today's on all sides.")).isEqualTo(warns);
+        assertThat(json("verdicts.json").get("comparisons")).singleElement()
+                .satisfies(row -> assertThat(row.at("/params/node").asText()).isEqualTo("mutex"));
     }
 }

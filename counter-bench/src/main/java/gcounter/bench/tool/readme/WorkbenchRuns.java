@@ -7,6 +7,7 @@ import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
 import gcounter.bench.tool.runner.WorkingTree;
+import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.program.LoggedProcess;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.InheritedVariables;
@@ -40,6 +41,8 @@ public final class WorkbenchRuns {
     public static final String LOAD_FLAGS =
             "--connections 4 --rate 100000 --concurrency 1000n --time-limit 10 --recovery-time 1";
 
+    private static final String NODE = "maelstrom/counter";
+    private static final String START_AGAIN = "Start a new run.";
     private static final String TESTS = "workbench";
     private static final String DAEMON = "daemon";
     private static final String BUILD = "daemon-build";
@@ -100,17 +103,19 @@ public final class WorkbenchRuns {
         if (Files.exists(file(TESTS))) {
             return Results.read(file(TESTS));
         }
+        Fingerprint node = new Fingerprint(List.of(home.resolve(NODE)));
         Map<String, Score> byFlags = new LinkedHashMap<>();
         for (int round = 0; round < StoppingRule.RELIABLE_ROUNDS; round++) {
             for (String flags : FLAGS) {
                 byFlags.merge(flags, test(flags), Score::pooledWith);
+                node.requireUnchanged(START_AGAIN);
             }
         }
         return write(List.copyOf(byFlags.values()), TESTS, command, InheritedVariables.ofNodes());
     }
 
     private Score test(String flags) throws IOException, InterruptedException {
-        String node = home.resolve("maelstrom/counter").toString();
+        String node = home.resolve(NODE).toString();
         workbench(List.of("test", "-w", "g-counter", "--bin", node), flags, TESTS);
         JsonNode results = JSON.readTree(directory.resolve("store/latest/results.json").toFile());
         return score(TEST, flags, results, "messages", number(results, "/net/servers/msgs-per-op"));
@@ -124,9 +129,11 @@ public final class WorkbenchRuns {
         String launcher = home.resolve("maelstrom/counterd").toString();
         // In a clone, the first start builds the daemon. The load would not wait for that.
         start(BUILD, List.of(launcher, "--version")).waitFor();
+        Fingerprint daemon = new Fingerprint(List.of(Path.of(launcher)));
         Score score = load(launcher);
         while (score.rounds() < StoppingRule.RELIABLE_ROUNDS) {
             score = score.pooledWith(load(launcher));
+            daemon.requireUnchanged(START_AGAIN);
         }
         InheritedVariables variables = InheritedVariables.of(System.getenv(), "COUNTERD_JAVA_OPTS");
         return write(List.of(score), DAEMON, command, variables); // a running daemon would count as another program

@@ -70,7 +70,7 @@ final class Profiles {
             throws IOException {
         ResultKey reference = key(pair.reference());
         ResultKey variant = key(pair.variant());
-        Comparison cpu = cpuTime(pair, variant.description());
+        Comparison cpu = cpuTime(pair, variant);
         boolean hasOldNames = !Files.exists(graphs.resolve(profile.file(variant.fileName())))
                 && !reference.fileNameWithoutHash().equals(variant.fileNameWithoutHash());
         Function<ResultKey, String> name = hasOldNames ? ResultKey::fileNameWithoutHash : ResultKey::fileName;
@@ -80,11 +80,14 @@ final class Profiles {
     }
 
     /** Returns the CPU time that a profile covers, if the benchmark measures it. A cold node's includes its start. */
-    private static Comparison cpuTime(Pair pair, Description description) {
+    private static Comparison cpuTime(Pair pair, ResultKey key) {
+        Description description = key.description();
         if (description.counter(AuxCounter.STARTED).isPresent()) {
             return pair.compare(AuxCounter.STARTED).in(Phase.COLD);
         }
-        boolean isMeasured = description.counter(AuxCounter.NODE_CPU).isPresent();
-        return pair.compare(isMeasured ? AuxCounter.NODE_CPU : NO_FIGURE);
+        if (description.counter(AuxCounter.NODE_CPU).isPresent()) {
+            return pair.compare(AuxCounter.NODE_CPU);
+        }
+        return pair.compare(NO_FIGURE).in(key.isSingleShot() ? Phase.UNNAMED : Phase.WARM);
     }
 }

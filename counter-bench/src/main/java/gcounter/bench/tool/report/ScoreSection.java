@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class ScoreSection {
     static final String CAPTION = "A score covers all iterations of all forks. Its error is half of a confidence"
             + " interval: JMH writes 99.9 % over the iterations, and bench 95 % over the forks. The range is that of"
-            + " the forks.";
+            + " the forks. A count is the mean of the iterations.";
 
     private final List<Row> rows = new ArrayList<>();
     private final Set<String> onlyNamed = new TreeSet<>();

@@ -7,6 +7,7 @@ import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import gcounter.bench.tool.catalog.Baselines;
+import gcounter.bench.tool.catalog.IgnoredSettings;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.comparison.Axis;
 import gcounter.lab.comparison.Case;
@@ -69,12 +70,18 @@ public final class Axes {
         if (criteria.by().isEmpty()) {
             axes.take(parameter(ResultKey.BENCH_VARIANT), Optional.empty(), score -> true);
             axes.take(parameter(ResultKey.VARIANT), Optional.empty(), score -> true);
-            axes.take(parameter(ResultKey.OPTIONS), Optional.empty(), axes.isBesideBaselineNodes().negate());
+            axes.take(parameter(ResultKey.OPTIONS), Optional.empty(),
+                    axes.isBesideBaselineNodes().negate().and(reads(ResultKey.OPTIONS)));
         } else {
-            axes.take(axis(criteria.coordinate(), scores), criteria.reference(), score -> true);
+            axes.take(axis(criteria.coordinate(), scores), criteria.reference(), reads(criteria.coordinate()));
         }
         axes.takeBaselines();
         return axes.cases;
+    }
+
+    /** The values of a parameter that a case ignores are one program, so they get no verdict. */
+    private static Predicate<Score> reads(String param) {
+        return score -> !IgnoredSettings.ignores(score.key(), param);
     }
 
     private static Axis parameter(String name) {
@@ -205,7 +212,7 @@ public final class Axes {
     }
 
     /**
-     * Rejects a {@code --by} that finds no pair, or whose reference does not exist.
+     * Rejects a {@code --by} that finds no pair, that has no effect, or whose reference does not exist.
      *
      * @throws OptionRules.InvalidOptionException that names the choices, or the command that compares runs
      */
@@ -222,6 +229,8 @@ public final class Axes {
                 : "choose from " + String.join(", ", choices);
         OptionRules.require(choices.contains(name),
                 "--by " + name + " finds nothing to compare: no two results differ in it alone; " + advice);
+        IgnoredSettings.requireEffect(
+                scores.stream().map(Score::key).filter(key -> key.params().containsKey(name)).toList(), name);
         Set<String> values = values(axis(name, scores), scores);
         criteria.reference().ifPresent(reference -> OptionRules.require(values.contains(reference), "--by " + name
                 + " has no value '" + reference + "'; choose from "

@@ -3,7 +3,6 @@ package gcounter.bench.tool.results;
 import com.google.common.collect.ImmutableMap;
 import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.Description;
-import gcounter.bench.tool.catalog.IgnoredSettings;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.comparison.Finding;
@@ -39,7 +38,7 @@ public final class ComparedResults {
         this.labels = new Labels(scores);
         List<Pair> pairs = cases.stream().flatMap(one -> pairs(one).stream()).toList();
         Findings judged = criteria.gate().judge(pairs, labels::of);
-        this.findings = judged.withRemarks(variables()).withRemarks(ignoredSettings())
+        this.findings = judged.withRemarks(variables())
                 .withRemarks(exclusions(criteria, judged)).withRemarks(contradictions())
                 .withRemarks(failedForks()).withRemarks(warmUps()).withRemarks(unjudged(judged))
                 .withRemarks(unmeasured()).withRemarks(environments()).withRemarks(unequalIterations(judged));
@@ -160,15 +159,6 @@ public final class ComparedResults {
         }
         boolean isOfOneRun = known.size() < runs.size();
         return (isOfOneRun ? variables.remark("The " + first + " run") : variables.remark()).stream().toList();
-    }
-
-    private List<String> ignoredSettings() {
-        List<ResultKey> keys = scores.stream().map(Score::key).toList();
-        List<ResultKey> ofRevisions = scores.stream()
-                .filter(score -> environment(score.run()) != null && environment(score.run()).hasRevisions())
-                .map(Score::key).toList();
-        return Stream.concat(IgnoredSettings.parameters(keys).stream(), IgnoredSettings.revision(ofRevisions).stream())
-                .map(warning -> warning + ".").toList();
     }
 
     /** Returns the record of a run; null if it has none. */

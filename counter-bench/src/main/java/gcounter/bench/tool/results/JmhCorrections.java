@@ -42,7 +42,7 @@ public final class JmhCorrections {
             putPercentiles(node, all);
             if (percentile.matches()) {
                 node.put("score", primary.getPercentile(PERCENT * Double.parseDouble(percentile.group(1))));
-            } else if (isCount(name, metric)) {
+            } else if (isCount(name, metric) && !isOurCounter(parsed, metric)) {
                 node.put("score", all.getSum());
             } else if (all.getN() > 0) {
                 putScore(node, metric.means());
@@ -56,12 +56,17 @@ public final class JmhCorrections {
         return metric.scoreUnit().equals("#") || metric.scoreUnit().equals("counts") || name.equals("gc.time");
     }
 
+    /** The build makes JMH average the counters of whole nodes. */
+    private static boolean isOurCounter(JmhEntry entry, JmhMetric metric) {
+        return metric.scoreUnit().equals("#") && entry.key().description().isWholeNode();
+    }
+
     private static void putPercentiles(ObjectNode metric, Statistics all) {
         metric.path("scorePercentiles").properties().forEach(rank ->
                 rank.setValue(metric.numberNode(all.getPercentile(Double.parseDouble(rank.getKey())))));
     }
 
-    /** JMH adds up the iterations of an auxiliary counter, and its score means nothing for a node at a fixed pace. */
+    /** JMH gives all iterations of a counter one weight, and its score means nothing for a node at a fixed pace. */
     public static void correctScores(ObjectNode entry) throws IOException {
         Score score = JmhEntry.read(entry);
         Description description = score.key().description();

@@ -48,7 +48,7 @@ final class JmhFigures {
         secondaryMetrics.forEach((label, metric) -> {
             String name = label.replaceFirst("^·", ""); // older versions of JMH mark a profiler's figures
             Figure figure = description.counter(name).map(counter -> counted(counter, metric))
-                    .orElseGet(() -> plain(metric));
+                    .orElseGet(() -> secondary(name, metric));
             figures.put(figures.containsKey(name) ? "secondary " + name : name, figure);
         });
         figures.computeIfPresent(Score.ALLOCATION, (name, bytes) -> withoutTheHarness(bytes));
@@ -65,6 +65,15 @@ final class JmhFigures {
 
     private Figure plain(JmhMetric metric) {
         return figure(metric.scoreUnit(), metric.means(), metric.score(), metric.scoreError());
+    }
+
+    /**
+     * JMH gives no error if its score is the sum or the extreme of the iterations, as for {@code gc.count}. The score
+     * is then their mean, like the forks' values. A percentile of all samples stays.
+     */
+    private Figure secondary(String name, JmhMetric metric) {
+        boolean isLikeTheForks = Double.isFinite(metric.scoreError()) || Score.isPercentile(name);
+        return isLikeTheForks ? plain(metric) : new Figure(metric.scoreUnit(), metric.means());
     }
 
     /** The scores in our own files are derived from the forks, by the rules of the release that wrote them. */

@@ -77,6 +77,10 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
                 failedForks + later.failedForks);
     }
 
+    static boolean isPercentile(String figure) {
+        return PERCENTILE.matcher(figure).matches();
+    }
+
     Score inRun(String name) {
         return new Score(key, conditions, figures, name, isWarmingUp, failedForks);
     }
@@ -167,7 +171,7 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
         }
         String unit = figure(Description.SCORE).unit();
         return figures.keySet().stream().filter(name -> figure(name).unit().equals(unit))
-                .filter(name -> !name.equals(Description.SCORE) && !PERCENTILE.matcher(name).matches()).toList();
+                .filter(name -> !name.equals(Description.SCORE) && !isPercentile(name)).toList();
     }
 
     /** Returns the other figures whose meaning is known, the parts, and the allocation. */
@@ -228,7 +232,7 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
         if (counter.isPresent()) {
             return Quantity.cost(counter.get().meaning());
         }
-        if (PERCENTILE.matcher(figure).matches()) {
+        if (isPercentile(figure)) {
             return Quantity.cost(figure + " latency");
         }
         boolean isPart = parts().contains(figure);

@@ -4,6 +4,7 @@ import com.google.common.base.Stopwatch;
 import gcounter.bench.tool.report.BenchReport;
 import gcounter.bench.tool.results.Results;
 import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.experiment.RunProgress;
@@ -34,8 +35,6 @@ public final class BenchmarkRun {
     private final PrintStream err;
     private final EnvironmentProbe probe;
     private final InheritedVariables variables;
-    /** The record of the rounds before the run was resumed; null if there are none. */
-    private final Environment stored;
     /** The time that the run took before it was resumed. */
     private final Duration earlier;
     private final Stopwatch measuring = Stopwatch.createUnstarted();
@@ -52,7 +51,6 @@ public final class BenchmarkRun {
         this.probe = WorkingTree.probe(home, experiment.variants());
         boolean startsNodes = experiment.trials().stream().anyMatch(Trial::isWholeNode);
         this.variables = startsNodes ? InheritedVariables.ofNodes() : InheritedVariables.of(System.getenv(), "");
-        this.stored = Files.exists(file) ? directory.earlier().orElse(null) : null;
         this.earlier = directory.elapsed();
     }
 
@@ -67,12 +65,10 @@ public final class BenchmarkRun {
         skipped.forEach(err::println);
         alternating = experiment.alternation().select(trials, experiment.criteria(), experiment.jmh(),
                 line -> err.println("bench: " + line));
-        Environment now = environment(List.of());
-        requireSameProgram(now);
+        requireSameProgram(environment(List.of()));
         files.check();
-        now.mixedVariables().forEach(line -> err.println("bench: " + line));
-        ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), platform.confinesNodes(),
-                this::beforeFirstResult);
+        Fingerprint nodes = nodes(trials);
+        ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), platform.confinesNodes());
         MachineLock lock = new MachineLock();
         try (lock; JmhLog log = new JmhLog(files);
                 Interruption interruption = new Interruption(BenchmarkRun::stopForks, this::sayHowToGoOn)) {
@@ -83,8 +79,8 @@ public final class BenchmarkRun {
                 Rounds rounds = extraBudget == null ? experiment.rounds(trials)
                         : experiment.roundsUntil(earlier.plus(extraBudget));
                 RunProgress progress = rounds.progress(trials.size(), this::elapsed);
-                Forks forks = new Forks(experiment.jmh(), alternating, log, results, directory.path(), interruption,
-                        progress, err);
+                Forks forks = new Forks(experiment.jmh(), alternating, nodes, log, results, directory.path(),
+                        interruption, progress, err);
                 run(trials, rounds, forks);
             } finally {
                 finish(results);
@@ -119,11 +115,14 @@ public final class BenchmarkRun {
         }
     }
 
-    /** A resumed run records its variables now, because a kill would keep its rounds and lose its last record. */
-    private void beforeFirstResult() throws IOException {
-        if (stored != null) {
-            writeEnvironment(stored.flags());
+    private static Fingerprint nodes(List<Trial> trials) throws IOException {
+        List<Path> programs = new ArrayList<>();
+        for (Trial one : trials) {
+            if (one.isWholeNode()) {
+                programs.add(one.node().program());
+            }
         }
+        return new Fingerprint(programs);
     }
 
     private void run(List<Trial> trials, Rounds rounds, Forks forks) throws IOException, InterruptedException {
@@ -163,9 +162,8 @@ public final class BenchmarkRun {
 
     private Environment environment(List<String> flags) {
         List<String> benchmarks = alternating.stream().map(one -> one.resultKey().name()).distinct().toList();
-        Environment now = probe.environment(experiment.command(), experiment.arguments(), flags, variables, earlier)
+        return probe.environment(experiment.command(), experiment.arguments(), flags, variables, earlier)
                 .withAlternating(benchmarks);
-        return stored == null ? now : now.after(stored);
     }
 
     private void writeEnvironment(List<String> flags) throws IOException {

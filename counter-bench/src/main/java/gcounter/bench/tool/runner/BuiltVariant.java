@@ -96,6 +96,11 @@ public record BuiltVariant(String name, Path counter, NodeJvm jvm, Provenance pr
 
     /** The classes of another revision come before those in the jar of the benchmarks. */
     String classPath(String usual) {
-        return counter == null ? usual : counter.getParent().resolveSibling(JAR) + File.pathSeparator + usual;
+        return counter == null ? usual : jar() + File.pathSeparator + usual;
+    }
+
+    /** Returns the node's jar of a revision. */
+    Path jar() {
+        return counter.getParent().resolveSibling(JAR);
     }
 }

@@ -1,6 +1,5 @@
 package gcounter.bench.tool.runner;
 
-import gcounter.bench.tool.catalog.IgnoredSettings;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.bench.tool.results.Axes;
 import gcounter.bench.tool.results.Criteria;
@@ -21,10 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
@@ -86,26 +83,21 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         if (jmh().getForkCount().hasValue() && rule != null) {
             console.accept("-f sets the number of rounds, so --budget has no effect");
         }
-        for (int i = 1; i < arguments.size(); i++) {
-            String param = arguments.get(i).replaceFirst("=.*", "");
-            boolean isUnknown = trials.stream().noneMatch(one -> one.params().containsKey(param));
-            if (arguments.get(i - 1).equals("-p") && isUnknown) {
-                console.accept("-p " + param + " has no effect: none of these benchmarks has such a parameter");
-            }
-        }
-        IgnoredSettings.parameters(trials.stream().map(Trial::resultKey).toList()).forEach(console);
     }
 
-    /** Returns a warning if {@code -p options} was given, and some of the nodes do not get them. */
-    public Optional<String> ignoredOptions() {
-        String options = jmh().getParameter(ResultKey.OPTIONS).orElse(List.of()).stream()
-                .filter(value -> !value.isBlank()).collect(Collectors.joining(", "));
-        String nodes = trials().stream().filter(one -> one.resultKey().isBaselineNode())
-                .map(one -> one.params().get(ResultKey.NODE)).distinct().collect(Collectors.joining(", "));
-        if (options.isEmpty() || nodes.isEmpty()) {
-            return Optional.empty();
+    /**
+     * Rejects a parameter that none of the chosen cases reads. JMH does not list the parameters that it was given.
+     *
+     * @param words the command line from which JMH has taken its options
+     */
+    public void checkParameters(List<String> words) {
+        List<Trial> trials = trials();
+        for (String word : words) {
+            String param = word.replaceFirst("^--?p=?", "").replaceFirst("=.*", "");
+            if (jmh().getParameter(param).hasValue()) {
+                ParameterCheck.requireEffect(param, jmh().getParameter(param).get(), trials);
+            }
         }
-        return Optional.of("Only node=counter gets -p options, so " + nodes + " ran without " + options + ".");
     }
 
     /** Returns whether its parameters alone give variants to compare: node options, or the values of {@code --by}. */
@@ -126,15 +118,8 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     /** Builds the variants, and returns the same plan for all of them. */
     public Experiment with(List<Variant> wanted, Path home, Consumer<String> console)
             throws IOException, InterruptedException, Revision.BuildException {
-        List<Trial> baselines = trials().stream()
-                .filter(one -> isNamed(one, jmh()) || wanted.size() == 1)
-                .filter(one -> !one.resultKey().isProduct()).toList();
-        boolean hasRevisions = wanted.stream().anyMatch(variant -> !variant.revision().isEmpty());
-        if (hasRevisions) {
-            IgnoredSettings.revision(baselines.stream().map(Trial::resultKey).toList())
-                    .ifPresent(warning -> console.accept("bench: " + warning));
-        }
-        boolean hasBaselines = baselines.stream().anyMatch(one -> one.params().containsKey(ResultKey.NODE));
+        boolean hasBaselines = trials().stream().filter(one -> isNamed(one, jmh()) || wanted.size() == 1)
+                .anyMatch(one -> !one.resultKey().isProduct() && one.params().containsKey(ResultKey.NODE));
         List<BuiltVariant> built = BuiltVariant.of(wanted, hasBaselines, home, console);
         return new Experiment(arguments, selections, built, profile, rule, criteria, alternation);
     }

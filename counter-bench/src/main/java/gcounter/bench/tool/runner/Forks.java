@@ -4,6 +4,7 @@ import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.results.Score;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.measurement.Figure;
@@ -36,11 +37,12 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
  *
  * @param jmh         the options of the whole run
  * @param alternating the trials whose forks alternate
+ * @param nodes       the whole nodes as they were at the start
  * @param log         takes JMH's output
  * @param directory   the run's directory
  * @param err         takes a line for each result
  */
-record Forks(Options jmh, List<Trial> alternating, JmhLog log, ResultsFile results, Path directory,
+record Forks(Options jmh, List<Trial> alternating, Fingerprint nodes, JmhLog log, ResultsFile results, Path directory,
         Interruption interruption, RunProgress progress, PrintStream err) implements BenchmarkGroup.Instrument {
     /** A profile runs this many times as long as a round, so that it has thousands of samples. */
     private static final int PROFILE_STRETCH = 4;
@@ -161,7 +163,12 @@ record Forks(Options jmh, List<Trial> alternating, JmhLog log, ResultsFile resul
         }
         try {
             Runner runner = new Runner(options.build(), log.format());
-            return first.resultIn(first.isWholeNode() ? runner.run() : first.variant().withItsClasses(runner::run));
+            if (!first.isWholeNode()) {
+                return first.resultIn(first.variant().withItsClasses(runner::run));
+            }
+            RunResult result = first.resultIn(runner.run());
+            nodes.requireUnchanged("Start a new run, or undo the change. " + BenchmarkRun.howToGoOn(directory));
+            return result;
         } catch (RunnerException e) {
             throw failure(e, "");
         }

@@ -1,34 +1,41 @@
 package gcounter.bench.tool.runner;
 
 import com.google.common.primitives.Ints;
+import gcounter.bench.tool.catalog.IgnoredSettings;
+import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.services.flags.OptionRules.InvalidOptionException;
 import java.lang.reflect.Field;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Rejects parameter values that don't fit their fields. JMH would find them only when their fork starts. Stateless. */
+/** Rejects parameters that would fail only in their fork, or that would have no effect. Stateless. */
 final class ParameterCheck {
     private ParameterCheck() {}
 
+    static void requireEffect(String param, Collection<String> values, List<Trial> trials) {
+        List<ResultKey> keys =
+                trials.stream().filter(one -> one.params().containsKey(param)).map(Trial::resultKey).toList();
+        if (keys.isEmpty()) {
+            String known = trials.stream().flatMap(one -> one.params().keySet().stream()).distinct()
+                    .collect(Collectors.joining(", "));
+            throw new InvalidOptionException("none of these benchmarks has the parameter " + param + "; they have "
+                    + (known.isEmpty() ? "none" : known));
+        }
+        boolean asksForEffect = param.equals(IgnoredSettings.STORE_MICROS) ? values.size() > 1
+                : !values.stream().allMatch(String::isBlank);
+        if (asksForEffect) {
+            IgnoredSettings.requireEffect(keys, param);
+        }
+    }
+
     static void check(Trial one) {
-        for (Field field : owner(one.declaration().getUserClassQName()).getFields()) {
+        for (Field field : one.owner().getFields()) {
             String value = one.params().get(field.getName());
             if (value != null) {
                 check(field, value);
             }
-        }
-    }
-
-    /** JMH names a nested class with dots, as the source does. */
-    private static Class<?> owner(String name) {
-        try {
-            return Class.forName(name, false, ParameterCheck.class.getClassLoader());
-        } catch (ClassNotFoundException e) {
-            int dot = name.lastIndexOf('.');
-            if (dot < 0) {
-                throw new IllegalStateException("a benchmark without its class: " + name, e);
-            }
-            return owner(name.substring(0, dot) + "$" + name.substring(dot + 1));
         }
     }
 

@@ -41,7 +41,6 @@ final class ResultsFile {
     private static final String ROUNDS = "rounds";
 
     private final Path file;
-    private final Preparation preparation;
     private final List<Trial> order;
     private final List<Case<Score>> groups;
     private final Map<ResultKey, JsonNode> entries = new LinkedHashMap<>();
@@ -51,23 +50,16 @@ final class ResultsFile {
     private List<Score> scores = List.of();
     private boolean hasGrown;
 
-    /** Runs once, just before the first new result is written. */
-    interface Preparation {
-        void run() throws IOException;
-    }
-
     /**
      * @param order    the order of the trials in the file, which decides their references
      * @param criteria decides which trials share their rounds
      * @param canPin   whether this system pins the forks that ask for it
      */
-    ResultsFile(Path file, List<Trial> order, Criteria criteria, boolean canPin, Preparation preparation)
-            throws IOException {
+    ResultsFile(Path file, List<Trial> order, Criteria criteria, boolean canPin) throws IOException {
         this.file = file;
         this.order = order;
         this.groups = Axes.cases(Trial.unmeasured(order), criteria);
         this.canPin = canPin;
-        this.preparation = preparation;
         if (Files.exists(file)) {
             scores = Results.read(file).scores();
             for (JsonNode entry : JSON.readTree(file.toFile())) {
@@ -82,9 +74,6 @@ final class ResultsFile {
     void add(Map<Trial, RunResult> fork, boolean alternated) throws IOException {
         for (Map.Entry<Trial, RunResult> result : fork.entrySet()) {
             append(entry(result.getKey(), result.getValue(), alternated));
-        }
-        if (!hasGrown) {
-            preparation.run();
         }
         AtomicFile.write(file, entries.keySet().stream().sorted(Comparator.comparingInt(this::position))
                 .map(key -> entries.get(key).toString()).collect(Collectors.joining(",\n", "[\n", "\n]\n")));

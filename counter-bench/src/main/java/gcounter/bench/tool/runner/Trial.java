@@ -117,6 +117,24 @@ record Trial(String benchmark, Mode mode, Map<String, String> params, BuiltVaria
         return Declarations.of(benchmark).orElseThrow();
     }
 
+    /** Returns the class that declares it. */
+    Class<?> owner() {
+        return owner(declaration().getUserClassQName());
+    }
+
+    /** JMH names a nested class with dots, as the source does. */
+    private static Class<?> owner(String name) {
+        try {
+            return Class.forName(name, false, Trial.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            int dot = name.lastIndexOf('.');
+            if (dot < 0) {
+                throw new IllegalStateException("a benchmark without its class: " + name, e);
+            }
+            return owner(name.substring(0, dot) + "$" + name.substring(dot + 1));
+        }
+    }
+
     /** Returns the number of its warm-up iterations, as JMH chooses it. */
     int warmUps(Options jmh) {
         int usual = mode == Mode.SingleShotTime ? Defaults.WARMUP_ITERATIONS_SINGLESHOT : Defaults.WARMUP_ITERATIONS;

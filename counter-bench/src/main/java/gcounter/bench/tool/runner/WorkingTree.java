@@ -1,6 +1,8 @@
 package gcounter.bench.tool.runner;
 
 import com.google.common.hash.Hashing;
+import gcounter.bench.Home;
+import gcounter.lab.program.ProgramFiles;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.Provenance;
 import gcounter.node.ProgramVersion;
@@ -31,7 +33,7 @@ public final class WorkingTree {
         String built = ProgramVersion.number().replaceFirst("^[^+]*\\+g", "");
         String commit = git(home, "describe", "--always", "--exclude=*", "--dirty=+").orElse(built);
         String changes = git(home, "diff", "--no-ext-diff", "HEAD", "--", ".", ":!*.md", ":!counter-bench/results")
-                .orElse("");
+                .orElseGet(WorkingTree::jarHash);
         // The directory of a build is named after the hash of its files.
         List<Path> builds = variants.stream().map(BuiltVariant::counter).toList();
         String sources = Hashing.farmHashFingerprint64()
@@ -41,6 +43,11 @@ public final class WorkingTree {
                 .forEach(variant -> provenance.put(variant.name(), variant.provenance()));
         String jmh = Version.getPlainVersion();
         return new EnvironmentProbe(new EnvironmentProbe.Subject(commit, sources, jmh, provenance));
+    }
+
+    /** Without git, the jar of the benchmarks shows an edit. It also holds the node's classes. */
+    private static String jarHash() {
+        return Files.isRegularFile(Home.code()) ? ProgramFiles.of(Home.code()).hash() : "";
     }
 
     /** Returns the names and texts of the sources that git does not track, such as a new benchmark. */

@@ -1,6 +1,7 @@
 package gcounter.bench.tool.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import gcounter.bench.tool.results.Criteria;
 import gcounter.bench.wholenode.NodeBenchmark;
@@ -12,7 +13,6 @@ import java.io.ObjectOutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,15 +103,31 @@ class TrialTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "node=counter,mutex,queue | options=,--slots=1 | mutex, queue ran without --slots=1.",
-        "node=counter             | options=,--slots=1 |",
-        "node=counter,mutex       | window=64          |"})
-    void anExperimentNamesTheNodesThatLackItsOptions(String nodes, String param, String warning) throws Exception {
-        Options jmh = new CommandLineOptions("NodeBenchmark", "-p", nodes, "-p", param);
+    @CsvSource(delimiter = '|', textBlock = """
+            ParserBenchmark -p parsr=shapes                           | has the parameter parsr; they have parser
+            ParserBenchmark -pparsr=shapes                            | has the parameter parsr
+            ParserBenchmark -p=parsr=shapes                           | has the parameter parsr
+            AddPathBenchmark -p path=node -p queue=xadd               | queue has no effect on path=node
+            AddPathBenchmark -p path=node,adder+queue -p queue=xadd   |
+            StoreBenchmark -p node=floor -p storeMicros=0,1000        | storeMicros has no effect on node=floor
+            StoreBenchmark -p node=floor,mutex -p storeMicros=0,1000  |
+            StoreBenchmark -p node=floor                              |
+            NodeBenchmark -p node=mutex -p options=,--slots=1         | options has no effect on node=mutex
+            NodeBenchmark -p node=counter,mutex -p options=,--slots=1 |
+            ParserBenchmark NodeBenchmark -p window=64                |
+            """)
+    void anExperimentRefusesAParameterThatNoCaseReads(String command, String refusal) throws Exception {
+        String[] words = command.split(" ");
+        Experiment experiment =
+                new Experiment(List.of(), List.of(new CommandLineOptions(words)), null, Alternation.OURS);
 
-        assertThat(new Experiment(List.of(), List.of(jmh), null, Alternation.OURS).ignoredOptions())
-                .isEqualTo(Optional.ofNullable(warning).map("Only node=counter gets -p options, so "::concat));
+        Throwable thrown = catchThrowable(() -> experiment.checkParameters(List.of(words)));
+
+        if (refusal == null) {
+            assertThat(thrown).isNull();
+        } else {
+            assertThat(thrown).hasMessageContaining(refusal);
+        }
     }
 
     private static Trial node(Map<String, String> params) {

@@ -10,6 +10,7 @@ import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.lab.stats.Samples;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -31,8 +32,17 @@ public final class Comparison {
     private final Standard standard;
     private final Estimate estimate;
 
-    /** A variant's name, its figure in each round, and whether forks of it have failed. */
-    public record Side(String name, ForkValues values, boolean lacksForks) {}
+    /** A variant's name, and its figure in each round. */
+    public record Side(String name, ForkValues values, Flaw flaw) {}
+
+    /** What keeps a side from some verdicts. */
+    public enum Flaw {
+        NONE,
+        /** Some forks have failed, or have no finite value. The others can show a loss, but can't rule one out. */
+        LACKS_FORKS,
+        /** The program gave wrong answers, so it gets no verdict. */
+        NOT_VALID
+    }
 
     public Comparison(Quantity quantity, String unit, Phase phase, Side variant, Side reference) {
         Samples samples = Samples.of(variant.values, reference.values);
@@ -148,7 +158,8 @@ public final class Comparison {
     /** Returns whether the whole interval is a loss beyond the threshold. Holm's correction may still leave it open. */
     public boolean isClearLoss() {
         Ratio gain = gain();
-        return gain.hasInterval() && gain.high() * standard.limit() < 1 && !isBelowResolution();
+        boolean isLoss = gain.hasInterval() && gain.high() * standard.limit() < 1;
+        return isLoss && !isBelowResolution() && invalidSide().isEmpty();
     }
 
     /**
@@ -171,9 +182,9 @@ public final class Comparison {
     /** Returns whether the variant is better, equal or worse. */
     public RatioVerdict verdict() {
         if (isBelowResolution()) {
-            return unlessForksFailed(RatioVerdict.EQUAL);
+            return unlessFlawed(RatioVerdict.EQUAL);
         }
-        return unlessForksFailed(RatioVerdict.of(direction(gain(estimate.ratio()))));
+        return unlessFlawed(RatioVerdict.of(direction(gain(estimate.ratio()))));
     }
 
     /** Returns the verdict that reports show: that against the threshold, if there is one. */
@@ -193,18 +204,23 @@ public final class Comparison {
         return shown.holds(1) == exact.holds(1) && (!hasThreshold || shown.factor() > limit);
     }
 
-    /** Returns whether more forks can bring a verdict. They can't make up for a missing side or a failed fork. */
+    /** Returns whether more forks can bring a verdict. They can't make up for a missing side or a flaw. */
     boolean gainsFromForks() {
-        return ratio().rounds() > 0 && !lacksForks();
+        return ratio().rounds() > 0 && !hasFlaw();
     }
 
-    private boolean lacksForks() {
-        return variant.lacksForks || reference.lacksForks;
+    private boolean hasFlaw() {
+        return variant.flaw != Flaw.NONE || reference.flaw != Flaw.NONE;
     }
 
-    /** The remaining forks can show a loss, but they can't rule one out. */
-    private RatioVerdict unlessForksFailed(RatioVerdict verdict) {
-        return lacksForks() && !verdict.isLoss() ? RatioVerdict.UNDECIDED : verdict;
+    /** Returns the name of a side that is not valid. */
+    public Optional<String> invalidSide() {
+        return Stream.of(variant, reference).filter(side -> side.flaw == Flaw.NOT_VALID).map(Side::name).findFirst();
+    }
+
+    private RatioVerdict unlessFlawed(RatioVerdict verdict) {
+        boolean stands = !hasFlaw() || verdict.isLoss() && invalidSide().isEmpty();
+        return stands ? verdict : RatioVerdict.UNDECIDED;
     }
 
     /** Among many comparisons, an interval can miss 1 and still not show a difference. */
@@ -226,10 +242,10 @@ public final class Comparison {
      */
     public RatioVerdict againstThreshold() {
         if (differs()) {
-            return unlessForksFailed(cost().value() > 1 ? RatioVerdict.SLOWER : RatioVerdict.FASTER);
+            return unlessFlawed(cost().value() > 1 ? RatioVerdict.SLOWER : RatioVerdict.FASTER);
         }
         boolean rulesOutALoss = cost().high() <= standard.limit() || isAnyLossBelowResolution() || allocatesNoMore();
-        return unlessForksFailed(rulesOutALoss ? RatioVerdict.NOT_SLOWER : RatioVerdict.UNDECIDED);
+        return unlessFlawed(rulesOutALoss ? RatioVerdict.NOT_SLOWER : RatioVerdict.UNDECIDED);
     }
 
     private boolean differs() {

@@ -9,7 +9,8 @@ public enum OverallVerdict {
 
     /** The description of the flag {@code --bisect}. */
     public static final String BISECT_HELP = "Exit as 'git bisect run' expects: 0 if no variant is slower than its "
-            + "reference, 1 if one is, 125 if the experiment can't tell or a revision can't be built. Default: off";
+            + "reference, 1 if one is, 125 if the experiment can't tell or a revision can't be built or measured. "
+            + "Default: off";
 
     private final String words;
     private final int status;

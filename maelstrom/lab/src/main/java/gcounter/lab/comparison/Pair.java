@@ -1,7 +1,9 @@
 package gcounter.lab.comparison;
 
+import gcounter.lab.comparison.Comparison.Flaw;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.measurement.Measurement;
+import gcounter.lab.stats.ForkValues;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -28,8 +30,12 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
             return measurement == null;
         }
 
-        int failedForks() {
-            return isMissing() ? 0 : measurement.failedForks();
+        private Comparison.Side side(ForkValues values) {
+            if (!isMissing() && !measurement.isValid()) {
+                return new Comparison.Side(name, values, Flaw.NOT_VALID);
+            }
+            boolean lacksForks = values.infiniteForks() > 0 || !isMissing() && measurement.failedForks() > 0;
+            return new Comparison.Side(name, values, lacksForks ? Flaw.LACKS_FORKS : Flaw.NONE);
         }
 
         public Figure figure(String figure) {
@@ -115,7 +121,6 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
         Figure own = essentialDifference().isPresent() ? Figure.NONE
                 : variant.figure(figure).in(unit(figure)).orElse(Figure.NONE);
         return new Comparison(anySide().quantity(figure), unit(figure), anySide().phase(figure),
-                new Comparison.Side(variant.name, own.forks(), variant.failedForks() > 0),
-                new Comparison.Side(reference.name, reference.figure(figure).forks(), reference.failedForks() > 0));
+                variant.side(own.forks()), reference.side(reference.figure(figure).forks()));
     }
 }

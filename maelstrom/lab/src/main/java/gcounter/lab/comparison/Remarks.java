@@ -107,6 +107,12 @@ final class Remarks {
             if (!comparison.hasBothSides()) {
                 sentences.add(label + " can't be compared: " + reason(finding.pair(), finding.figure()) + ".");
             }
+            for (Comparison.Side side : List.of(comparison.variant(), comparison.reference())) {
+                if (side.values().infiniteForks() > 0) {
+                    sentences.add(label + " is infinite in " + side.values().infiniteForks() + " of the forks of "
+                            + side.name() + ". The ratio leaves those out, so it can't rule out a loss.");
+                }
+            }
             comparison.outliers().forEach(sentence -> sentences.add(label + ": " + sentence));
         }
     }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * <p>A profiler slows a node down, so a profile supplies only each function's share. The shares are multiplied by the
  * CPU time per operation that the rounds measured without the profiler. If the rounds measured no CPU time, the table
- * shows the shares in percent. A profile covers its JVM's whole life, so the table of a warm node leaves out the
+ * shows the shares in percent. A profile covers its JVM's whole life, so the table for warm code leaves out the
  * compiler's threads.
  *
  * <p>Two forms of one program get a differential flame graph. Two different programs keep their plain graphs, because
@@ -166,7 +166,7 @@ public record Explanation(String title, Comparison cpu, List<Change> changes, Li
     }
 
     private List<String> head() {
-        String unit = cpu.isMeasured() ? "µs per operation" + cpu.phase().suffix() : "% of CPU time, including warm-up";
+        String unit = cpu.isMeasured() ? "µs per operation" + cpu.phase().suffix() : "% of CPU time";
         return List.of(unit, "#" + cpu.reference().name(), "#" + cpu.variant().name(), "#change");
     }
 

@@ -45,6 +45,11 @@ public interface Measurement {
         return 0;
     }
 
+    /** Returns false if the program gave wrong answers, so that its speed means nothing. */
+    default boolean isValid() {
+        return true;
+    }
+
     default Conditions conditions() {
         return Conditions.NONE;
     }

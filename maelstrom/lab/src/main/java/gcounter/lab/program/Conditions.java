@@ -21,7 +21,13 @@ import java.util.stream.Stream;
 public record Conditions(Map<String, String> all, Map<String, String> masked) {
     public static final Conditions NONE = new Conditions(Map.of());
 
-    private static final List<String> DESCRIPTIVE = List.of("program", "commit", "java-opts");
+    /** The executable of a node's JVM, or {@link #NO_JAVA}. Absent if the node had ended. */
+    public static final String JAVA = "java";
+    public static final String NO_JAVA = "none";
+    /** The arguments that a baseline has ignored. */
+    public static final String IGNORED = "ignored-arguments";
+
+    private static final List<String> DESCRIPTIVE = List.of("program", "commit", "java-opts", JAVA, IGNORED);
 
     public Conditions(Map<String, String> all) {
         this(all, Map.of());
@@ -60,12 +66,19 @@ public record Conditions(Map<String, String> all, Map<String, String> masked) {
         return Secrets.maskVariables(variables);
     }
 
+    /** Returns these conditions with one more, unless its value is empty. */
+    public Conditions with(String name, String value) {
+        Map<String, String> more = new LinkedHashMap<>(all);
+        more.put(name, value);
+        return value.isEmpty() ? this : new Conditions(more, masked);
+    }
+
     /** Returns a value as it may be shown. */
     public String get(String name) {
         return masked.getOrDefault(name, all.getOrDefault(name, "unknown"));
     }
 
-    /** Leaves out the path, the commit and the typed options, because the hash and the variables cover them. */
+    /** Leaves out those that follow from the others, such as the path and the typed options. */
     public Conditions withoutDescriptions() {
         Map<String, String> others = new LinkedHashMap<>(all);
         others.keySet().removeAll(DESCRIPTIVE);

@@ -7,62 +7,78 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collection;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
  * The files of a program: the executable and, for a script, the files that it names, such as
- * {@code "$home/target/node.jar"}. They are looked up in the script's directory and the three above it. Immutable.
+ * {@code "$home/target/node.jar"}, and those that its {@code .sh} files name. They are looked up in the script's
+ * directory and the three above it. Immutable.
  */
-record ProgramFiles(Path program, String script, Set<Path> files) {
+public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int DIGITS = 16;
     private static final int LEVELS = 4;
     private static final int LARGEST_SCRIPT = 1 << 16;
     /** The jar of a module, as the launchers name it. */
     private static final Pattern JAR = Pattern.compile("([\\w-]+)/target/\\1-app\\.jar");
+    /** A script may name the files that its program writes. */
+    private static final Pattern OUTPUT = Pattern.compile(".*\\.(?:log|out|err|txt|csv|jsonl|db|pid|lock)");
+    /** These entries name the commit and the sources, and many edits leave the program unchanged. */
+    private static final Pattern ORIGIN = Pattern.compile("META-INF/(?:MANIFEST\\.MF|sources/.*)");
     /** A path, without the variable that it may begin with. */
     private static final Pattern NAME = Pattern.compile(
             "(?:\\$\\{?\\w+}?/)?((?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+)");
 
     /** @param program an existing file */
-    static ProgramFiles of(Path program) {
+    public static ProgramFiles of(Path program) {
         Set<Path> files = new TreeSet<>(Set.of(program.toAbsolutePath()));
-        String script = "";
+        addNamed(files, program);
+        return new ProgramFiles(program, script(program), files);
+    }
+
+    /** Returns the text of a script or of a library of the shell, and an empty one for any other file. */
+    private static String script(Path file) {
         try {
-            if (Files.isReadable(program) && Files.size(program) <= LARGEST_SCRIPT) {
-                script = Files.readString(program, StandardCharsets.ISO_8859_1);
-            }
+            boolean isSmall = Files.isReadable(file) && Files.size(file) <= LARGEST_SCRIPT;
+            String text = isSmall ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+            return text.startsWith("#!") || isLibrary(file) ? text : "";
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        if (script.startsWith("#!")) {
-            NAME.matcher(script).results().map(match -> match.group(1)).distinct()
-                    .forEach(name -> addIfThere(files, program, name));
-        }
-        return new ProgramFiles(program, script, files);
     }
 
-    private static void addIfThere(Set<Path> files, Path program, String name) {
-        Path directory = program.toAbsolutePath().getParent();
-        for (int level = 0; level < LEVELS && directory != null; level++) {
-            Path file = directory.resolve(name).normalize();
-            if (Files.isRegularFile(file)) {
-                files.add(file);
-                return;
+    private static boolean isLibrary(Path file) {
+        return file.toString().endsWith(".sh");
+    }
+
+    private static void addNamed(Set<Path> files, Path script) {
+        List<Path> named = NAME.matcher(script(script)).results().map(match -> match.group(1)).distinct()
+                .filter(name -> !OUTPUT.matcher(name).matches()).flatMap(name -> find(script, name).stream()).toList();
+        for (Path file : named) {
+            if (files.add(file) && isLibrary(file)) {
+                addNamed(files, file);
             }
-            directory = directory.getParent();
         }
+    }
+
+    private static Optional<Path> find(Path script, String name) {
+        return Stream.iterate(script.toAbsolutePath().getParent(), Objects::nonNull, Path::getParent).limit(LEVELS)
+                .map(directory -> directory.resolve(name).normalize()).filter(Files::isRegularFile).findFirst();
     }
 
     /** Whether the program is a script that reads an environment variable. */
     boolean reads(String variable) {
-        return script.startsWith("#!") && script.contains(variable);
+        return script.contains(variable);
     }
 
     /** The modules whose jars the program runs, in the format of Maven's {@code -pl}; empty if there are none. */
@@ -70,8 +86,12 @@ record ProgramFiles(Path program, String script, Set<Path> files) {
         return JAR.matcher(script).results().map(match -> match.group(1)).distinct().collect(Collectors.joining(","));
     }
 
-    /** A hash of the contents of the readable files. */
-    String hash() {
+    /** A hash of the contents of the readable files. It does not depend on the program's directory. */
+    public String hash() {
+        return hash(files);
+    }
+
+    public static String hash(Collection<Path> files) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             for (Path file : files.stream().filter(Files::isReadable).toList()) {
@@ -85,10 +105,9 @@ record ProgramFiles(Path program, String script, Set<Path> files) {
         }
     }
 
-    /** Skips a jar's manifest, because it names the commit, and many commits leave the program unchanged. */
     private static void digest(Path file, MessageDigest digest) throws IOException {
         try (ZipFile jar = new ZipFile(file.toFile())) {
-            jar.stream().filter(entry -> !entry.getName().equals(JarFile.MANIFEST_NAME))
+            jar.stream().filter(entry -> !ORIGIN.matcher(entry.getName()).matches())
                     .map(entry -> entry.getName() + " " + entry.getCrc() + "\n").sorted()
                     .forEach(entry -> digest.update(entry.getBytes(StandardCharsets.UTF_8)));
         } catch (ZipException e) { // not a jar

@@ -17,6 +17,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -166,6 +167,10 @@ public record RatioLabel(Comparison comparison, boolean isToABound, String subje
     }
 
     private String verdict() {
+        Optional<String> invalid = comparison.invalidSide();
+        if (invalid.isPresent()) {
+            return "no verdict, because a test of " + invalid.get() + " is not valid";
+        }
         RatioVerdict verdict = comparison.shownVerdict();
         boolean hasWinner = !isToABound && (verdict.isWin() || verdict.isLoss());
         return hasWinner && !subject.isEmpty() ? subject + " is " + word() : word();
@@ -180,7 +185,7 @@ public record RatioLabel(Comparison comparison, boolean isToABound, String subje
             case WORSE, SLOWER -> "worse";
             case EQUAL -> "equal";
             case NOT_SLOWER -> "passes";
-            case UNDECIDED -> "can't tell";
+            case UNDECIDED -> comparison.invalidSide().isPresent() ? "not valid" : "can't tell";
         };
     }
 

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * The record of a run's machine, time and command. Shares are from 0 to 1, of all cores over the whole run, or -1 if
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
  * @param sources     a hash of the uncommitted changes and of the revisions that were compared; empty if unknown
  * @param alternating the benchmarks whose forks alternate with each iteration; null for a sweep, and before 1.9.0
  * @param variables   those of the first rounds; null if they are unknown, as before 1.14.0
- * @param resumedWith the variables of later rounds, if the run was resumed with others
+ * @param resumedWith the variables of later rounds, if 1.14.0 has resumed the run with others
  */
 public record Environment(String command, String commit, String date, long seconds, String machine,
         List<String> flags, String jmh, double loadBefore, double loadAfter, double othersShare, double stealShare,
@@ -68,25 +67,9 @@ public record Environment(String command, String commit, String date, long secon
                 stealShare, throttledSeconds, arguments, variants, sources, benchmarks, variables, resumedWith);
     }
 
-    /** Returns this record of a resumed run, with the variables that its stored rounds had. */
-    public Environment after(Environment stored) {
-        if (stored.variables == null) {
-            return this;
-        }
-        List<InheritedVariables> others = Stream.concat(stored.resumedWith.stream(), Stream.of(variables))
-                .filter(later -> !stored.variables.equals(later)).distinct().toList();
-        return new Environment(command, commit, date, seconds, machine, flags, jmh, loadBefore, loadAfter, othersShare,
-                stealShare, throttledSeconds, arguments, variants, sources, alternating, stored.variables, others);
-    }
-
     /** Returns whether the forks of a benchmark alternated. */
     public boolean alternates(String benchmark) {
         return alternating != null && alternating.contains(benchmark);
-    }
-
-    /** Returns whether {@code --rev} has chosen any of the variants. */
-    public boolean hasRevisions() {
-        return variants.values().stream().anyMatch(variant -> variant != null && !variant.revision().isEmpty());
     }
 
     /** Returns the path of the record that belongs to a file of results. */

@@ -4,6 +4,7 @@ import gcounter.lab.program.Conditions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,9 @@ import java.util.Optional;
 public record RunDirectory(Path results, boolean isResumed) {
     /** The name of the directory with the flame graphs. */
     public static final String FLAME_GRAPHS = "flame-graphs";
+
+    private static final String STORED = "the stored rounds";
+    private static final String NEW = "new ones";
 
     public Path path() {
         return results.resolveSibling("");
@@ -48,8 +52,11 @@ public record RunDirectory(Path results, boolean isResumed) {
     public List<String> changes(Environment now) {
         Environment stored = earlier().orElse(now);
         boolean hasSources = !now.sources().isEmpty();
-        List<String> changes = identity(stored, hasSources)
-                .contrast("the stored rounds", identity(now, hasSources), "new ones");
+        List<String> changes =
+                new ArrayList<>(identity(stored, hasSources).contrast(STORED, identity(now, hasSources), NEW));
+        if (stored.variables() != null) {
+            changes.addAll(stored.variables().contrast(STORED, now.variables(), NEW));
+        }
         boolean haveOtherSources = hasSources && !stored.sources().isEmpty() && !stored.sources().equals(now.sources());
         return changes.isEmpty() && haveOtherSources ? List.of("The working tree or a revision of --rev has changed.")
                 : changes;

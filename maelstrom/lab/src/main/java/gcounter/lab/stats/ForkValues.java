@@ -155,6 +155,11 @@ public final class ForkValues {
         return (int) known().count();
     }
 
+    /** The number of forks whose value is infinite, as is JMH's time for an event that never happens. */
+    public int infiniteForks() {
+        return (int) observations().filter(Double::isInfinite).count();
+    }
+
     public double min() {
         return known().min().orElse(Double.NaN);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Multimaps;
 import gcounter.lab.comparison.Comparison;
+import gcounter.lab.comparison.Comparison.Flaw;
 import gcounter.lab.comparison.Comparison.Side;
 import gcounter.lab.comparison.Standard;
 import gcounter.lab.comparison.TwoSides;
@@ -68,8 +69,8 @@ class SummaryRowsTest {
         for (int i = 0; i < size; i++) {
             double ratio = random.nextDouble() < changedShare ? Math.exp(bias + random.nextDouble(-1, 1)) : 1;
             double noise = random.nextDouble() < noisyShare ? random.nextDouble(0.03, 0.3) : 0.001;
-            Side variant = new Side("new", new ForkValues(ratio / (1 + noise), ratio, ratio * (1 + noise)), false);
-            Side reference = new Side("old", new ForkValues(1, 1, 1), false);
+            Side variant = new Side("new", new ForkValues(ratio / (1 + noise), ratio, ratio * (1 + noise)), Flaw.NONE);
+            Side reference = new Side("old", new ForkValues(1, 1, 1), Flaw.NONE);
             Comparison comparison = new Comparison(TwoSides.CPU, "us", Phase.UNNAMED, variant, reference);
             String baseline = baselines.get(random.nextInt(baselines.size()));
             rows.add(new Row("case " + i, new RatioLabel(comparison.atLevel(LEVEL)), baseline, true));
@@ -110,7 +111,7 @@ class SummaryRowsTest {
 
     @Test
     void theCountOfSeveralTopicsSaysThatItCoversThemAll() {
-        Side side = new Side("same", new ForkValues(0.999, 1, 1.001), false);
+        Side side = new Side("same", new ForkValues(0.999, 1, 1.001), Flaw.NONE);
         RatioLabel equal = new RatioLabel(new Comparison(TwoSides.CPU, "us", Phase.UNNAMED, side, side).atLevel(LEVEL));
         List<Row> first = List.of(new Row("a", equal, "lock", false), new Row("b", equal, "lock", false));
         List<Row> second = List.of(new Row("c", equal, "queue", false));

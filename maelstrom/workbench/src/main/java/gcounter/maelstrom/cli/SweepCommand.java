@@ -201,7 +201,9 @@ final class SweepCommand implements Callable<Integer> {
                     + "with --again, or choose another --name");
         }
         Builds builds = grid.builds(console::line);
-        grid.built(builds); // first, so that a mistyped revision deletes nothing
+        // First, so that a mistyped revision deletes nothing. A bisect also asks about commits that change nothing.
+        Optional<String> unseenEdits = grid.built(builds).unseenEdits(grid.provenance(builds));
+        OptionRules.require(bisect || unseenEdits.isEmpty(), unseenEdits.orElse(""));
         if (named != null && again) {
             named.clear();
         }

@@ -42,8 +42,9 @@ import java.util.stream.Collectors;
  * @param version      the workbench's version
  * @param conditions   what the test was measured with: {@code program} (its path), {@code program-hash} (a hash of its
  *                     files), {@code commit}, {@code jdk}, {@code processors}, {@code cpu-quota}, {@code java-opts} as
- *                     typed, and each environment variable that changes how programs run, with its {@link Secrets}
- *                     masked. {@code compare} shows the conditions that differ
+ *                     typed, {@code java} (the first node's JVM, or "none"), a baseline's {@code ignored-arguments},
+ *                     and each environment variable that changes how programs run, with its {@link Secrets} masked.
+ *                     {@code compare} shows the conditions that differ
  * @param cause        why the test went wrong; null if no node and no operation did
  */
 public record TestResults(

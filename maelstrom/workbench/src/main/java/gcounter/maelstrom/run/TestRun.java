@@ -140,6 +140,7 @@ public final class TestRun {
             // Before stdin closes, because many programs answer that with an error that would mislead.
             List<String> nodes = options.nodes().names();
             Map<String, ByteSource> stderr = Maps.toMap(nodes, node -> cluster.stderr(nodes.indexOf(node)));
+            Conditions observed = cluster.withEffects(conditions);
             cluster.stop(recorder.grace(Cluster.GRACE));
             progress.over();
             String missing = recorder.collect(nodes, store.profiles());
@@ -147,7 +148,7 @@ public final class TestRun {
                 console.line(missing);
             }
             TestRecord recorded = conductor.recorded();
-            Verdict valid = checkAndReport(recorded, stderr, conditions, store);
+            Verdict valid = checkAndReport(recorded, stderr, observed, store);
             if (recorded.timing().interrupted()) {
                 throw new InterruptedException();
             }

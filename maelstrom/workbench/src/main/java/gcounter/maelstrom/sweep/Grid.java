@@ -2,6 +2,7 @@ package gcounter.maelstrom.sweep;
 
 import gcounter.lab.comparison.Axis;
 import gcounter.lab.experiment.Builds;
+import gcounter.lab.experiment.RevisionPair;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Revision;
 import gcounter.lab.run.Provenance;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -48,10 +50,25 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
         return one.label(series);
     }
 
-    /** Returns the axis whose variants are the labels of the series. */
-    Axis axis() {
+    /** Returns the series that have turned out to run the same program as their reference, each with the reason. */
+    Map<Series, String> duplicates(Map<Point, TestFigures> tests) {
+        Map<Series, String> reasons = new LinkedHashMap<>();
+        for (Series one : series) {
+            Series reference = one.reference(series);
+            TestFigures own = tests.get(point(one, rates.get(0), 0));
+            TestFigures theirs = tests.get(point(reference, rates.get(0), 0));
+            if (compares() && own != null && theirs != null) {
+                IgnoredChoice.of(one, own, reference, theirs).ifPresent(reason -> reasons.put(one, reason));
+            }
+        }
+        return reasons;
+    }
+
+    /** Returns the axis whose variants are the labels of the series. A duplicate is compared with nothing. */
+    Axis axis(Map<Point, TestFigures> tests) {
         Map<String, String> references = new LinkedHashMap<>();
         series.forEach(one -> references.put(label(one), label(one.reference(series))));
+        duplicates(tests).keySet().forEach(one -> references.put(label(one), label(one)));
         List<String> labels = List.copyOf(references.keySet());
         return Axis.along(List.of(SeriesMeasurement.SERIES)).comparing(labels, references::get);
     }
@@ -99,6 +116,12 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
                     builds.provenance(one.bin(), one.variant(), reference.variant()).withProgram(program));
         }
         return all;
+    }
+
+    /** Returns why the sweep can see none of the edits between its revisions. Only for a grid that is built. */
+    public Optional<String> unseenEdits(Map<String, Provenance> provenance) {
+        return RevisionPair.unseenEdits(series.stream().map(one -> new RevisionPair(one.bin(),
+                one.reference(series).bin(), provenance.get(label(one)).changedFiles())).toList());
     }
 
     /** Returns the content of {@code grid.json}, which identifies the sweep. */

@@ -7,6 +7,7 @@ import gcounter.lab.measurement.Measurement;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.measurement.Quantity;
 import gcounter.lab.stats.ForkValues;
+import gcounter.maelstrom.check.Verdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,11 @@ record SeriesMeasurement(String label, RateStep step) implements Measurement {
     @Override
     public String label(String figure) {
         return SweepFigure.valueOf(figure).figure().heading();
+    }
+
+    @Override
+    public boolean isValid() {
+        return step.valid() != Verdict.INVALID;
     }
 
     /** Returns whether most of its first tests kept up with the rate. */

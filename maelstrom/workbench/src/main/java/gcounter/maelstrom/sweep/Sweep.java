@@ -1,23 +1,28 @@
 package gcounter.maelstrom.sweep;
 
 import com.google.common.base.Stopwatch;
+import com.google.common.collect.Streams;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Explanation;
+import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.experiment.Group;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.program.Conditions;
 import gcounter.lab.program.CpuQuota;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
+import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +47,7 @@ public final class Sweep {
     private final SweepTests tests;
     private final Consumer<String> console;
     private final EarlierTests earlier;
+    private final Fingerprint programs;
     private final Supplier<Environment> environment;
     private final Map<Point, TestFigures> finished = new LinkedHashMap<>();
     private final List<Explanation> explanations = new ArrayList<>();
@@ -60,6 +66,7 @@ public final class Sweep {
         this.tests = tests;
         this.console = console;
         this.earlier = new EarlierTests(tests.store());
+        this.programs = new Fingerprint(grid.series().stream().map(Series::bin).toList());
         this.rounds = budget == null ? Rounds.exactly(grid.repetitions())
                 : Rounds.atLeast(grid.repetitions(), StoppingRule.within(budget));
         this.progress = rounds.progress(grid.series().size() * grid.rates().size(), measuring::elapsed);
@@ -93,12 +100,24 @@ public final class Sweep {
             console.accept("They did not record their program, so this sweep can't check that it is still the same.");
         }
         if (grid.compares() && finished.size() < grid.points().size()) {
-            for (Point point : grid.points().subList(0, grid.series().size())) {
-                tests.warmUp(point);
-            }
+            warmUp();
         }
         rounds.run(grid.rates().stream().map(AtRate::new).toList(), measuring.start()::elapsed,
                 line -> console.accept("sweep: " + line));
+    }
+
+    /** Starts each series once, and refuses a new sweep if all of them turn out to be one program. */
+    private void warmUp() throws IOException, InterruptedException {
+        Map<Point, TestFigures> trials = new HashMap<>();
+        for (Point point : grid.points().subList(0, grid.series().size())) {
+            tests.warmUp(point).ifPresent(figures -> trials.put(point, figures));
+        }
+        Collection<String> reasons = grid.duplicates(trials).values();
+        if (finished.isEmpty() && reasons.size() == grid.series().size() - 1) {
+            tests.store().abandon();
+            throw new OptionRules.InvalidOptionException("All variants are the same program, because "
+                    + reasons.iterator().next() + ". Vary something that the node reads");
+        }
     }
 
     /** Profiles every series at every rate, to explain the differences. A resumed sweep keeps its graphs. */
@@ -110,7 +129,7 @@ public final class Sweep {
                     continue;
                 }
                 console.accept("Profiling " + point.title());
-                if (!tests.profile(point, profile)) {
+                if (!tests.profile(point, profile, programs)) {
                     console.accept("There is no flame graph of " + point.label()
                             + ": only a node on a JVM writes one.");
                 }
@@ -132,11 +151,15 @@ public final class Sweep {
 
     /** Returns the report on the tests that have finished so far, or null if none has. */
     public SweepReport report() {
-        Stream<String> ignoredOptions = finished.keySet().stream()
-                .flatMap(point -> tests.store().ignoredOptions(point).stream()).distinct();
+        Stream<String> ignored = finished.entrySet().stream()
+                .filter(test -> !test.getValue().condition(Conditions.IGNORED).isEmpty())
+                .map(test -> test.getKey().series().name() + " ran without the options "
+                        + test.getValue().condition(Conditions.IGNORED) + ".").distinct();
+        Stream<String> duplicates = grid.duplicates(finished).entrySet().stream()
+                .map(one -> grid.label(one.getKey()) + " gets no verdict, because " + one.getValue() + ".");
         // Earlier tests had the same variables, or the sweep would have refused them.
         Stream<String> variables = InheritedVariables.ofNodes().remark().stream();
-        List<String> warnings = Stream.concat(variables, ignoredOptions).toList();
+        List<String> warnings = Streams.concat(variables, ignored, duplicates).toList();
         return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, warnings);
     }
 
@@ -174,12 +197,9 @@ public final class Sweep {
 
         @Override
         public boolean isDecided(Series series, StoppingRule rule) {
-            return comparison(series).isDecided(rule);
-        }
-
-        SeriesComparison comparison(Series series) {
             return SeriesComparison.at(rate, grid, finished).stream()
-                    .filter(comparison -> comparison.series().equals(grid.label(series))).findFirst().orElseThrow();
+                    .filter(comparison -> comparison.series().equals(grid.label(series)))
+                    .allMatch(comparison -> comparison.isDecided(rule));
         }
     }
 
@@ -223,7 +243,7 @@ public final class Sweep {
     }
 
     private TestFigures measureAndRecord(Point point) throws IOException, InterruptedException {
-        TestFigures figures = tests.measure(point);
+        TestFigures figures = tests.measure(point, programs);
         tests.store().run().store(environment.get());
         return figures;
     }

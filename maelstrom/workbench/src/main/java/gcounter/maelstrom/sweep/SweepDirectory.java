@@ -14,12 +14,9 @@ import gcounter.maelstrom.store.NotATestException;
 import gcounter.maelstrom.store.StoredResults;
 import gcounter.services.flags.OptionRules;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,8 +34,6 @@ public record SweepDirectory(Path directory) {
     /** The other files of a sweep, apart from its grid. */
     private static final Set<String> RESULTS = Set.of(RunDirectory.FLAME_GRAPHS, "sweep.environment.json", "sweep.json",
             "sweep.csv", "table.txt", "report.html");
-    /** A baseline warns within so many bytes of its log. */
-    private static final int LOG_START = 1 << 13;
 
     /** Returns what the directory has in common with that of benchmarks. */
     public RunDirectory run() {
@@ -132,19 +127,15 @@ public record SweepDirectory(Path directory) {
         }
     }
 
+    /** Removes a sweep that was refused before its first test, so that its name is free again. */
+    void abandon() throws IOException {
+        Files.deleteIfExists(gridFile());
+        boolean unused = directory.toFile().delete(); // stays if the user has files in it
+    }
+
     private static boolean isResult(Path file) {
         String name = file.getFileName().toString();
         return RESULTS.contains(name) || Files.isDirectory(file) && TEST.matcher(name).matches();
-    }
-
-    /** Returns the line in which a baseline has named the options that it ignored in a test. */
-    Optional<String> ignoredOptions(Point point) {
-        try (InputStream log = Files.newInputStream(latest(point).resolve("node-logs/n0.log"))) {
-            return new String(log.readNBytes(LOG_START), StandardCharsets.UTF_8).lines()
-                    .filter(line -> line.contains("-node: ignores the options ")).findFirst();
-        } catch (IOException e) {
-            return Optional.empty(); // a sweep goes on without its logs
-        }
     }
 
     /** Returns the figures of a test, or null if it has not finished. */

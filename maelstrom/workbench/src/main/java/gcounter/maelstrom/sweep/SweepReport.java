@@ -37,7 +37,7 @@ public final class SweepReport {
     private final StepTable table;
     private final List<String> warnings;
 
-    /** @param warnings sentences on inherited variables, and on the options that baselines have ignored */
+    /** @param warnings sentences on inherited variables, ignored options, and series that are the same program */
     SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<String> warnings) {
         this.warnings = warnings;
         this.grid = grid;

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.sweep;
 
 import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.experiment.Stacks;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.profile.ScratchDirectory;
@@ -9,6 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Runs the tests of a sweep, each in a process of its own. Main thread. */
@@ -16,28 +18,40 @@ public record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
     /** Higher exit statuses mean that a test could not run. */
     private static final int LAST_VERDICT = 2;
     private static final String OUTPUT = "output.txt";
+    private static final String AFTER_A_CHANGE = "Start a new sweep, or undo the change and add --resume.";
 
-    /** Runs a test, and stores its results. */
-    TestFigures measure(Point point) throws IOException, InterruptedException {
+    /**
+     * Runs a test, and stores its results.
+     *
+     * @param programs as they were when the sweep began
+     */
+    TestFigures measure(Point point, Fingerprint programs) throws IOException, InterruptedException {
         Path directory = store.begin(point);
         int status = run(point, directory);
+        programs.requireUnchanged(AFTER_A_CHANGE);
         if (status > LAST_VERDICT || !store.hasResults(point)) {
             throw failure(point, status, directory);
         }
         return store.end(point);
     }
 
-    /** Runs a test for a second, because the first start of a program on a JDK writes its class-data archive. */
-    void warmUp(Point point) throws IOException, InterruptedException {
+    /**
+     * Runs a test for a second, because the first start of a program on a JDK writes its class-data archive. Returns
+     * nothing if the test could not run.
+     */
+    Optional<TestFigures> warmUp(Point point) throws IOException, InterruptedException {
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
-            run(point, scratch.path(), "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0");
+            SweepDirectory trial = new SweepDirectory(scratch.path());
+            run(point, trial.begin(point), "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0");
+            return trial.hasResults(point) ? Optional.of(trial.end(point)) : Optional.empty();
         }
     }
 
     /** Runs a test under the profiler, and draws one flame graph of all nodes. Returns whether they left any. */
-    boolean profile(Point point, Profile profile) throws IOException, InterruptedException {
+    boolean profile(Point point, Profile profile, Fingerprint programs) throws IOException, InterruptedException {
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
             int status = run(point, scratch.path(), "--profile=" + profile);
+            programs.requireUnchanged(AFTER_A_CHANGE);
             if (status > LAST_VERDICT) {
                 throw failure(point, status, scratch.path());
             }

@@ -60,6 +60,11 @@ record TestFigures(TestResults results) {
         return others() > MOST_OTHERS;
     }
 
+    /** Returns an empty string if the test has not recorded the condition. */
+    String condition(String name) {
+        return results.conditions().getOrDefault(name, "");
+    }
+
     /** The first release recorded none. */
     boolean hasConditions() {
         return !results.conditions().isEmpty();

@@ -65,7 +65,7 @@ class ReplyCheckTest {
         }
         ViolationsResult result = results().get("unknown-replies");
         assertThat(result.reason())
-                .startsWith("n0 answered c999 after 1.000 s, but that client had sent no such request: in_reply_to");
+                .startsWith("n0 answered c999 at 1.000 s of the test, but that client had sent no such request");
         assertThat(result.violationCount()).isEqualTo(30L);
         assertThat(result.violations()).hasSize(5);
     }

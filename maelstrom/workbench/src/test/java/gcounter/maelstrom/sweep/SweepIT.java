@@ -149,7 +149,7 @@ class SweepIT {
         assertThat(report).content().containsOnlyOnce(remark);
 
         assertThat(sweep("--resume", "--name", "mine", "--rate", "100", "--", "correct")).isEqualTo(255);
-        assertThat(err.toString()).contains("Different COUNTER_JAVA_OPTS: -Xint for the stored tests");
+        assertThat(err.toString()).contains("Different inherited variables: COUNTER_JAVA_OPTS=-Xint for the stored");
         assertThat(report).content().containsOnlyOnce(remark);
     }
 
@@ -206,6 +206,62 @@ class SweepIT {
         assertThat(sweep("--rate", "100", "--time-limit", "5", "--node-args", "wrong=loses")).isEqualTo(1);
         assertThat(err.toString()).contains("wrong at 100/s").contains(", not valid");
         assertThat(out.toString()).contains("not valid");
+    }
+
+    @Test
+    @Thorough
+    void aWrongNodeKeepsItsRatiosAndGetsNoVerdict() {
+        assertThat(sweep("--name", "s", "--rate", "100", "--time-limit", "5", "--repeat", "2",
+                "--node-args", "right=correct", "--node-args", "wrong=loses")).isEqualTo(1);
+
+        assertThat(out.toString().lines().filter(line -> line.contains("wrong against right"))).isNotEmpty()
+                .allMatch(line -> line.contains("no verdict, because a test of wrong is not valid"));
+        assertThat(directory.resolve("store/sweep/s/sweep.json")).content()
+                .containsPattern("\"kept-up\" : \\w+,\\s+\"valid\" : false");
+    }
+
+    @Test
+    @Thorough
+    void refusesJvmOptionsForANodeThatIsNoJvm() throws Exception {
+        Programs.write(bin, """
+                #!/bin/sh
+                read -r init
+                id=$(echo "$init" | sed 's/.*"msg_id": *\\([0-9]*\\).*/\\1/')
+                client=$(echo "$init" | sed 's/.*"src": *"\\([^"]*\\)".*/\\1/')
+                echo '{"src":"n0","dest":"'$client'","body":{"type":"init_ok","in_reply_to":'$id'}}'
+                cat >/dev/null
+                """);
+
+        assertThat(sweep("--rate", "10", "--java-opts", "slow=-Xint")).isEqualTo(254);
+
+        assertThat(err.toString()).contains("good runs no process named java, so --java-opts=-Xint has no effect");
+    }
+
+    @Test
+    @Thorough
+    void refusesAJdkThatTheNodeDoesNotUse() throws Exception {
+        Path jdk = Files.createDirectories(directory.resolve("jdk/bin")).getParent();
+        Programs.write(jdk.resolve("bin/java"), "#!/bin/sh\n");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25\"\n");
+
+        assertThat(sweep("--rate", "10", "--jdk", "other=" + jdk, "--", "correct")).isEqualTo(254);
+
+        assertThat(err.toString()).contains("so it ignores the JAVA_HOME of --jdk=" + jdk);
+    }
+
+    @Test
+    @Thorough
+    void stopsBeforeItPoolsTheTestsOfTwoPrograms() throws Exception {
+        Path first = directory.resolve("store/sweep/s/001-good-100-1");
+        Path node = Files.move(bin, directory.resolve("the node"));
+        Programs.write(bin, "#!/bin/sh\necho started >>\"${0%/*}/node.log\"\n"
+                + "[ ! -f '" + first + "/results.json' ] || echo >>\"$0\"\nexec '" + node + "' \"$@\"\n");
+        Files.createFile(directory.resolve("node.log"));
+
+        assertThat(sweep("--name", "s", "--rate", "100", "--repeat", "3", "--", "correct")).isEqualTo(255);
+
+        assertThat(err.toString()).contains("[1/3]", "test node has changed during the run").doesNotContain("[2/3]");
+        assertThat(directory.resolve("store/sweep/s/002-good-100-2/results.json")).doesNotExist();
     }
 
     @Test

@@ -2,6 +2,7 @@ package gcounter.maelstrom.cluster.process;
 
 import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
+import gcounter.lab.program.Conditions;
 import gcounter.lab.program.CpuClock;
 import gcounter.services.message.JsonBuffer;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Starts, kills, restarts and pauses the node processes of a test. The test's thread starts and stops the cluster. In
@@ -34,6 +37,8 @@ public final class Cluster {
     private static final int LARGEST_BACKLOG = 1 << 26;
     private static final int STDERR_BYTES = 1 << 14;
     private static final int STDERR_LINES = 32;
+    /** A baseline writes this to its stderr. */
+    private static final Pattern IGNORED = Pattern.compile("-node: ignores the options (.*)");
 
     /** Set on the orders' thread, read on the conductor's. */
     private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
@@ -214,6 +219,13 @@ public final class Cluster {
      */
     public List<Double> cpuSeconds() {
         return nodes.stream().map(NodeProcess::cpuSeconds).toList();
+    }
+
+    /** Adds what the first node has made of its settings: its JVM, and the arguments that it has ignored. */
+    public Conditions withEffects(Conditions conditions) throws IOException {
+        Matcher ignored = IGNORED.matcher(stderr(0).slice(0, STDERR_BYTES).asCharSource(StandardCharsets.UTF_8).read());
+        return conditions.with(Conditions.JAVA, nodes.get(0).java())
+                .with(Conditions.IGNORED, ignored.find() ? ignored.group(1) : "");
     }
 
     /** The last lines of the node's stderr. */

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.cluster.process;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import gcounter.lab.program.Conditions;
 import gcounter.lab.program.CpuClock;
 import gcounter.lab.program.LogFilter;
 import java.io.BufferedReader;
@@ -162,6 +163,14 @@ final class NodeProcess {
     /** The CPU time that {@link #readCpu} has saved, or NaN. */
     double cpuSeconds() {
         return cpuSeconds;
+    }
+
+    /** Returns the value of {@link Conditions#JAVA}. */
+    String java() {
+        Optional<String> java = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .flatMap(each -> each.info().command().stream()).filter(command -> command.endsWith("/java"))
+                .findFirst();
+        return java.orElse(process.isAlive() && !dismissed ? Conditions.NO_JAVA : "");
     }
 
     /** Records the child processes, because they can't be listed once their parent has exited. */

@@ -1,0 +1,52 @@
+package gcounter.maelstrom.sweep;
+
+import gcounter.lab.experiment.Variant;
+import gcounter.lab.program.Conditions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds a series that runs the same program as its reference, because its node ignores what sets the two apart. A
+ * choice that reaches the node and changes nothing is a control, and is not found. Stateless.
+ */
+final class IgnoredChoice {
+    private IgnoredChoice() {}
+
+    /** Returns a sentence without its full stop, if the first tests of a series and its reference show that. */
+    static Optional<String> of(Series series, TestFigures test, Series reference, TestFigures referenceTest) {
+        if (!series.variant().equals(reference.variant())) {
+            return ofJvm(series.variant(), test.condition(Conditions.JAVA)).map(reason -> series.name() + " " + reason);
+        }
+        boolean areIgnored = !series.arguments().equals(reference.arguments())
+                && used(series, test).equals(used(reference, referenceTest));
+        String ignored = test.condition(Conditions.IGNORED) + " " + referenceTest.condition(Conditions.IGNORED);
+        return areIgnored ? Optional.of(series.name() + " ignores the options " + ignored.strip()) : Optional.empty();
+    }
+
+    private static Optional<String> ofJvm(Variant variant, String java) {
+        if (java.equals(Conditions.NO_JAVA) && !variant.flags().isEmpty()) {
+            return Optional.of("runs no process named java, so " + variant.flags().get(0) + " has no effect");
+        }
+        if (!java.isEmpty() && !variant.jdk().isEmpty() && !isOf(Path.of(variant.jdk()), Path.of(java))) {
+            return Optional.of("runs " + java + ", so it ignores the JAVA_HOME of " + variant.flags().get(0));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isOf(Path jdk, Path java) {
+        try {
+            return java.startsWith(jdk.toRealPath()) || java.equals(jdk.resolve("bin/java").toRealPath());
+        } catch (IOException e) {
+            return true; // a JDK that is gone can't be checked
+        }
+    }
+
+    private static List<String> used(Series series, TestFigures test) {
+        List<String> arguments = new ArrayList<>(series.arguments());
+        List.of(test.condition(Conditions.IGNORED).split(" ")).forEach(arguments::remove);
+        return arguments;
+    }
+}
