@@ -136,6 +136,13 @@ class BuildIT {
     }
 
     @Test
+    void theClassesOfAnotherCompilerAreNotKept() throws Exception {
+        shell("class=counter-node/target/classes/Class; echo second >$class; touch -t 209901010000 $class; mvn");
+
+        assertThatTheNodeIs("first");
+    }
+
+    @Test
     void anOldJarDoesNotRunIfTheBuildFailsOrCanNotWrite() throws Exception {
         assertThat(shell("echo second >" + NODE + " && FAIL=yes " + BUILD).status()).isEqualTo(255);
 
