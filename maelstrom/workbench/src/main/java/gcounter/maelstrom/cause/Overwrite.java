@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>A read that is lower than an earlier one at its node needs the first kind. For other low reads, the second kind is
- * tried before the third. If all overwrites together lost less than the read lacks, the cause says so.
+ * tried before the third. If the overwrites provably lost less than the read lacks, the cause says so.
  */
 final class Overwrite {
     private Overwrite() {
@@ -79,7 +79,8 @@ final class Overwrite {
 
     /**
      * Returns an upper bound on what writes destroyed. A write destroys what its key has gained since the value that it
-     * is based on. That is at least the lowest value that its node saw during the add, or 0 if it saw none.
+     * is based on, and restores what the key has lost. That value is at least the lowest that its node saw during the
+     * add, or 0 if it saw none.
      */
     private static long mostOverwritten(Trace trace, List<ClientCall> adds, List<StoreLog.Write> writes) {
         StoreLog store = trace.store();
@@ -91,7 +92,7 @@ final class Overwrite {
                 bases.merge(write, lowest, Math::min);
             }
         }
-        return writes.stream().mapToLong(write -> Math.max(0, write.before() - bases.getOrDefault(write, 0L))).sum();
+        return Math.max(0, writes.stream().mapToLong(write -> write.before() - bases.getOrDefault(write, 0L)).sum());
     }
 
     /** Returns the answers to these requests that revealed an amount before a write was sent. */

@@ -35,9 +35,8 @@ final class MessageRouter {
     /** How many characters of a malformed reply are quoted in the summary, and on stderr. */
     private static final int SHORT_QUOTE = 60;
     private static final int LONG_QUOTE = 1000;
-    /** The start of an object, even in another notation than JSON. Go's struct <code>{n0 c1}</code> is not one. */
-    /** An object with one of a message's fields, or the first line of an object that has several. */
-    private static final Pattern LIKE_A_MESSAGE = Pattern.compile("\\{(?:.*\\b(?:src|dest|body)[\"']?\\s*:|$)");
+    /** An object that begins with one of a message's fields, or the first line of an object that has several. */
+    private static final Pattern LIKE_A_MESSAGE = Pattern.compile("\\{+\\s*(?:[\"']?(?:src|dest|body)[\"']?\\s*:|$)");
 
     private final List<String> nodes;
     private final Map<String, Integer> places = new HashMap<>();

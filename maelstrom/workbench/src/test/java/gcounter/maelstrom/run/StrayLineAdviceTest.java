@@ -23,7 +23,8 @@ class StrayLineAdviceTest {
             {"dest":"n1","body":{}} | false | as the src of each message
             {"src":"n0","de         | false | with src, dest and body
             ' {}'                   | false | so log to stderr
-            {"msg":"no body yet"}   | false | so log to stderr
+            {"msg":"body: ok"}      | false | so log to stderr
+            {"got":MESSAGE}         | false | so log to stderr
             {n0 map[n1:3]}          | false | so log to stderr
             {"body":{}}             | false | with src, dest and body
             got MESSAGE             | false | so log to stderr
