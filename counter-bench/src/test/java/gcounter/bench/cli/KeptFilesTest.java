@@ -75,6 +75,10 @@ class KeptFilesTest extends AbstractReportTest {
                     .doesNotContain(Release.PASSWORD);
         }
         assertThat(run.resolve("earlier-report/report.md")).content().endsWith("My conclusion");
+
+        Files.delete(run.resolve(".bench-checksums"));
+        assertThat(Bench.execute(directory, System.err, System.err, "report", run.toString())).isZero();
+        assertThat(run.resolve("earlier-report-2/report.md")).exists();
     }
 
     @ParameterizedTest

@@ -53,13 +53,13 @@ public record OwnFiles(Path directory) {
 
     private void keepUnlisted(Collection<Path> files) throws IOException {
         List<String> ledger = ledger();
+        Path copies = directory.resolve(EARLIER);
+        for (int number = 2; Files.exists(copies); number++) {
+            copies = directory.resolve(EARLIER + "-" + number);
+        }
         for (Path file : files) {
             if (hasContent(file) && !isListed(file, ledger)) {
-                Path copies = Files.createDirectories(directory.resolve(EARLIER));
-                Path copy = copies.resolve(file.getFileName());
-                if (!Files.exists(copy) || Files.mismatch(file, copy) >= 0) {
-                    Files.copy(file, copy);
-                }
+                Files.copy(file, Files.createDirectories(copies).resolve(file.getFileName()));
             }
         }
     }
