@@ -116,7 +116,7 @@ class BaselineNodeIT {
     void aSweepRefusesOptionsThatItsOnlyNodeIgnores() throws Exception {
         assertThat(sweepWithTwoOptions("counter-bench/floor-node")).isEqualTo(254);
 
-        assertThat(directory.resolve("log")).content().contains("floor-node ignores the options --slots 2 --slots 1");
+        assertThat(directory.resolve("log")).content().contains("floor-node ignores '--slots 1' and '--slots 2'");
         assertThat(directory.resolve("store/sweep/s")).doesNotExist();
     }
 

@@ -85,14 +85,15 @@ public final class RevisionCheck {
         }
     }
 
-    /** Returns why the run can see none of the edits between its revisions. */
+    /** Returns a refusal if a case can see none of the edits between two revisions. */
     public Optional<String> unseenEdits() throws IOException {
         List<String> names = Lists.transform(variants, BuiltVariant::name);
         List<RevisionPair> pairs = new ArrayList<>();
         for (Trial one : trials) {
             BuiltVariant reference = variants.get(Variant.referenceOf(variants.indexOf(one.variant()), names));
             Trial other = new Trial(one.benchmark(), one.mode(), one.params(), reference);
-            pairs.add(new RevisionPair(program(one), program(other), changedFiles(one)));
+            String sides = "'" + one.variant().name() + "' and '" + reference.name() + "'";
+            pairs.add(new RevisionPair(sides, program(one), program(other), changedFiles(one)));
         }
         return RevisionPair.unseenEdits(pairs);
     }

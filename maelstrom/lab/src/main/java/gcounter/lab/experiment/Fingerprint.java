@@ -31,7 +31,8 @@ public final class Fingerprint {
         for (Map.Entry<Path, String> file : hashes.entrySet()) {
             if (!file.getValue().equals(hash(file.getKey()))) {
                 throw new ExperimentException(file.getKey() + " has changed during the run, so further rounds would"
-                        + " measure another program. " + advice);
+                        + " measure another program. " + advice + " If the node itself writes that file, end its name"
+                        + " with .log.");
             }
         }
     }

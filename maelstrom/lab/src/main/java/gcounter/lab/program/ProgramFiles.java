@@ -22,8 +22,8 @@ import java.util.zip.ZipFile;
 
 /**
  * The files of a program: the executable and, for a script, the files that it names, such as
- * {@code "$home/target/node.jar"}, and those that its {@code .sh} files name. They are looked up in the script's
- * directory and the three above it. Immutable.
+ * {@code "$home/target/node.jar"}, and those that these name in turn. They are looked up in the script's directory,
+ * the three above it, and the root. Immutable.
  */
 public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int DIGITS = 16;
@@ -31,8 +31,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int LARGEST_SCRIPT = 1 << 16;
     /** The jar of a module, as the launchers name it. */
     private static final Pattern JAR = Pattern.compile("([\\w-]+)/target/\\1-app\\.jar");
-    /** A script may name the files that its program writes. */
-    private static final Pattern OUTPUT = Pattern.compile(".*\\.(?:log|out|err|txt|csv|jsonl|db|pid|lock)");
+    private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
+    /** A script may also name its logs, the script that builds it, and the JDK, which is a condition of its own. */
+    private static final Pattern NO_PART = Pattern.compile(".*\\.(?:log|pid|lock)|\\.mvn/.*|bin/java");
     /** These entries name the commit and the sources, and many edits leave the program unchanged. */
     private static final Pattern ORIGIN = Pattern.compile("META-INF/(?:MANIFEST\\.MF|sources/.*)");
     /** A path, without the variable that it may begin with. */
@@ -51,29 +52,29 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         try {
             boolean isSmall = Files.isReadable(file) && Files.size(file) <= LARGEST_SCRIPT;
             String text = isSmall ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-            return text.startsWith("#!") || isLibrary(file) ? text : "";
+            return text.startsWith("#!") || file.toString().endsWith(".sh") ? text : "";
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static boolean isLibrary(Path file) {
-        return file.toString().endsWith(".sh");
-    }
-
     private static void addNamed(Set<Path> files, Path script) {
-        List<Path> named = NAME.matcher(script(script)).results().map(match -> match.group(1)).distinct()
-                .filter(name -> !OUTPUT.matcher(name).matches()).flatMap(name -> find(script, name).stream()).toList();
+        String code = COMMENT.matcher(script(script)).replaceAll("");
+        List<Path> named = NAME.matcher(code).results().map(match -> match.group(1)).distinct()
+                .filter(name -> !NO_PART.matcher(name).matches()).flatMap(name -> find(script, name).stream()).toList();
         for (Path file : named) {
-            if (files.add(file) && isLibrary(file)) {
+            if (files.add(file)) {
                 addNamed(files, file);
             }
         }
     }
 
+    /** Empty files don't count, because those in {@code /proc} seem to be empty, and change all the time. */
     private static Optional<Path> find(Path script, String name) {
-        return Stream.iterate(script.toAbsolutePath().getParent(), Objects::nonNull, Path::getParent).limit(LEVELS)
-                .map(directory -> directory.resolve(name).normalize()).filter(Files::isRegularFile).findFirst();
+        Path directory = script.toAbsolutePath().getParent();
+        Stream<Path> nearby = Stream.iterate(directory, Objects::nonNull, Path::getParent).limit(LEVELS);
+        return Stream.concat(nearby, Stream.of(directory.getRoot())).map(place -> place.resolve(name).normalize())
+                .filter(file -> Files.isRegularFile(file) && file.toFile().length() > 0).findFirst();
     }
 
     /** Whether the program is a script that reads an environment variable. */

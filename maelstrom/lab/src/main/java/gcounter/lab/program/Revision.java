@@ -1,5 +1,6 @@
 package gcounter.lab.program;
 
+import gcounter.lab.document.text.ShortList;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -32,6 +33,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
     /** The untracked files that a build needs. Any other may be private, such as {@code .env} or a key. */
     private static final List<String> BUILD_INPUTS =
             List.of(":(glob)**/src/**/*.java", ":(glob)**/pom.xml", ":(glob)counter-bench/*-node");
+    private static final String RESOURCES = ":(glob)**/src/main/resources/**/[!.#]*[!~]";
 
     /** There is no such revision, or it can't be built. The message says why, in a sentence. */
     public static final class BuildException extends Exception {
@@ -195,6 +197,7 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         Path index = Files.createTempDirectory(builds, "index").resolve("index");
         Map<String, String> inIndex = Map.of(INDEX, index.toString());
         try {
+            requireTrackedResources();
             Command.run(repository, inIndex, List.of("git", "update-index", "--index-info"), files(List.of("--stage")));
             git(inIndex, "add", "--update");
             Command.run(repository, inIndex, List.of("git", "update-index", "--add", "--stdin"), files(untracked));
@@ -204,6 +207,15 @@ public record Revision(Path repository, Path builds, Consumer<String> console) {
         } finally {
             Files.deleteIfExists(index);
             Files.deleteIfExists(index.getParent());
+        }
+    }
+
+    /** A resource may be a private file that must not be copied, or an edit that must not be left out. */
+    private void requireTrackedResources() throws BuildException, Command.Failed, InterruptedException {
+        String resources = files(List.of("--others", "--exclude-standard", "--", RESOURCES));
+        if (!resources.isEmpty()) {
+            throw new BuildException("--rev takes no untracked resource, so it would leave out "
+                    + ShortList.of(resources.lines().toList()) + ". Use git add, or .gitignore for a private file.");
         }
     }
 

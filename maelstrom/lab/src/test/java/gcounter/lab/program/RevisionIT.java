@@ -104,7 +104,7 @@ class RevisionIT {
         List<String> needed = List.of("a/pom.xml", "a/src/main/java/b/New \"one\".java",
                 "counter-bench/mine-node", "launcher", "staged");
         List<String> others = List.of(".env", "key.pem", "notes/mine-node", "a/src/main/java/key.pem",
-                "a/src/main/resources/keystore.p12", "a/src/test/resources/key.pem", "text");
+                "a/src/main/resources/.env", "a/src/test/resources/key.pem", "text");
         for (String name : Iterables.concat(needed, others)) {
             Files.createDirectories(repository.resolve(name).getParent());
             Files.writeString(repository.resolve(name), "the content of " + name);
@@ -120,6 +120,14 @@ class RevisionIT {
             String blob = git("hash-object", name);
             assertThatThrownBy(() -> git("cat-file", "-e", blob)).as(name).isInstanceOf(Command.Failed.class);
         }
+    }
+
+    @Test
+    void refusesAnUntrackedResource() throws Exception {
+        Files.createFile(Files.createDirectories(repository.resolve("a/src/main/resources")).resolve("keys.p12"));
+
+        assertThatThrownBy(() -> build(Revision.WORKING_TREE, ".")).isInstanceOf(Revision.BuildException.class)
+                .hasMessageContainingAll("a/src/main/resources/keys.p12", "git add");
     }
 
     @Test

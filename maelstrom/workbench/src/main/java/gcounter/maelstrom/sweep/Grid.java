@@ -118,10 +118,15 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
         return all;
     }
 
-    /** Returns why the sweep can see none of the edits between its revisions. Only for a grid that is built. */
+    /** Returns a refusal if a series can see none of the edits between two revisions. The grid must be built. */
     public Optional<String> unseenEdits(Map<String, Provenance> provenance) {
-        return RevisionPair.unseenEdits(series.stream().map(one -> new RevisionPair(one.bin(),
-                one.reference(series).bin(), provenance.get(label(one)).changedFiles())).toList());
+        List<RevisionPair> pairs = new ArrayList<>();
+        for (Series one : series) {
+            Series reference = one.reference(series);
+            String sides = "'" + label(one) + "' and '" + label(reference) + "'";
+            pairs.add(new RevisionPair(sides, one.bin(), reference.bin(), provenance.get(label(one)).changedFiles()));
+        }
+        return RevisionPair.unseenEdits(pairs);
     }
 
     /** Returns the content of {@code grid.json}, which identifies the sweep. */

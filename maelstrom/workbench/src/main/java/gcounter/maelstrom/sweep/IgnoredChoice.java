@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds a series that runs the same program as its reference, because its node ignores what sets the two apart. A
@@ -22,8 +24,9 @@ final class IgnoredChoice {
         }
         boolean areIgnored = !series.arguments().equals(reference.arguments())
                 && used(series, test).equals(used(reference, referenceTest));
-        String ignored = test.condition(Conditions.IGNORED) + " " + referenceTest.condition(Conditions.IGNORED);
-        return areIgnored ? Optional.of(series.name() + " ignores the options " + ignored.strip()) : Optional.empty();
+        String ignored = Stream.of(referenceTest, test).map(one -> one.condition(Conditions.IGNORED))
+                .filter(words -> !words.isEmpty()).collect(Collectors.joining("' and '", "'", "'"));
+        return areIgnored ? Optional.of(series.name() + " ignores " + ignored) : Optional.empty();
     }
 
     private static Optional<String> ofJvm(Variant variant, String java) {

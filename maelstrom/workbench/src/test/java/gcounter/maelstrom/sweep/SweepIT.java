@@ -256,7 +256,7 @@ class SweepIT {
         Path node = Files.move(bin, directory.resolve("the node"));
         Programs.write(bin, "#!/bin/sh\necho started >>\"${0%/*}/node.log\"\n"
                 + "[ ! -f '" + first + "/results.json' ] || echo >>\"$0\"\nexec '" + node + "' \"$@\"\n");
-        Files.createFile(directory.resolve("node.log"));
+        Files.writeString(directory.resolve("node.log"), "an earlier line\n");
 
         assertThat(sweep("--name", "s", "--rate", "100", "--repeat", "3", "--", "correct")).isEqualTo(255);
 
