@@ -1,2 +1,0 @@
-/** Keeps a released name of the daemon's main class. Main thread. */
-package gcounter.maelstrom.cli;
