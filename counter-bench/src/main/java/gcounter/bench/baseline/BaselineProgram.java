@@ -21,6 +21,8 @@ import java.util.Locale;
  * @param out     takes the version and the help
  */
 record BaselineProgram(String name, String summary, PrintStream out) {
+    private static final int EXIT_BAD_ARGUMENTS = 2;
+
     /** Runs a baseline that has none of the node's options but {@code --rehearsal}. */
     void run(List<String> args, Rehearsal.Node node) throws IOException {
         if (args.contains("--version")) {
@@ -28,7 +30,7 @@ record BaselineProgram(String name, String summary, PrintStream out) {
         } else if (asksForHelp(args)) {
             printHelp();
         } else {
-            serve(BaselineOptions.read(name, args), node);
+            serve(options(args), node);
         }
     }
 
@@ -42,6 +44,17 @@ record BaselineProgram(String name, String summary, PrintStream out) {
             out.println(name + " " + summary + "\nIt has the options of counter:\n");
         }
         CounterNode.run(args, intake, lane, spare, spareLane);
+    }
+
+    /** Ends the process if an option is invalid. */
+    private BaselineOptions options(List<String> args) {
+        try {
+            return BaselineOptions.read(args);
+        } catch (IllegalArgumentException e) {
+            System.err.println(name + ": " + e.getMessage());
+            Runtime.getRuntime().halt(EXIT_BAD_ARGUMENTS);
+            throw e;
+        }
     }
 
     private void serve(BaselineOptions options, Rehearsal.Node node) throws IOException {
