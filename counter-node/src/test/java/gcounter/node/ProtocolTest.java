@@ -17,12 +17,8 @@ public abstract class ProtocolTest {
         reply(call(init()), ok());
     }
 
-    /**
-     * A new node starts, and claims its slot in a store that answers after so many milliseconds.
-     *
-     * @param peer the value of n1's main slot, if the store lists its keys
-     */
-    protected void claimSlowly(FlusherSettings settings, int roundTrip, String peer) {
+    /** A new node starts, and claims its slot in a store that answers after so many milliseconds. */
+    protected void claimSlowly(FlusherSettings settings, int roundTrip) {
         node = new NodeRig(clock, 1, settings);
         JsonNode claim = call(init());
         clock.advanceMillis(roundTrip);
@@ -30,7 +26,7 @@ public abstract class ProtocolTest {
         if (settings.listsSlots()) {
             clock.advanceMillis(roundTrip);
             reply(call(afterClaim), "\"type\":\"read_all_ok\",\"value\":{\"g-counter/n0\":" + claim.get("to")
-                    + ",\"g-counter/n1\":" + peer + "}");
+                    + ",\"g-counter/n1\":{\"owner\":\"a\",\"total\":7,\"slots\":1}}");
         }
     }
 

@@ -124,7 +124,7 @@ final class SlotInvariants {
             }
             if (isAlone(world, node) && (acknowledged & ~masks[world.newest(node)]) != 0) {
                 throw new Violation("unannounced", "n" + node + " has acknowledged " + total(acknowledged)
-                        + ", a version that reads one slot finds " + totals[world.newest(node)]);
+                        + ", but its main slot holds " + totals[world.newest(node)]);
             }
         }
     }

@@ -127,7 +127,7 @@ class TwoClientsTest extends ProtocolTest {
 
     /** Starts a node, and the commit of its first add. */
     private void start(FlusherSettings settings) {
-        claimSlowly(settings, roundTripMillis, "{\"owner\":\"p\",\"total\":0,\"slots\":1}");
+        claimSlowly(settings, roundTripMillis);
         commit = call(nextAdd());
     }
 

@@ -109,7 +109,7 @@ final class StaleStore {
         return total(node) > totalOf(snapshot().get("g-counter/" + node));
     }
 
-    /** The total in the main slot, as a version finds it that reads no other; -1 if it rejects the value. */
+    /** The total in the main slot; -1 if it announces extra slots. */
     long mainTotal(String node) {
         JsonNode slot = snapshot().get("g-counter/" + node);
         return slot == null ? 0 : slot.path("total").asLong(-1);
