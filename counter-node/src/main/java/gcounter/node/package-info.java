@@ -7,7 +7,7 @@
  *
  * <ol>
  * <li>{@code safeguard}: an annotation for code that tests remove, to show that it is needed
- * <li>{@code timer}: the interface of the parts that have work at a certain time
+ * <li>{@code timer}: the time of a turn, and the interface of the parts that have work at a certain time
  * <li>{@code wire}: parsing and encoding of messages
  * <li>{@code intake}: the hand-over from handlers to the flusher, with ring buffers, queue and {@code LongAdder}
  * <li>{@code crdt}: the counter as a vector of totals, and the gossip that spreads it

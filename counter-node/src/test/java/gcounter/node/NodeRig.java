@@ -138,7 +138,7 @@ public final class NodeRig {
     /** Runs one turn of the flusher and returns the messages that it writes. */
     public List<JsonNode> turn() {
         try {
-            flusher.doWork();
+            flusher.turn();
             return takeOutput();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

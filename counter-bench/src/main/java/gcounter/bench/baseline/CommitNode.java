@@ -3,7 +3,7 @@ package gcounter.bench.baseline;
 import gcounter.node.intake.Event;
 import gcounter.node.reply.Replies;
 import gcounter.node.reply.WaitingRequests;
-import gcounter.node.store.TurnClock;
+import gcounter.node.timer.TurnClock;
 import gcounter.node.wire.ByteBuilder;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;

@@ -3,7 +3,7 @@ package gcounter.bench.baseline;
 import gcounter.node.CounterNode;
 import gcounter.node.reply.Replies;
 import gcounter.node.store.SeqKv;
-import gcounter.node.store.TurnClock;
+import gcounter.node.timer.TurnClock;
 import gcounter.node.wire.Outbox;
 import java.io.IOException;
 import java.util.Random;

@@ -127,7 +127,7 @@ public final class DutyCycle implements Runnable {
 
     /** Returns how much work there was. A turn that throws keeps the lock. */
     private int turnAndUnlock() throws IOException {
-        int work = flusher.doWork();
+        int work = flusher.turn();
         if (flusher.failure() != null) {
             shutdown.request(End.FINISH);
         }

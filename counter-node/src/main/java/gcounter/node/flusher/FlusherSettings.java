@@ -1,6 +1,6 @@
 package gcounter.node.flusher;
 
-import gcounter.node.store.FurtherSlots;
+import gcounter.node.store.ExtraSlots;
 
 /**
  * The flusher's settings.
@@ -28,7 +28,7 @@ public record FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimi
     /** The default of {@code slots}: an add waits for at most a seventh of a round trip before its commit starts. */
     public static final int SLOTS = 8;
     /** The most slots that a node may use. */
-    public static final int MOST_SLOTS = FurtherSlots.MOST;
+    public static final int MOST_SLOTS = ExtraSlots.MOST;
 
     /** Settings for a store that does not list its keys. */
     public FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimit, int maxWaitingReads,

@@ -98,6 +98,6 @@ final class Shutdown {
         } else {
             strategy.pause();
         }
-        flusher.doWork();
+        flusher.turn();
     }
 }

@@ -4,6 +4,6 @@
  * thread that runs the flusher may use the class.
  *
  * <p>A node keeps its total in its main {@link gcounter.node.store.Slot}. On a slow store, it also uses extra slots.
- * For those, start with {@link gcounter.node.store.FurtherSlots}.
+ * For those, start with {@link gcounter.node.store.ExtraSlots}.
  */
 package gcounter.node.store;

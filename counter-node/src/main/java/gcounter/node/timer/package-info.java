@@ -1,2 +1,2 @@
-/** The contract between the flusher and the parts that need a turn at a certain time. Used by the flusher. */
+/** The time of a turn, and the contract for the parts that need a turn at a certain time. Used by the flusher. */
 package gcounter.node.timer;

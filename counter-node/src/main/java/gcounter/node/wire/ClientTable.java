@@ -39,7 +39,7 @@ public final class ClientTable {
     }
 
     /** The client whose name is these bytes: at least one, of printable ASCII without quotes and escapes. */
-    public Client of(byte[] bytes, int offset, int length) {
+    Client of(byte[] bytes, int offset, int length) {
         if (length <= Long.BYTES) {
             return of(Client.firstWord(bytes, offset, length), bytes, offset, length);
         }

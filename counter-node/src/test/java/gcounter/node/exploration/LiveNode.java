@@ -34,7 +34,7 @@ final class LiveNode {
         }
         race = input.race();
         try {
-            rig.flusher().doWork();
+            rig.flusher().turn();
             if (rig.flusher().failure() != null) {
                 rig.flusher().abandon(rig.flusher().failure());
             }

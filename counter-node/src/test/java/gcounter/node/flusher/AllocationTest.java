@@ -76,7 +76,7 @@ class AllocationTest {
     /** A turn of the flusher, with a store that agrees to everything. */
     private void turn() throws IOException {
         out.length = 0;
-        flusher.doWork();
+        flusher.turn();
         String sent = new String(out.bytes, 0, out.length, StandardCharsets.US_ASCII);
         int call = sent.indexOf("\"dest\":\"seq-kv\"");
         if (call >= 0) {

@@ -238,13 +238,13 @@ class WaitingTest extends ProtocolTest {
     void reportsHowMuchWorkATurnHad() throws IOException {
         node = new NodeRig(clock, 1, NodeRig.FRESH);
         claim();
-        assertThat(node.flusher().doWork()).isZero();
+        assertThat(node.flusher().turn()).isZero();
         node.read(request("add", 1, ",\"delta\":5"), request("add", 2, ",\"delta\":5"));
-        assertThat(node.flusher().doWork()).as("two adds, one commit").isEqualTo(3);
+        assertThat(node.flusher().turn()).as("two adds, one commit").isEqualTo(3);
         node.read(request("read", 3, ""));
-        assertThat(node.flusher().doWork()).as("a read, its survey").isEqualTo(2);
+        assertThat(node.flusher().turn()).as("a read, its survey").isEqualTo(2);
         node.read(request("read", 4, ""), request("add", 5, ",\"delta\":5"));
-        assertThat(node.flusher().doWork()).as("both under way already").isEqualTo(2);
+        assertThat(node.flusher().turn()).as("both under way already").isEqualTo(2);
     }
 
     /** Does what the duty cycle does. */
@@ -257,7 +257,7 @@ class WaitingTest extends ProtocolTest {
                 return;
             }
             clock.set(next);
-            int work = node.flusher().doWork();
+            int work = node.flusher().turn();
             List<JsonNode> output = node.takeOutput();
             assertThat(work).as("what timers do is said").isEqualTo(output.size());
             said.addAll(output);

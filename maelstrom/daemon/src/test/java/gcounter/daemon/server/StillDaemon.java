@@ -117,7 +117,7 @@ public final class StillDaemon {
 
     /** Runs the flusher until it is idle. */
     public void turn() throws IOException {
-        while (flusher.doWork() > 0) {
+        while (flusher.turn() > 0) {
             // There may be more.
         }
     }

@@ -110,7 +110,7 @@ final class SimulatedDaemon implements Outbox {
 
     private void turn() {
         try {
-            while (flusher.doWork() > 0 && isRunning()) {
+            while (flusher.turn() > 0 && isRunning()) {
                 // There may be more.
             }
         } catch (IOException e) {

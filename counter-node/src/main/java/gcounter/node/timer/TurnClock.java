@@ -1,4 +1,4 @@
-package gcounter.node.store;
+package gcounter.node.timer;
 
 import java.util.function.LongSupplier;
 

@@ -7,7 +7,7 @@ import gcounter.node.timer.Timer;
 /**
  * The slots that a node uses beside its main slot while the store is slow. Each holds a total of the same growing sum,
  * so the largest is the node's. While one slot has a commit in flight, another can commit a newer total, and an add
- * need not wait for the answer to the commit before its own. The manual calls them <em>extra slots</em>.
+ * need not wait for the answer to the commit before its own.
  *
  * <p>This class chooses the slot for each commit. Before it can choose an extra slot, the main slot has to announce it
  * ({@link Announcement}), and this process has to claim it ({@link SlotClaims}). {@link Pacing} decides whether another
@@ -22,7 +22,7 @@ import gcounter.node.timer.Timer;
  * <li>The commit that withdraws the announcement gives the main slot the newest total, so no extra slot holds more.
  * </ol>
  */
-public final class FurtherSlots implements Timer {
+public final class ExtraSlots implements Timer {
     /** The most slots that a node may use, the main one included. */
     public static final int MOST = 64;
 
@@ -51,7 +51,7 @@ public final class FurtherSlots implements Timer {
      *                  slots. Two justify a second slot, once {@link #onCommitted} has shown that they keep meeting.
      *                  A node is eager unless it is a daemon or has {@code --read fresh}
      */
-    public FurtherSlots(Owner owner, Slot main, Slot.Listener listener, int most, boolean areListed, boolean isEager,
+    public ExtraSlots(Owner owner, Slot main, Slot.Listener listener, int most, boolean areListed, boolean isEager,
             long now) {
         this.main = main;
         this.announcement = new Announcement(main, most, areListed);

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when a node commits to extra slots, how it returns to its main slot, and how it reads a peer's slots. */
-class FurtherSlotsTest extends ProtocolTest {
+class ExtraSlotsTest extends ProtocolTest {
     private static final int ROUND_TRIP = 24;
     private static final int SLOTS = 2;
     private static final int APART = 14;
