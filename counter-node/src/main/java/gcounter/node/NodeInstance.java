@@ -44,7 +44,6 @@ final class NodeInstance {
         outbox = new StreamOutbox(out);
         submitter = new Submitter(intake, lane, clock, options.maxWaiting);
         Flusher flusher = new Flusher(intake, outbox, clock, random, options.flusherSettings(), null);
-        flusher.commitInterval(options.commitNanos());
         dutyCycle = new DutyCycle(flusher, intake, combining, options.idle, statsLine, onFailure);
         handler = new StdinHandler(new RequestHandler(submitter, warnings), dutyCycle, options.idle, clock, warnings);
         flusherThread = new Thread(dutyCycle, "flusher");

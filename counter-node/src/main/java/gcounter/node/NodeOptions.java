@@ -94,13 +94,15 @@ final class NodeOptions {
     int statsSeconds;
 
     FlusherSettings flusherSettings() {
-        return new FlusherSettings(ack == Ack.local, reads == Reads.fresh, FlusherSettings.DRAIN_LIMIT, maxWaiting,
-                TimeUnit.MILLISECONDS.toNanos(gossipMillis), TimeUnit.MILLISECONDS.toNanos(lookupMillis))
+        long gossipNanos = TimeUnit.MILLISECONDS.toNanos(gossipMillis);
+        long lookupNanos = TimeUnit.MILLISECONDS.toNanos(lookupMillis);
+        return FlusherSettings.DEFAULTS
+                .withAckLocal(ack == Ack.local)
+                .withReadFresh(reads == Reads.fresh)
+                .withLimits(FlusherSettings.DRAIN_LIMIT, maxWaiting)
+                .withCommitNanos(Math.round(commitMillis * NANOS_PER_MILLI))
+                .withSpreadingNanos(gossipNanos, lookupNanos)
                 .withSlots(slots);
-    }
-
-    long commitNanos() {
-        return Math.round(commitMillis * NANOS_PER_MILLI);
     }
 
     /** The first invalid value, as a sentence; null if all are valid. */

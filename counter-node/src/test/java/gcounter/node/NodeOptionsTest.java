@@ -35,7 +35,7 @@ class NodeOptionsTest {
     void takesTheCommitIntervalInMilliseconds(String millis, long nanos) {
         NodeOptions options = PlainArguments.read("--commit-interval", millis);
         assertThat(options.error()).isNull();
-        assertThat(options.commitNanos()).isEqualTo(nanos);
+        assertThat(options.flusherSettings().commitNanos()).isEqualTo(nanos);
     }
 
     @ParameterizedTest

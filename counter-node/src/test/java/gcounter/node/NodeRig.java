@@ -28,16 +28,16 @@ public final class NodeRig {
     /** How many reads may wait. */
     public static final int MAX_WAITING = 100;
 
-    public static final FlusherSettings DURABLE = settings(false, false);
-    public static final FlusherSettings LOCAL = settings(true, false);
-    public static final FlusherSettings FRESH = settings(false, true);
-
+    public static final FlusherSettings DURABLE =
+            FlusherSettings.DEFAULTS.withLimits(FlusherSettings.DRAIN_LIMIT, MAX_WAITING);
+    public static final FlusherSettings LOCAL = DURABLE.withAckLocal(true);
+    public static final FlusherSettings FRESH = DURABLE.withReadFresh(true);
     /** For a store that lists its keys. */
     public static final FlusherSettings LISTING = DURABLE.listingSlots();
 
     /** The other extreme: two events per drain, and very short timers. */
-    public static final FlusherSettings HASTY = new FlusherSettings(false, true, 2, MAX_WAITING,
-            TimeUnit.MILLISECONDS.toNanos(2), TimeUnit.MILLISECONDS.toNanos(5));
+    public static final FlusherSettings HASTY = FRESH.withLimits(2, MAX_WAITING)
+            .withSpreadingNanos(TimeUnit.MILLISECONDS.toNanos(2), TimeUnit.MILLISECONDS.toNanos(5));
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -92,11 +92,6 @@ public final class NodeRig {
             submitters.add(submitter);
             handlers.add(new RequestHandler(submitter, warnings));
         }
-    }
-
-    private static FlusherSettings settings(boolean ackLocal, boolean readFresh) {
-        return new FlusherSettings(ackLocal, readFresh, 4096, MAX_WAITING, TimeUnit.MILLISECONDS.toNanos(300),
-                TimeUnit.SECONDS.toNanos(1));
     }
 
     /** A message to n0, as a line. */

@@ -32,7 +32,7 @@ public class CombinedTurn {
     private static final long OVERSLEPT = TimeUnit.SECONDS.toNanos(30);
     /** Nothing is written before init, so all states can share its large buffer. */
     private static final Outbox OUTBOX = new StreamOutbox(OutputStream.nullOutputStream());
-    private static final FlusherSettings SETTINGS = new FlusherSettings(false, false, 1, 1, 1, 1);
+    private static final FlusherSettings SETTINGS = FlusherSettings.DEFAULTS.withLimits(1, 1).withSpreadingNanos(1, 1);
 
     private final Intake intake = new Intake(1, 2);
     private final Flusher flusher = new Flusher(intake, OUTBOX, System::nanoTime, new Random(1), SETTINGS, null);

@@ -1,14 +1,16 @@
 package gcounter.node.flusher;
 
 import gcounter.node.store.ExtraSlots;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The flusher's settings.
+ * The flusher's settings. Start from {@link #DEFAULTS}. Immutable.
  *
  * @param ackLocal        whether an add is acknowledged from memory, before its commit
  * @param readFresh       whether a read first asks seq-kv for all that was acknowledged anywhere
  * @param drainLimit      how many events one turn drains before the flusher checks its timers and writes its output
  * @param maxWaitingReads how many reads may wait for seq-kv; further ones are rejected
+ * @param commitNanos     the shortest time between the starts of two commits
  * @param gossipNanos     the shortest interval between gossip rounds
  * @param lookupNanos     the shortest interval between look-ups of a peer's slot
  * @param listsSlots      whether the store lists its keys ({@code read_all}): then every slot counts, also those of
@@ -16,7 +18,7 @@ import gcounter.node.store.ExtraSlots;
  * @param slots           how many slots the node may use at a time
  */
 public record FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimit, int maxWaitingReads,
-        long gossipNanos, long lookupNanos, boolean listsSlots, int slots) {
+        long commitNanos, long gossipNanos, long lookupNanos, boolean listsSlots, int slots) {
     /** The default of {@code drainLimit}. */
     public static final int DRAIN_LIMIT = 4096;
     /** The default of {@code maxWaitingReads}, and of the number of adds that may wait. */
@@ -30,22 +32,43 @@ public record FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimi
     /** The most slots that a node may use. */
     public static final int MOST_SLOTS = ExtraSlots.MOST;
 
-    /** Settings for a store that does not list its keys. */
-    public FlusherSettings(boolean ackLocal, boolean readFresh, int drainLimit, int maxWaitingReads,
-            long gossipNanos, long lookupNanos) {
-        this(ackLocal, readFresh, drainLimit, maxWaitingReads, gossipNanos, lookupNanos, false, SLOTS);
+    /** Durable adds, view reads and no commit interval, on a store that does not list its keys. */
+    public static final FlusherSettings DEFAULTS = new FlusherSettings(false, false, DRAIN_LIMIT, MAX_WAITING, 0,
+            TimeUnit.MILLISECONDS.toNanos(GOSSIP_MILLIS), TimeUnit.MILLISECONDS.toNanos(LOOKUP_MILLIS), false, SLOTS);
+
+    public FlusherSettings withAckLocal(boolean isLocal) {
+        return new FlusherSettings(isLocal, readFresh, drainLimit, maxWaitingReads, commitNanos, gossipNanos,
+                lookupNanos, listsSlots, slots);
     }
 
-    /** The same settings for a store that lists its keys. */
+    public FlusherSettings withReadFresh(boolean isFresh) {
+        return new FlusherSettings(ackLocal, isFresh, drainLimit, maxWaitingReads, commitNanos, gossipNanos,
+                lookupNanos, listsSlots, slots);
+    }
+
+    public FlusherSettings withLimits(int events, int waitingReads) {
+        return new FlusherSettings(ackLocal, readFresh, events, waitingReads, commitNanos, gossipNanos,
+                lookupNanos, listsSlots, slots);
+    }
+
+    public FlusherSettings withCommitNanos(long interval) {
+        return new FlusherSettings(ackLocal, readFresh, drainLimit, maxWaitingReads, interval, gossipNanos,
+                lookupNanos, listsSlots, slots);
+    }
+
+    public FlusherSettings withSpreadingNanos(long gossip, long lookup) {
+        return new FlusherSettings(ackLocal, readFresh, drainLimit, maxWaitingReads, commitNanos, gossip,
+                lookup, listsSlots, slots);
+    }
+
     public FlusherSettings listingSlots() {
-        return new FlusherSettings(ackLocal, readFresh, drainLimit, maxWaitingReads, gossipNanos, lookupNanos, true,
-                slots);
+        return new FlusherSettings(ackLocal, readFresh, drainLimit, maxWaitingReads, commitNanos, gossipNanos,
+                lookupNanos, true, slots);
     }
 
-    /** The same settings with this number of slots. */
     public FlusherSettings withSlots(int count) {
-        return new FlusherSettings(ackLocal, readFresh, drainLimit, maxWaitingReads, gossipNanos, lookupNanos,
-                listsSlots, count);
+        return new FlusherSettings(ackLocal, readFresh, drainLimit, maxWaitingReads, commitNanos, gossipNanos,
+                lookupNanos, listsSlots, count);
     }
 
     /**

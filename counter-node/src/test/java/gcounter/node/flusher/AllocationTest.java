@@ -17,7 +17,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,8 +31,7 @@ class AllocationTest {
     private final Tail out = new Tail();
     private final Intake intake = new Intake(1, 1 << 14);
     private final Flusher flusher = new Flusher(intake, new StreamOutbox(out), System::nanoTime, new Random(1),
-            new FlusherSettings(false, false, GROUP, GROUP, TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1)),
-            null);
+            FlusherSettings.DEFAULTS.withLimits(GROUP, GROUP), null);
     private final Submitter submitter = new Submitter(intake, intake.lane(0), System::nanoTime, 1 << 20);
     private final RequestHandler handler = new RequestHandler(submitter, new Warnings(System.err, System::nanoTime));
     private final ShapeScanner shapes = new ShapeScanner();

@@ -19,8 +19,7 @@ class CommitIntervalTest extends ProtocolTest {
 
     /** Starts a node, and returns the commit of its first add. */
     private JsonNode firstCommit(FlusherSettings settings) {
-        node = new NodeRig(clock, 1, settings);
-        node.flusher().commitInterval(5 * MILLI);
+        node = new NodeRig(clock, 1, settings.withCommitNanos(5 * MILLI));
         claim();
         return call(add(2, 1));
     }
@@ -45,7 +44,7 @@ class CommitIntervalTest extends ProtocolTest {
     /** With this round trip and so many adds, extra slots would pay. */
     @Test
     void holdsBackManyAddsOnASlowStore() {
-        node.flusher().commitInterval(5 * MILLI);
+        node = new NodeRig(clock, 1, NodeRig.DURABLE.withCommitNanos(5 * MILLI));
         JsonNode claim = call(init());
         clock.advanceMillis(2);
         reply(claim, ok());
@@ -63,7 +62,7 @@ class CommitIntervalTest extends ProtocolTest {
     /** Without the interval, the node would start a commit every 3 ms. */
     @Test
     void spacesTheCommitsOfExtraSlotsToo() {
-        node.flusher().commitInterval(5 * MILLI);
+        node = new NodeRig(clock, 1, NodeRig.DURABLE.withCommitNanos(5 * MILLI));
         Map<Integer, List<JsonNode>> answerAt = new HashMap<>(Map.of(0, allTo("seq-kv", init())));
         for (int millis = 0; millis < 400; millis++) {
             List<JsonNode> output = new ArrayList<>(add(millis, 1));

@@ -40,8 +40,9 @@ class DutyCycleStressTest {
 
     private void answersEveryRequest(IdleStrategy strategy, boolean combining) throws Exception {
         long interval = TimeUnit.MILLISECONDS.toNanos(5);
-        NodeRig node = new NodeRig(System::nanoTime, new FlusherSettings(false, false, 64, 1 << 17, interval, interval),
-                new Counting());
+        FlusherSettings settings = FlusherSettings.DEFAULTS.withLimits(64, 1 << 17)
+                .withSpreadingNanos(interval, interval);
+        NodeRig node = new NodeRig(System::nanoTime, settings, new Counting());
         DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), combining, strategy,
                 new StatsLine(System.err, 0, System::nanoTime), failure::set);
         Thread thread = new Thread(dutyCycle, "flusher");

@@ -104,7 +104,7 @@ class ExtraSlotsTest extends ProtocolTest {
     @Test
     void asksForTheTurnInWhichItSettles() {
         long hour = TimeUnit.HOURS.toNanos(1);
-        node = new NodeRig(clock, 1, new FlusherSettings(false, false, 4096, 100, hour, hour).withSlots(SLOTS));
+        node = new NodeRig(clock, 1, NodeRig.DURABLE.withSpreadingNanos(hour, hour).withSlots(SLOTS));
         JsonNode main = mainUnderWay();
         reply(call(OTHER, claimedOther(main)), ok());
         reply(main, ok());

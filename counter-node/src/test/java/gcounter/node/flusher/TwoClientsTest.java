@@ -3,6 +3,7 @@ package gcounter.node.flusher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,8 +18,8 @@ class TwoClientsTest extends ProtocolTest {
     private static final String SECOND = "g-counter/n0/1";
     private static final long NEVER = TimeUnit.HOURS.toNanos(1);
     /** No look-up gets between the commits. */
-    private static final FlusherSettings VIEW = new FlusherSettings(false, false, 4096, 100, NEVER, NEVER);
-    private static final FlusherSettings FRESH = new FlusherSettings(false, true, 4096, 100, NEVER, NEVER);
+    private static final FlusherSettings VIEW = NodeRig.DURABLE.withSpreadingNanos(NEVER, NEVER);
+    private static final FlusherSettings FRESH = VIEW.withReadFresh(true);
     /** After so many commits at which two adds have met, they justify a second slot. */
     private static final int ENOUGH = 8;
     /** The next commit announces the slots, and after so many it has ended. */

@@ -69,7 +69,7 @@ class ConvergenceTest {
     }
 
     private void start(int count, Random random) {
-        cluster = new ScriptedCluster(count, NodeRig.DURABLE, 0, random);
+        cluster = new ScriptedCluster(count, NodeRig.DURABLE, random);
         cluster.pass(1_000);
     }
 

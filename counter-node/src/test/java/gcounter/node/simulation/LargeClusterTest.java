@@ -18,7 +18,7 @@ class LargeClusterTest {
     private static final int NODES = 100;
     private static final int MILLIS_BETWEEN_ADDS = 30;
 
-    private final ScriptedCluster cluster = new ScriptedCluster(NODES, NodeRig.DURABLE, 0, new Random(1));
+    private final ScriptedCluster cluster = new ScriptedCluster(NODES, NodeRig.DURABLE, new Random(1));
     private final List<Long> adds = new ArrayList<>();
     private long busyUntil;
 
@@ -41,10 +41,9 @@ class LargeClusterTest {
     /** The nodes make no look-ups, which often find the add sooner. */
     @Test
     void allSeeAnAddWithinThreeSecondsWhenTheRelayDies() {
-        FlusherSettings gossipAlone =
-                new FlusherSettings(false, false, 4096, 100, 300 * Agenda.MILLI, 3_600 * Agenda.SECOND);
+        FlusherSettings gossipAlone = NodeRig.DURABLE.withSpreadingNanos(300 * Agenda.MILLI, 3_600 * Agenda.SECOND);
         for (int node = 0; node < NODES; node++) {
-            cluster.start(node, gossipAlone, 0);
+            cluster.start(node, gossipAlone);
         }
         cluster.pass(1_000);
         cluster.millisUntilReply(cluster.add(0)); // the relay's gossip makes it known

@@ -99,12 +99,12 @@ final class PipedNode {
         stdout = new SlowPipe(agenda, random, this::onWritten, this::onRead);
         outbox = new StreamOutbox(stdout);
         submitter = new Submitter(intake, intake.lane(0), agenda, maxWaiting);
-        FlusherSettings settings = new FlusherSettings(oneOf(false, false, true), oneOf(false, false, true),
-                FlusherSettings.DRAIN_LIMIT, maxWaiting, FlusherSettings.GOSSIP_MILLIS * Agenda.MILLI,
-                FlusherSettings.LOOKUP_MILLIS * Agenda.MILLI);
-        long commitNanos = Scenario.commitNanos(random);
+        FlusherSettings settings = FlusherSettings.DEFAULTS
+                .withAckLocal(oneOf(false, false, true))
+                .withReadFresh(oneOf(false, false, true))
+                .withLimits(FlusherSettings.DRAIN_LIMIT, maxWaiting)
+                .withCommitNanos(Scenario.commitNanos(random));
         Flusher flusher = new Flusher(intake, outbox, this::passTime, random, settings, null);
-        flusher.commitInterval(commitNanos);
         dutyCycle = new DutyCycle(flusher, intake, false, IdleStrategy.spin, new StatsLine(System.err, 0, agenda),
                 reason -> {
                     throw violation("failed", reason);

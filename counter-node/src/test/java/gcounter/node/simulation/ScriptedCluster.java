@@ -35,7 +35,7 @@ final class ScriptedCluster {
     long messages;
     /** Each has the delta 1. */
     private final List<Add> acknowledged = new ArrayList<>();
-    private final Options[] options;
+    private final FlusherSettings[] options;
     private final StaleStore store;
     private final List<String> ids;
     /** Null for a node that is down. */
@@ -44,20 +44,18 @@ final class ScriptedCluster {
     private final Map<Long, JsonNode> replies = new HashMap<>();
     private long lastRequest;
 
-    private record Options(FlusherSettings settings, long commitNanos) {}
-
     /** @param total the node's total when its process acknowledged the add */
     private record Add(int node, NodeRig process, long total, long acknowledgedAt) {}
 
-    ScriptedCluster(int size, FlusherSettings settings, long commitNanos, Random random) {
+    ScriptedCluster(int size, FlusherSettings settings, Random random) {
         this.random = random;
-        this.options = new Options[size];
+        this.options = new FlusherSettings[size];
         this.store = new StaleStore(random);
         this.ids = IntStream.range(0, size).mapToObj(node -> "n" + node).toList();
         this.nodes = new NodeRig[size];
         this.turns = new long[size];
         heal();
-        IntStream.range(0, size).forEach(node -> start(node, settings, commitNanos));
+        IntStream.range(0, size).forEach(node -> start(node, settings));
     }
 
     int size() {
@@ -65,15 +63,14 @@ final class ScriptedCluster {
     }
 
     /** Starts a process of the node, in place of any earlier one. */
-    void start(int node, FlusherSettings settings, long commitNanos) {
-        options[node] = new Options(settings, commitNanos);
+    void start(int node, FlusherSettings settings) {
+        options[node] = settings;
         start(node);
     }
 
     /** Does the same with the options of the last process. */
     void start(int node) {
-        nodes[node] = new NodeRig(agenda, random.nextLong(), options[node].settings());
-        nodes[node].flusher().commitInterval(options[node].commitNanos());
+        nodes[node] = new NodeRig(agenda, random.nextLong(), options[node]);
         String all = String.join("\",\"", ids);
         request(node, "\"type\":\"init\",\"node_id\":\"" + ids.get(node) + "\",\"node_ids\":[\"" + all + "\"]");
     }

@@ -110,7 +110,8 @@ class WorstMomentTest {
     /** Restarts each node with options of its own. */
     private void mixOptions() {
         for (int node = 0; node < cluster.size(); node++) {
-            cluster.start(node, random.nextBoolean() ? NodeRig.DURABLE : NodeRig.FRESH, Scenario.commitNanos(random));
+            FlusherSettings settings = random.nextBoolean() ? NodeRig.DURABLE : NodeRig.FRESH;
+            cluster.start(node, settings.withCommitNanos(Scenario.commitNanos(random)));
         }
         cluster.pass(100 + upTo(2_000));
     }
@@ -247,7 +248,8 @@ class WorstMomentTest {
     private void startClusterWithAPast(FlusherSettings settings) {
         long commitNanos = Scenario.commitNanos(random);
         interval = (long) Math.ceil(commitNanos / (double) Agenda.MILLI);
-        cluster = new ScriptedCluster(SIZES[random.nextInt(SIZES.length)], settings, commitNanos, random);
+        int size = SIZES[random.nextInt(SIZES.length)];
+        cluster = new ScriptedCluster(size, settings.withCommitNanos(commitNanos), random);
         cluster.pass(10);
         for (long adds = upTo(20); adds > 0; adds--) {
             cluster.pass(upTo(500));

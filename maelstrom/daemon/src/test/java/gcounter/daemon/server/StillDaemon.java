@@ -49,9 +49,9 @@ public final class StillDaemon {
         store = new StoreLink(ImmediateEventExecutor.INSTANCE, "n0", waker -> store(), "lin-kv", intake::offer,
                 () -> { });
         outbox = new NetworkOutbox(store, Map.of());
-        flusher = new Flusher(intake, outbox, () -> now, new Random(1), new FlusherSettings(false, false,
-                MOST_WAITING, MOST_WAITING, TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1))
-                .listingSlots(), keyedAdds);
+        FlusherSettings settings = FlusherSettings.DEFAULTS.withLimits(MOST_WAITING, MOST_WAITING)
+                .withSpreadingNanos(TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1)).listingSlots();
+        flusher = new Flusher(intake, outbox, () -> now, new Random(1), settings, keyedAdds);
         Submitter submitter = new Submitter(intake, intake.lane(0), () -> now, MOST_WAITING);
         submitter.identify("n0");
         limits = new ClientLimits(options, 512 << 20, 1);

@@ -52,9 +52,7 @@ final class SimulatedDaemon implements Outbox {
     SimulatedDaemon(String name, List<String> nodes, Duration retention, Etcd etcd, Timeline time, Random random) {
         this.name = name;
         this.time = time;
-        FlusherSettings settings = new FlusherSettings(false, false, FlusherSettings.DRAIN_LIMIT,
-                FlusherSettings.MAX_WAITING, TimeUnit.MILLISECONDS.toNanos(FlusherSettings.GOSSIP_MILLIS),
-                TimeUnit.MILLISECONDS.toNanos(FlusherSettings.LOOKUP_MILLIS)).listingSlots();
+        FlusherSettings settings = FlusherSettings.DEFAULTS.listingSlots();
         flusher = new Flusher(intake, this, time::nanos, random, settings, new KeyedAdds());
         KeyLeases leases = new KeyLeases(etcd, retention, time::nanos);
         store = new EtcdService(etcd, PREFIX, leases, this::onAnswer, (kind, sentence) -> {
