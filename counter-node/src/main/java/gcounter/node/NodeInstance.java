@@ -1,6 +1,7 @@
 package gcounter.node;
 
 import gcounter.node.flusher.DutyCycle;
+import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.StatsLine;
 import gcounter.node.handler.RequestHandler;
@@ -43,7 +44,7 @@ final class NodeInstance {
         warnings = new Warnings(err, clock);
         outbox = new StreamOutbox(out);
         submitter = new Submitter(intake, lane, clock, options.maxWaiting);
-        Flusher flusher = new Flusher(intake, outbox, clock, random, options.flusherSettings(), null);
+        Flusher flusher = new Flusher(intake, outbox, clock, random, options.flusherSettings(), Extension.NONE);
         dutyCycle = new DutyCycle(flusher, intake, combining, options.idle, statsLine, onFailure);
         handler = new StdinHandler(new RequestHandler(submitter, warnings), dutyCycle, options.idle, clock, warnings);
         flusherThread = new Thread(dutyCycle, "flusher");

@@ -66,15 +66,15 @@ public final class NodeRig {
     /** Makes a node with these random numbers. */
     public NodeRig(LongSupplier clock, LongSupplier flusherClock, Random random, FlusherSettings settings,
             int maxHeldAdds, int handlerCount) {
-        this(clock, flusherClock, random, settings, maxHeldAdds, handlerCount, null, null);
+        this(clock, flusherClock, random, settings, maxHeldAdds, handlerCount, null, Extension.NONE);
     }
 
     /** Makes a node that writes to {@code stdout}. */
     public NodeRig(LongSupplier clock, FlusherSettings settings, OutputStream stdout) {
-        this(clock, clock, new Random(1), settings, 1 << 20, 1, stdout, null);
+        this(clock, clock, new Random(1), settings, 1 << 20, 1, stdout, Extension.NONE);
     }
 
-    /** Makes a node that takes adds with keys, unless the extension is null. */
+    /** Makes a node with this extension. */
     public NodeRig(LongSupplier clock, LongSupplier flusherClock, long seed, FlusherSettings settings,
             Extension extension) {
         this(clock, flusherClock, new Random(seed), settings, 1 << 20, 1, null, extension);

@@ -1,6 +1,7 @@
 package gcounter.bench.stress;
 
 import gcounter.node.flusher.DutyCycle;
+import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.flusher.StatsLine;
@@ -35,7 +36,8 @@ public class CombinedTurn {
     private static final FlusherSettings SETTINGS = FlusherSettings.DEFAULTS.withLimits(1, 1).withSpreadingNanos(1, 1);
 
     private final Intake intake = new Intake(1, 2);
-    private final Flusher flusher = new Flusher(intake, OUTBOX, System::nanoTime, new Random(1), SETTINGS, null);
+    private final Flusher flusher =
+            new Flusher(intake, OUTBOX, System::nanoTime, new Random(1), SETTINGS, Extension.NONE);
     private final DutyCycle dutyCycle = new DutyCycle(flusher, intake, true, IdleStrategy.park,
             new StatsLine(System.err, 0, System::nanoTime), System.err::println);
     private int tasks;

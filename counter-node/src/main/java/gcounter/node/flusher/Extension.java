@@ -8,6 +8,9 @@ import gcounter.node.intake.Event;
  * serves {@code Submitter.addOnce}.
  */
 public interface Extension {
+    /** For a node without adds with keys. */
+    Extension NONE = new NoExtension();
+
     /** Adds its entries to the replica's counter. Called once, at init. */
     void attach(Replica replica);
 

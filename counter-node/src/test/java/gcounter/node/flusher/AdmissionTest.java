@@ -1,6 +1,7 @@
 package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
@@ -58,9 +59,9 @@ class AdmissionTest extends ProtocolTest {
     }
 
     @Test
-    void rejectsAnAddWithAKeyWithoutTheExtension() {
+    void failsOnAnAddWithAKeyWithoutTheExtension() {
         claim();
-        assertThat(code(answer(addOnce(1, 5, "a")))).isEqualTo(10);
+        assertThatIllegalStateException().isThrownBy(() -> addOnce(1, 5, "a")).withMessageContaining("KeyedAdds");
     }
 
     /** Handlers are in the middle of their batches while the flusher decides on adds that nearly fill the range. */

@@ -31,7 +31,7 @@ class AllocationTest {
     private final Tail out = new Tail();
     private final Intake intake = new Intake(1, 1 << 14);
     private final Flusher flusher = new Flusher(intake, new StreamOutbox(out), System::nanoTime, new Random(1),
-            FlusherSettings.DEFAULTS.withLimits(GROUP, GROUP), null);
+            FlusherSettings.DEFAULTS.withLimits(GROUP, GROUP), Extension.NONE);
     private final Submitter submitter = new Submitter(intake, intake.lane(0), System::nanoTime, 1 << 20);
     private final RequestHandler handler = new RequestHandler(submitter, new Warnings(System.err, System::nanoTime));
     private final ShapeScanner shapes = new ShapeScanner();

@@ -3,6 +3,7 @@ package gcounter.node.simulation;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
+import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.Submitter;
 import gcounter.node.keyed.KeyedAdds;
@@ -30,7 +31,7 @@ final class PausableProcess {
         this.name = name;
         this.node = node;
         this.onMessage = onMessage;
-        this.rig = new NodeRig(clock, clock, seed, settings, takesKeys ? new KeyedAdds() : null);
+        this.rig = new NodeRig(clock, clock, seed, settings, takesKeys ? new KeyedAdds() : Extension.NONE);
     }
 
     void init() {

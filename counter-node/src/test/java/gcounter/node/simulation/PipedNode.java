@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.node.flusher.DutyCycle;
+import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.flusher.StatsLine;
@@ -104,7 +105,7 @@ final class PipedNode {
                 .withReadFresh(oneOf(false, false, true))
                 .withLimits(FlusherSettings.DRAIN_LIMIT, maxWaiting)
                 .withCommitNanos(Scenario.commitNanos(random));
-        Flusher flusher = new Flusher(intake, outbox, this::passTime, random, settings, null);
+        Flusher flusher = new Flusher(intake, outbox, this::passTime, random, settings, Extension.NONE);
         dutyCycle = new DutyCycle(flusher, intake, false, IdleStrategy.spin, new StatsLine(System.err, 0, agenda),
                 reason -> {
                     throw violation("failed", reason);

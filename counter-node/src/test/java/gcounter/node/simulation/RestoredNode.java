@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.NodeRig;
+import gcounter.node.flusher.Extension;
 import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.simulation.SimulatedCluster.Violation;
 import gcounter.node.store.SlotListing;
@@ -124,7 +125,7 @@ final class RestoredNode {
 
         takesKeys = withKeys;
         process = new NodeRig(agenda, agenda, random.nextLong(), NodeRig.LISTING.withSlots(slots),
-                withKeys ? new KeyedAdds() : null);
+                withKeys ? new KeyedAdds() : Extension.NONE);
         process.read(NodeRig.line("c0", "{\"type\":\"init\",\"msg_id\":0,\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}"));
         add(LARGE, false);
         add(LARGE, withKeys);
