@@ -2,8 +2,8 @@ package gcounter.bench.baseline;
 
 import gcounter.node.intake.Event;
 import gcounter.node.store.Backoff;
+import gcounter.node.store.CallEncoder;
 import gcounter.node.store.SeqKv;
-import gcounter.node.wire.ByteBuilder;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  * who wrote it, so the node can't find out.
  */
 final class CasPerAddCounter extends GuardedCounter {
-    private static final String KEY = "\"g-counter\"";
+    private static final String KEY = "g-counter";
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(1);
     private static final long REFRESH_INTERVAL = TimeUnit.MILLISECONDS.toNanos(300);
     private static final long READ = -1;
@@ -81,7 +81,7 @@ final class CasPerAddCounter extends GuardedCounter {
             outbox.identify(init.nodeId());
             outbox.initOk(init.client(), init.messageId());
             if (barrier == null) {
-                barrier = Outbox.quote("g-counter/barrier/" + init.nodeId());
+                barrier = "g-counter/barrier/" + init.nodeId();
                 refresh();
             }
         }
@@ -130,7 +130,7 @@ final class CasPerAddCounter extends GuardedCounter {
         after = before + request.delta;
         cas = nextCas++;
         casAt = now;
-        outbox.call(ByteBuilder.utf8(SeqKv.cas(KEY, Long.toString(before), Long.toString(after), true)), cas);
+        outbox.call(CallEncoder.cas(KEY, Long.toString(before), Long.toString(after), true), cas);
     }
 
     private void onSwapped(Event.Answer answer) {

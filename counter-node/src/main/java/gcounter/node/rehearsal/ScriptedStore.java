@@ -28,8 +28,8 @@ final class ScriptedStore {
     private int calls;
 
     ScriptedStore() {
-        values.put(SlotKeys.name("n0", 0), "{\"owner\":\"peer\",\"total\":1}");
-        values.put(SlotKeys.name("n1", 0), "{\"owner\":\"predecessor\",\"total\":1}");
+        values.put(SlotKeys.key("n0", 0), "{\"owner\":\"peer\",\"total\":1}");
+        values.put(SlotKeys.key("n1", 0), "{\"owner\":\"predecessor\",\"total\":1}");
     }
 
     /** Executes the calls among the node's messages. */

@@ -8,13 +8,13 @@ final class CommitEncoder {
     private final byte[] beforeFrom;
     private final byte[] beforeTo;
 
-    CommitEncoder(Owner owner, String key) {
-        String start = SlotValue.start(owner, key);
-        beforeFrom = ByteBuilder.utf8("{\"type\":\"cas\",\"key\":" + key + ",\"from\":" + start);
+    CommitEncoder(String key, String token) {
+        String start = SlotValue.start(token);
+        beforeFrom = ByteBuilder.utf8(CallEncoder.start("cas", key) + ",\"from\":" + start);
         beforeTo = ByteBuilder.utf8(",\"to\":" + start);
     }
 
-    /** The start of the body, as {@link SeqKv#cas} would write it. */
+    /** Returns what {@link CallEncoder#cas} would. */
     byte[] cas(SlotValue from, SlotValue to) {
         from.appendRest(json.append(beforeFrom));
         return to.appendRest(json.append(beforeTo)).take();
