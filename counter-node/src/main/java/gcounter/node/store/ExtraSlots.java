@@ -42,6 +42,8 @@ public final class ExtraSlots implements Timer {
     private final Announcement announcement;
     private final SlotClaims claims;
     private final Pacing pacing;
+    /** Whether extra slots have paid or were inherited, and the node has not settled since. */
+    private boolean hasToSettle;
 
     /**
      * @param most      how many slots the node may use: 8 by default, and 1 for the main slot alone
@@ -66,6 +68,7 @@ public final class ExtraSlots implements Timer {
     /** Claims the slots that the main slot announced when it was claimed. */
     public void claimAnnounced(Runnable done) {
         announcement.inherit();
+        hasToSettle = !announcement.isSettled(main.total());
         claims.claimAnnounced(done);
     }
 
@@ -92,11 +95,6 @@ public final class ExtraSlots implements Timer {
         pacing.onCommitted(waiting);
     }
 
-    /** Whether {@link #next} has to choose the slot. If not, the main slot is the only one. */
-    public boolean areNeeded(int waiting) {
-        return announcement.hasToSettle() || pacing.pays(waiting);
-    }
-
     /**
      * Prepares the next commit, and returns its slot; null if no commit should start now. The caller has to start that
      * commit, with the number from {@link #announcement(Slot)}.
@@ -108,13 +106,25 @@ public final class ExtraSlots implements Timer {
      * @param closing   whether the node is about to end, and has to settle at once
      */
     public Slot next(long total, long committed, int waiting, boolean closing, long now) {
+        if (hasToSettle || pacing.pays(waiting)) {
+            return nextOfAll(total, committed, waiting, closing, now);
+        }
+        boolean isUncommitted = total > committed; // new adds, or those of a commit in doubt
+        return isUncommitted && main.isIdle() ? main : null;
+    }
+
+    private Slot nextOfAll(long total, long committed, int waiting, boolean closing, long now) {
         long inFlight = claims.largestInFlight();
         long covered = Math.max(committed, inFlight);
         boolean isCommitting = inFlight != SlotValue.NO_TOTAL;
         boolean mayPipeline = announcement.isAllowed() && !closing;
         Step step = chooseStep(total, covered, waiting, isCommitting, mayPipeline);
 
-        announcement.update(total, isCommitting, mayPipeline);
+        hasToSettle = isCommitting || !announcement.isSettled(total);
+        if (!mayPipeline) {
+            // Safe beside commits in flight: no further one starts, and the main slot's next has the newest total.
+            announcement.withdraw();
+        }
         pacing.cancelTimer();
         Slot chosen = switch (step) {
             case COMMIT_TO_MAIN -> main;
