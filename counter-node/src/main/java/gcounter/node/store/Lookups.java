@@ -1,9 +1,7 @@
 package gcounter.node.store;
 
-import gcounter.node.crdt.Gossip;
 import gcounter.node.timer.Timer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * Reads slots in the store now and then, so that the cluster converges during a partition too. After a look-up with
@@ -15,21 +13,17 @@ public final class Lookups implements Timer, Consumer<Boolean> {
     private static final int SLOWEST = 8;
 
     private final SlotReader reader;
-    private final Gossip gossip;
-    private final LongSupplier clock;
     private final long shortest;
     private long interval;
     private long next;
     private boolean inFlight;
 
     /** @param shortest the interval between look-ups while they bring news */
-    public Lookups(SlotReader reader, Gossip gossip, long shortest, LongSupplier clock) {
+    public Lookups(SlotReader reader, long shortest, long now) {
         this.reader = reader;
-        this.gossip = gossip;
-        this.clock = clock;
         this.shortest = shortest;
         this.interval = shortest;
-        this.next = clock.getAsLong() + shortest;
+        this.next = now + shortest;
     }
 
     /** Starts a look-up if one is due and none is in flight; returns how many it started. */
@@ -57,7 +51,6 @@ public final class Lookups implements Timer, Consumer<Boolean> {
         inFlight = false;
         if (isNews) {
             interval = shortest;
-            gossip.onNews(clock.getAsLong());
         }
     }
 }

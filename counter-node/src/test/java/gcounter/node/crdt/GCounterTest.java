@@ -28,7 +28,7 @@ class GCounterTest {
 
     @Test
     void sumsTotalsWithoutOverflow() {
-        GCounter counter = new GCounter(NODES);
+        GCounter counter = new GCounter(NODES, false, () -> { });
         counter.merge("n0", 5);
         counter.merge("n1", 7);
         assertThat(counter.value()).isEqualTo(12);
@@ -40,7 +40,7 @@ class GCounterTest {
 
     @Test
     void reportsWhetherAMergeChangedTheTotal() {
-        GCounter counter = new GCounter(NODES);
+        GCounter counter = new GCounter(NODES, false, () -> { });
         assertThat(counter.merge("n0", 5)).isTrue();
         assertThat(counter.merge("n0", 5)).isFalse();
         assertThat(counter.merge("n0", 4)).isFalse();
@@ -51,13 +51,13 @@ class GCounterTest {
     }
 
     private static GCounter randomState(Random random) {
-        GCounter counter = new GCounter(NODES);
+        GCounter counter = new GCounter(NODES, false, () -> { });
         NODES.forEach(node -> counter.merge(node, random.nextInt(5)));
         return counter;
     }
 
     private static GCounter merged(GCounter a, GCounter b) {
-        GCounter result = new GCounter(NODES);
+        GCounter result = new GCounter(NODES, false, () -> { });
         NODES.forEach(node -> result.merge(node, a.total(node)));
         NODES.forEach(node -> result.merge(node, b.total(node)));
         return result;
