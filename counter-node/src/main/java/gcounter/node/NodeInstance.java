@@ -3,7 +3,6 @@ package gcounter.node;
 import gcounter.node.flusher.DutyCycle;
 import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Flusher;
-import gcounter.node.flusher.StatsLine;
 import gcounter.node.handler.RequestHandler;
 import gcounter.node.handler.StdinHandler;
 import gcounter.node.handler.Warnings;
@@ -26,6 +25,7 @@ final class NodeInstance {
     /** How long the end waits for the output. After that time, no client waits for a reply any more. */
     private static final long END_JOIN_MILLIS = 5_000;
 
+    final Flusher flusher;
     final DutyCycle dutyCycle;
     final Warnings warnings;
     private final StreamOutbox outbox;
@@ -35,17 +35,18 @@ final class NodeInstance {
 
     /**
      * @param lane      the handler's end of the hand-over
+     * @param input     is closed before the last turn; null if the node ends only after its input
      * @param onFailure is called with the reason when the node can't go on
      */
-    NodeInstance(NodeOptions options, HandOver intake, HandOver.Writer lane, OutputStream out, PrintStream err,
-            LongSupplier clock, StatsLine statsLine, Consumer<String> onFailure) {
+    NodeInstance(NodeOptions options, HandOver intake, HandOver.Writer lane, DutyCycle.Input input, OutputStream out,
+            PrintStream err, LongSupplier clock, Consumer<String> onFailure) {
         boolean combining = options.flusher == NodeOptions.Turns.combining;
-        Random random = new Random(CounterNode.seed());
+        Random random = new Random(Seed.draw());
         warnings = new Warnings(err, clock);
         outbox = new StreamOutbox(out);
         submitter = new Submitter(intake, lane, clock, options.maxWaiting);
-        Flusher flusher = new Flusher(intake, outbox, clock, random, options.flusherSettings(), Extension.NONE);
-        dutyCycle = new DutyCycle(flusher, intake, combining, options.idle, statsLine, onFailure);
+        flusher = new Flusher(intake, outbox, clock, random, options.flusherSettings(), Extension.NONE);
+        dutyCycle = new DutyCycle(flusher, intake, combining, options.idle, input, onFailure);
         handler = new StdinHandler(new RequestHandler(submitter, warnings), dutyCycle, options.idle, clock, warnings);
         flusherThread = new Thread(dutyCycle, "flusher");
     }

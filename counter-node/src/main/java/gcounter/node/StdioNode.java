@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * The real instance of the node, on the process's streams. It ends with stdin, on SIGTERM, or by a failure. In each
@@ -31,10 +30,11 @@ final class StdioNode {
 
     StdioNode(NodeOptions options, HandOver intake, HandOver.Writer lane, PrintStream err) {
         this.err = err;
-        LongSupplier clock = new SystemClock();
-        StatsLine statsLine = new StatsLine(err, options.statsSeconds, clock);
         OutputStream stdout = new FileOutputStream(FileDescriptor.out);
-        node = new NodeInstance(options, intake, lane, stdout, err, clock, statsLine, failure);
+        node = new NodeInstance(options, intake, lane, stdin, stdout, err, new SystemClock(), failure);
+        if (options.statsSeconds > 0) {
+            node.flusher.addTimer(new StatsLine(node.flusher, err, options.statsSeconds));
+        }
         rehearsalMillis = options.rehearsalMillis;
     }
 
@@ -42,7 +42,6 @@ final class StdioNode {
     void run(Rehearsal.Node understudy) {
         Thread.currentThread().setName("handler");
         Thread.setDefaultUncaughtExceptionHandler(failure);
-        node.dutyCycle.closeBeforeLastTurn(stdin);
         node.start();
         Runtime.getRuntime().addShutdownHook(new Termination());
         try {

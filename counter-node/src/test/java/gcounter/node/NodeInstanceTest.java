@@ -3,7 +3,6 @@ package gcounter.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.node.flusher.StatsLine;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Lane;
 import java.io.ByteArrayInputStream;
@@ -24,8 +23,8 @@ class NodeInstanceTest {
     @CsvSource({"0, 2", "5, 1"})
     void theCommitIntervalReachesTheFlusher(String interval, int commits) throws IOException {
         Intake intake = new Intake(1, Lane.CAPACITY);
-        node = new NodeInstance(PlainArguments.read("--commit-interval", interval), intake, intake.lane(0), out,
-                System.err, clock, new StatsLine(System.err, 0, clock), Assertions::fail);
+        node = new NodeInstance(PlainArguments.read("--commit-interval", interval), intake, intake.lane(0), null, out,
+                System.err, clock, Assertions::fail);
         send("c0", "'type':'init','msg_id':1,'node_id':'n0','node_ids':['n0']");
         confirmLastCall();
         out.reset();

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.flusher.DutyCycle;
-import gcounter.node.flusher.StatsLine;
 import gcounter.node.handler.Stdin;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Lane;
@@ -65,16 +64,15 @@ class RehearsedNodeTest {
     }
 
     private void rehearse() throws IOException {
-        Rehearsal.run(new Stdin(new ByteArrayInputStream(INIT.getBytes(UTF_8))), Integer.MAX_VALUE, this::serve);
+        Stdin stdin = new Stdin(new ByteArrayInputStream(INIT.getBytes(UTF_8)));
+        Rehearsal.run(stdin, Integer.MAX_VALUE, this::serve, System.err);
         assertThat(failures).isEmpty();
         assertThat(hasEnded).isTrue();
     }
 
     private void serve(InputStream in, OutputStream out, LongSupplier clock) throws IOException {
         Intake intake = new Intake(1, Lane.CAPACITY);
-        StatsLine silent = new StatsLine(System.err, 0, clock);
-        node = new NodeInstance(options, intake, intake.lane(0), recording(out), System.err, clock, silent,
-                failures::add);
+        node = new NodeInstance(options, intake, intake.lane(0), null, recording(out), System.err, clock, failures::add);
         node.start();
         node.serve(recording(in));
         hasEnded = node.end(DutyCycle.End.NO_INPUT);

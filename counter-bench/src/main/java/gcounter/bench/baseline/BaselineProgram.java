@@ -63,7 +63,7 @@ record BaselineProgram(String name, String summary, PrintStream out) {
             System.err.println(name + ": ignores the options " + String.join(" ", options.ignored()));
         }
         Stdin stdin = new Stdin(new FileInputStream(FileDescriptor.in));
-        Rehearsal.run(stdin, options.rehearsalMillis(), node);
+        Rehearsal.run(stdin, options.rehearsalMillis(), node, System.err);
         node.serve(stdin, new FileOutputStream(FileDescriptor.out), new SystemClock());
     }
 

@@ -1,6 +1,6 @@
 package gcounter.bench.baseline;
 
-import gcounter.node.CounterNode;
+import gcounter.node.Seed;
 import gcounter.node.reply.Replies;
 import gcounter.node.store.SeqKv;
 import gcounter.node.timer.TurnClock;
@@ -14,7 +14,7 @@ abstract class GuardedCounter implements RequestLines.Receiver {
     final TurnClock clock = new TurnClock();
     final Outbox outbox;
     final Replies replies;
-    final Random random = new Random(CounterNode.seed());
+    final Random random = new Random(Seed.draw());
     final SeqKv kv;
     /** The time of the current batch or timer. */
     long now;

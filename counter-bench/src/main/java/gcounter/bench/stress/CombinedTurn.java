@@ -4,7 +4,6 @@ import gcounter.node.flusher.DutyCycle;
 import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
-import gcounter.node.flusher.StatsLine;
 import gcounter.node.intake.Event;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.intake.Intake;
@@ -39,7 +38,7 @@ public class CombinedTurn {
     private final Flusher flusher =
             new Flusher(intake, OUTBOX, System::nanoTime, new Random(1), SETTINGS, Extension.NONE);
     private final DutyCycle dutyCycle = new DutyCycle(flusher, intake, true, IdleStrategy.park,
-            new StatsLine(System.err, 0, System::nanoTime), System.err::println);
+            null, System.err::println);
     private int tasks;
 
     /** The handler. */

@@ -62,9 +62,11 @@ public final class DutyCycle implements Runnable {
 
     /**
      * @param combining whether handlers run turns
+     * @param input     is closed before the last turn, so that this turn answers every request that was read; null if
+     *                  the handlers are stopped in another way
      * @param onFailure receives the reason if the node can't continue; the flusher's thread ends after that call
      */
-    public DutyCycle(Flusher flusher, HandOver intake, boolean combining, IdleStrategy strategy, StatsLine statsLine,
+    public DutyCycle(Flusher flusher, HandOver intake, boolean combining, IdleStrategy strategy, Input input,
             Consumer<String> onFailure) {
         this.flusher = flusher;
         this.intake = intake;
@@ -72,8 +74,7 @@ public final class DutyCycle implements Runnable {
         this.combining = combining;
         this.strategy = strategy;
         this.onFailure = onFailure;
-        this.shutdown = new Shutdown(flusher, intake, lock, strategy);
-        flusher.printStats(statsLine);
+        this.shutdown = new Shutdown(flusher, intake, lock, strategy, input);
     }
 
     /**
@@ -167,14 +168,6 @@ public final class DutyCycle implements Runnable {
     /** Whether the next turn is due before the flusher's thread wakes up by itself. */
     private boolean isDueEarlier() {
         return flusher.nextTurn() - sleepsUntil < 0;
-    }
-
-    /**
-     * Sets the input to close before the last turn, so that the last turn answers every request that was read. Call
-     * this before {@link #run}.
-     */
-    public void closeBeforeLastTurn(Input handlersInput) {
-        shutdown.closeBeforeLastTurn(handlersInput);
     }
 
     /** Asks the flusher to end. Any thread. */

@@ -24,20 +24,17 @@ final class Shutdown {
     private final HandOver intake;
     private final TurnLock lock;
     private final IdleStrategy strategy;
+    /** Null if the handlers are stopped in another way. */
+    private final DutyCycle.Input input;
     private volatile boolean requested;
     private volatile boolean inputEnded;
-    /** Null if the handlers are stopped in another way. */
-    private DutyCycle.Input input;
 
-    Shutdown(Flusher flusher, HandOver intake, TurnLock lock, IdleStrategy strategy) {
+    Shutdown(Flusher flusher, HandOver intake, TurnLock lock, IdleStrategy strategy, DutyCycle.Input input) {
         this.flusher = flusher;
         this.intake = intake;
         this.lock = lock;
         this.strategy = strategy;
-    }
-
-    void closeBeforeLastTurn(DutyCycle.Input handlersInput) {
-        input = handlersInput;
+        this.input = input;
     }
 
     void request(DutyCycle.End how) {

@@ -17,11 +17,6 @@ import java.util.function.LongSupplier;
  * private instance first serves a {@link Script} of about 2,500 requests in memory. It shares nothing with the real
  * instance but its classes.
  *
- * <pre>{@code
- * Rehearsal.run(stdin, Rehearsal.MILLIS, MyNode::serve);
- * MyNode.serve(stdin, stdout, System::nanoTime);
- * }</pre>
- *
  * <p><b>It ends</b> with the script, at the time limit, or when another message arrives, because then somebody waits.
  * So a node that restarts during a test rehearses only until a request or a peer's gossip reaches it.
  * An exception on any of its threads ends it too, with a warning: the real instance can serve without it.
@@ -50,12 +45,8 @@ public final class Rehearsal {
      * Waits for init and rehearses. It leaves init in stdin, for the real instance.
      *
      * @param millis the time limit; 0 for no rehearsal
+     * @param err    gets the report of a failure
      */
-    public static void run(Stdin stdin, int millis, Node node) throws IOException {
-        run(stdin, millis, node, System.err);
-    }
-
-    /** Does the same, and reports a failure to this stream. */
     public static void run(Stdin stdin, int millis, Node node, PrintStream err) throws IOException {
         if (millis == 0) {
             return;

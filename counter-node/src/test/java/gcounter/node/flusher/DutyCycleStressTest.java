@@ -43,8 +43,7 @@ class DutyCycleStressTest {
         FlusherSettings settings = FlusherSettings.DEFAULTS.withLimits(64, 1 << 17)
                 .withSpreadingNanos(interval, interval);
         NodeRig node = new NodeRig(System::nanoTime, settings, new Counting());
-        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), combining, strategy,
-                new StatsLine(System.err, 0, System::nanoTime), failure::set);
+        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), combining, strategy, null, failure::set);
         Thread thread = new Thread(dutyCycle, "flusher");
         thread.start();
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.DutyCycle;
-import gcounter.node.flusher.StatsLine;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.wire.ByteBuilder;
 import java.io.ByteArrayInputStream;
@@ -52,8 +51,7 @@ class StdinHandlerTest {
             throws IOException {
         FakeClock clock = new FakeClock();
         NodeRig node = new NodeRig(clock, 1, NodeRig.DURABLE);
-        StatsLine silent = new StatsLine(System.err, 0, System::nanoTime);
-        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), combining, IdleStrategy.park, silent, null);
+        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), combining, IdleStrategy.park, null, null);
         String request = NodeRig.line("c1", "{\"type\":\"read\",\"msg_id\":1}") + "\n";
         int firstRead = 8192;
         byte[] input = ByteBuilder.utf8(" ".repeat(firstRead + secondRead - request.length()) + request);

@@ -55,7 +55,7 @@ class RehearsalTest {
 
     @Test
     void endsAtItsTimeLimitAlthoughTheNodeStandsStill() throws IOException {
-        Rehearsal.run(stdin(init(1)), 1, (in, out, clock) -> standStill(in));
+        Rehearsal.run(stdin(init(1)), 1, (in, out, clock) -> standStill(in), System.err);
         assertScriptWasCutOff();
     }
 
@@ -67,7 +67,7 @@ class RehearsalTest {
         Rehearsal.run(stdin, AN_HOUR, (in, out, clock) -> {
             client.write(READ.getBytes(UTF_8));
             standStill(in);
-        });
+        }, System.err);
         assertScriptWasCutOff();
     }
 
@@ -77,7 +77,7 @@ class RehearsalTest {
         Rehearsal.run(stdin, AN_HOUR, (in, out, clock) -> {
             stdin.close();
             standStill(in);
-        });
+        }, System.err);
         assertScriptWasCutOff();
         assertThat(stdin.read(new byte[1_000])).as("init still needs its reply").isEqualTo(init(1).length());
     }
@@ -96,7 +96,7 @@ class RehearsalTest {
     /** Returns what the real instance reads afterwards. */
     private String rehearse(String input, int millis) throws IOException {
         Stdin stdin = stdin(input);
-        Rehearsal.run(stdin, millis, (in, out, clock) -> rehearsals.incrementAndGet());
+        Rehearsal.run(stdin, millis, (in, out, clock) -> rehearsals.incrementAndGet(), System.err);
         return new String(stdin.readAllBytes(), UTF_8);
     }
 

@@ -7,7 +7,6 @@ import gcounter.node.flusher.DutyCycle;
 import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
-import gcounter.node.flusher.StatsLine;
 import gcounter.node.intake.Event;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.intake.Intake;
@@ -106,10 +105,9 @@ final class PipedNode {
                 .withLimits(FlusherSettings.DRAIN_LIMIT, maxWaiting)
                 .withCommitNanos(Scenario.commitNanos(random));
         Flusher flusher = new Flusher(intake, outbox, this::passTime, random, settings, Extension.NONE);
-        dutyCycle = new DutyCycle(flusher, intake, false, IdleStrategy.spin, new StatsLine(System.err, 0, agenda),
-                reason -> {
-                    throw violation("failed", reason);
-                });
+        dutyCycle = new DutyCycle(flusher, intake, false, IdleStrategy.spin, null, reason -> {
+            throw violation("failed", reason);
+        });
     }
 
     @SafeVarargs
