@@ -72,7 +72,8 @@ class RehearsedNodeTest {
 
     private void serve(InputStream in, OutputStream out, LongSupplier clock) throws IOException {
         Intake intake = new Intake(1, Lane.CAPACITY);
-        node = new NodeInstance(options, intake, intake.lane(0), null, recording(out), System.err, clock, failures::add);
+        node = new NodeInstance(options, intake, intake.lane(0), null, recording(out), System.err, clock,
+                failures::add);
         node.start();
         node.serve(recording(in));
         hasEnded = node.end(DutyCycle.End.NO_INPUT);
