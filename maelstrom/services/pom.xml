@@ -60,6 +60,18 @@
       <artifactId>grpc-stub</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Reads certificates and private keys. We install none of its providers. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- Decodes users' text files. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Collections, addresses, and the futures of gRPC's calls. -->
     <dependency>
       <groupId>com.google.guava</groupId>
@@ -86,12 +98,6 @@
           <groupId>gcounter</groupId>
           <artifactId>counter-node</artifactId>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <!-- TestAuthority issues certificates with it. -->
-        <dependency>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>bcpkix-jdk18on</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

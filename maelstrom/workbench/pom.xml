@@ -78,6 +78,16 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
     </dependency>
+    <!-- Reads certificates and private keys. We install none of its providers. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <!-- Decodes users' text files. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -157,12 +167,6 @@
         <dependency>
           <groupId>com.google.auto.service</groupId>
           <artifactId>auto-service-annotations</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <!-- TestAuthority issues certificates with it. -->
-        <dependency>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>bcpkix-jdk18on</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

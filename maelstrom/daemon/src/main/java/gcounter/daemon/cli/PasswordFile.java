@@ -2,8 +2,8 @@ package gcounter.daemon.cli;
 
 import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
+import gcounter.services.flags.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -21,12 +21,13 @@ final class PasswordFile implements Supplier<String> {
         try {
             latest = read();
         } catch (IOException e) {
-            throw new OptionRules.InvalidOptionException("--etcd-password-file: '" + file + "' can't be read.");
+            throw new OptionRules.InvalidOptionException("--etcd-password-file: '" + file + "' can't be read: "
+                    + FileErrors.describe(e) + ".");
         }
     }
 
     private String read() throws IOException {
-        return Files.readString(file).strip();
+        return TextFile.read(file).strip();
     }
 
     @Override

@@ -3,7 +3,6 @@ package gcounter.services.flags;
 import gcounter.services.message.Names;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -121,8 +120,6 @@ public final class OptionRules {
     public static List<String> lines(String flag, Path file) {
         try {
             return TextFile.read(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-        } catch (CharacterCodingException e) {
-            throw new InvalidOptionException(flag + " is '" + file + "', which is not text in UTF-8 or UTF-16.");
         } catch (NoSuchFileException e) {
             throw new InvalidOptionException(flag + " is '" + file + "', and there is no such file.");
         } catch (IOException e) {

@@ -1,39 +1,35 @@
 package gcounter.services.flags;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.XmlStreamReader;
 
-/** Reads a text file in UTF-8 or UTF-16, with or without a byte-order mark. Stateless. */
-final class TextFile {
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
+/** Reads a user's text file, in the encoding of its byte-order mark, and otherwise as UTF-8. Stateless. */
+public final class TextFile {
+    /** For errors. */
+    public static final String ENCODINGS = "in UTF-8, or in UTF-16 with a byte-order mark";
+
+    private static final char REPLACEMENT = '\uFFFD';
 
     private TextFile() {
     }
 
-    /** @throws java.nio.charset.CharacterCodingException if the file is in neither encoding */
-    static String read(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        return text.isEmpty() || text.charAt(0) != BYTE_ORDER_MARK ? text : text.substring(1);
+    /** @throws IOException also if some bytes make no sense in the encoding */
+    public static String read(Path file) throws IOException {
+        String text = readLeniently(file);
+        if (text.indexOf(REPLACEMENT) >= 0 || text.indexOf('\0') >= 0) {
+            throw new IOException("it is not text " + ENCODINGS);
+        }
+        return text;
     }
 
-    /** Guesses the encoding from the first two bytes: a byte-order mark, or the zero byte of an ASCII character. */
-    private static Charset charset(byte[] bytes) {
-        if (bytes.length < 2) {
-            return UTF_8;
+    /** Replaces bytes that make no sense in the encoding. */
+    public static String readLeniently(Path file) throws IOException {
+        try (InputStream bytes = Files.newInputStream(file)) {
+            return IOUtils.toString(XmlStreamReader.builder().setInputStream(bytes).get());
         }
-        int first = bytes[0] & 0xFF;
-        int second = bytes[1] & 0xFF;
-        if (first == 0xFF && second == 0xFE || first != 0 && second == 0) {
-            return UTF_16LE;
-        }
-        return first == 0xFE && second == 0xFF || first == 0 && second != 0 ? UTF_16BE : UTF_8;
     }
 }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,27 +101,67 @@ class CredentialsTest {
 
     /** PKCS#8 marks an encrypted key in its label, and the older forms in a header. */
     @ParameterizedTest
-    @ValueSource(strings = {
-        "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n",
-        "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\nAAAA\n"
-            + "-----END RSA PRIVATE KEY-----\n"})
-    void namesEncryptedKeysWithTheRemedy(String pem) throws Exception {
-        Path locked = Files.writeString(directory.resolve("locked.key"), pem);
-        assertUnusable(new Credentials(good.authority(), good.certificate(), locked),
+    @ValueSource(strings = {"pkcs8 -topk8", "ec -aes128"})
+    void namesEncryptedKeysWithTheRemedy(String command) throws Exception {
+        Needs.program("openssl");
+        openssl("ecparam -name prime256v1 -genkey -out own.key");
+        openssl(command + " -in own.key -passout pass:secret -out locked.key");
+        assertUnusable(new Credentials(good.authority(), good.certificate(), directory.resolve("locked.key")),
                 "locked.key' is encrypted, and there is nobody to type its password: write it without one");
     }
 
     @Test
-    void aKeyOfAnotherCertificateIsRefused() throws Exception {
-        Credentials other = authority.issue("n1");
+    void namesAKeyOfAnotherProgram() throws Exception {
+        Files.writeString(good.key(), block("OPENSSH PRIVATE KEY"));
+        assertUnusable(good, "of a kind that TLS does not use: unrecognised object: OPENSSH PRIVATE KEY");
+    }
+
+    private static String block(String label) {
+        return "-----BEGIN " + label + "-----\nAAAA\n-----END " + label + "-----\n";
+    }
+
+    @Test
+    void ignoresOtherBlocksAndCommentsInAnyEncoding() throws Exception {
+        for (Path file : List.of(good.authority(), good.certificate(), good.key())) {
+            String text = "für mich\n" + block("DH PARAMETERS") + Files.readString(file);
+            Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+        }
+        assertUsable(good);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n    ", "\n\ufeff"})
+    void findsEachCertificateWhateverPrecedesItOnItsLine(String between) throws Exception {
+        String chain = Files.readString(good.certificate()).strip() + between + Files.readString(good.authority());
+        Path file = Files.writeString(directory.resolve("chain.pem"), chain);
+        assertThat(new PemFile(file).certificates()).hasSize(2);
+    }
+
+    @Test
+    void namesTheEncodingsThatItReads() throws Exception {
+        Files.writeString(good.key(), Files.readString(good.key()), StandardCharsets.UTF_16LE);
+        assertUnusable(good, "holds no private key in the form PEM, which is text in UTF-8, or in UTF-16 with a byte");
+    }
+
+    @Test
+    void installsNoProvider() throws Exception {
+        assertUsable(good);
+        assertThat(Security.getProviders()).noneMatch(provider -> provider.getName().startsWith("BC"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EC", "RSA", "Ed25519"})
+    void aKeyOfAnotherCertificateIsRefused(String algorithm) throws Exception {
+        Credentials other = authority.issue("n1", "n1", Duration.ofDays(1), TestAuthority.newKeys(algorithm));
         assertUnusable(new Credentials(good.authority(), good.certificate(), other.key()),
                 "is not that of the certificate");
     }
 
-    @Test
-    void namesAFileWithDamagedBase64() throws Exception {
-        Files.writeString(good.certificate(), "-----BEGIN CERTIFICATE-----\nA\n-----END CERTIFICATE-----\n");
-        assertUnusable(good, "holds damaged Base64");
+    @ParameterizedTest
+    @ValueSource(strings = {"A\n-----END CERTIFICATE-----\n", "AAAA\n-----END CERTIFICATE-----\n", "AAAA"})
+    void namesAFileWithADamagedCertificate(String rest) throws Exception {
+        Files.writeString(good.certificate(), "-----BEGIN CERTIFICATE-----\n" + rest);
+        assertUnusable(good, "'" + good.certificate() + "' holds a certificate that is damaged");
     }
 
     @Test

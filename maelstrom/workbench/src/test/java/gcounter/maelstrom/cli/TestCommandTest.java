@@ -105,19 +105,16 @@ class TestCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void readsNodesAsWindowsSavesThem(String charset) throws Exception {
-        for (String mark : List.of("", "\uFEFF")) {
-            Path file = directory.resolve("nodes");
-            Files.write(file, (mark + "n1\r\nn2\r\n").getBytes(Charset.forName(charset)));
-            assertThat(ParsedOptions.ofTest("--nodes-file", file.toString()).nodes().names())
-                    .containsExactly("n1", "n2");
-        }
+        Path file = Files.writeString(directory.resolve("nodes"), "\uFEFFn1\r\nn2\r\n", Charset.forName(charset));
+        assertThat(ParsedOptions.ofTest("--nodes-file", file.toString()).nodes().names()).containsExactly("n1", "n2");
     }
 
-    @Test
-    void rejectsANodesFileThatIsNotText() throws Exception {
-        Path file = Files.write(directory.resolve("nodes"), new byte[] {'a', (byte) 0xC3, 'b'});
+    @ParameterizedTest
+    @CsvSource({"ISO-8859-1, nö1", "UTF-16LE, n1", "UTF-16BE, n1"})
+    void namesTheEncodingsOfANodesFileThatItCannotRead(String charset, String text) throws Exception {
+        Path file = Files.writeString(directory.resolve("nodes"), text, Charset.forName(charset));
         assertThat(run("test", "--bin", "/bin/sh", "--nodes-file", file.toString())).isEqualTo(254);
-        assertThat(err.toString()).contains("nodes', which is not text in UTF-8 or UTF-16.");
+        assertThat(err.toString()).contains("nodes', which", "not text in UTF-8, or in UTF-16 with a byte-order mark.");
     }
 
     @Test
