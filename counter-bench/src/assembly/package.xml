@@ -53,7 +53,6 @@
         <include>counter-node/src/main/java/gcounter/node/store/Pacing.java</include>
         <include>counter-node/src/main/java/gcounter/node/store/Pairing.java</include>
         <include>counter-node/src/main/java/gcounter/node/store/RoundTripTimer.java</include>
-        <include>maelstrom/daemon/src/main/java/gcounter/daemon/http/IdempotencyKey.java</include>
         <include>maelstrom/lab/src/main/java/gcounter/lab/report/SummaryRows.java</include>
         <include>maelstrom/lab/src/main/java/gcounter/lab/comparison/Comparison.java</include>
         <include>maelstrom/lab/src/main/java/gcounter/lab/stats/Winsorized.java</include>
