@@ -20,11 +20,7 @@ public record Profiler(Profile profile, Path library) {
 
     /** Copies the native library for this platform to the path of a {@link ScratchDirectory}. */
     public static Profiler unpack(Profile profile, Path directory) throws IOException, Recorder.UnsupportedException {
-        if (!ScratchDirectory.isSuitable(directory)) {
-            throw new Recorder.UnsupportedException("--profile can't load the profiler from '" + directory + "'. It "
-                    + "needs a directory that is not mounted noexec, and whose path has no spaces, quotes, ',', '=' "
-                    + "or '%'. Run the command in such a directory.");
-        }
+        ScratchDirectory.requirePlainPath(directory);
         Path file = directory.resolve("libasyncProfiler.so");
         String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
         String processor = System.getProperty("os.arch").replace("aarch64", "arm64").replace("amd64", "x64");
@@ -35,6 +31,9 @@ public record Profiler(Profile profile, Path library) {
                         + System.getProperty("os.name") + " on " + System.getProperty("os.arch") + ".");
             }
             Files.copy(in, file);
+        }
+        if (!file.toFile().setExecutable(true) || !Files.isExecutable(file)) {
+            throw ScratchDirectory.unusable(directory, "it is mounted noexec");
         }
         return new Profiler(profile, file);
     }

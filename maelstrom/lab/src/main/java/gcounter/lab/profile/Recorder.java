@@ -46,6 +46,9 @@ public final class Recorder implements AutoCloseable {
         this.profile = profile;
         this.scratch = isOn() ? ScratchDirectory.create() : null;
         try {
+            if (isOn()) {
+                ScratchDirectory.requirePlainPath(scratch.path());
+            }
             this.profiler = profile == null ? null : Profiler.unpack(profile, scratch.path());
         } catch (IOException | UnsupportedException e) {
             close();

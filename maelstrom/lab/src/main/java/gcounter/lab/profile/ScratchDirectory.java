@@ -5,39 +5,23 @@ import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** A temporary directory from which JVMs load the profiler, and to which they write recordings. Immutable. */
 public record ScratchDirectory(Path path) implements AutoCloseable {
-    private static final String PREFIX = "recordings";
-
-    /**
-     * Creates the directory in the first suitable place: the system's temporary directory, the working directory or the
-     * user's home. A place is unsuitable if it is mounted {@code noexec}, or if a JVM option can't hold its path.
-     */
     public static ScratchDirectory create() throws IOException {
-        return create(List.of(System.getProperty("java.io.tmpdir"), "", System.getProperty("user.home")));
+        return new ScratchDirectory(Files.createTempDirectory("recordings").toAbsolutePath());
     }
 
-    static ScratchDirectory create(List<String> places) throws IOException {
-        // If no place is suitable, flight recordings may still work, and the profiler names the remedy.
-        Path parent = places.stream().map(place -> Path.of(place).toAbsolutePath()).filter(ScratchDirectory::isSuitable)
-                .findFirst().orElse(Path.of(places.get(0)));
-        return new ScratchDirectory(Files.createTempDirectory(parent, PREFIX));
-    }
-
-    static boolean isSuitable(Path directory) {
+    /** Throws if a JVM's option can't hold the path of this temporary directory. */
+    static void requirePlainPath(Path directory) throws Recorder.UnsupportedException {
         if (!directory.toString().matches("[^\\s,=%'\"]+")) {
-            return false;
+            throw unusable(directory, "its path has a space, a quote, ',', '=' or '%'");
         }
-        try {
-            Path probe = Files.createTempFile(directory, PREFIX, null);
-            boolean executable = probe.toFile().setExecutable(true) && Files.isExecutable(probe);
-            Files.delete(probe);
-            return executable;
-        } catch (IOException e) {
-            return false;
-        }
+    }
+
+    static Recorder.UnsupportedException unusable(Path directory, String reason) {
+        return new Recorder.UnsupportedException("The profiler can't use the temporary directory '" + directory
+                + "', because " + reason + ". To choose another, add -Djava.io.tmpdir=DIR to JAVA_TOOL_OPTIONS.");
     }
 
     /** Deletes the directory with its files. */

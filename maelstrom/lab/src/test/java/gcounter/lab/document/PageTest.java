@@ -24,7 +24,7 @@ class PageTest {
                 .table(List.of("what", "#n"), List.of(List.of("<i>", "1")))
                 .chart(chart(HOSTILE).line(HOSTILE, "blue", new double[] {1}, new double[] {2}), HOSTILE).text();
         assertThat(html).contains("A &lt;page&gt;", "a &lt; b", "x &amp; y", "&lt;i&gt;", "class=\"n\">1<",
-                "data-chart=\"{&quot;title&quot;:&quot;&lt;/script&gt;\\&quot;'&gt;&lt;script&gt;&amp;&quot;,");
+                "data-chart=\"{&quot;title&quot;:&quot;&lt;/script&gt;\\&quot;&#39;&gt;&lt;script&gt;&amp;&quot;,");
         assertThat(html.split("<script", -1)).hasSize(2);
         assertThat(html.split("</script", -1)).hasSize(2);
         assertThat(html).doesNotContain("src=\"http").doesNotContain("@import");

@@ -8,7 +8,6 @@ import gcounter.testkit.Await;
 import gcounter.testkit.Jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,22 +74,19 @@ class ProfilerIT {
     }
 
     @Test
-    void skipsUnsuitableDirectoriesAndLeavesNothingBehind() throws Exception {
-        Path spaces = Files.createDirectory(directory.resolve("with spaces"));
-        Path plain = Files.createDirectory(directory.resolve("plain"));
-        try (ScratchDirectory scratch = ScratchDirectory.create(
-                List.of(spaces.toString(), directory + "/missing", plain.toString()))) {
-            assertThat(Profiler.unpack(Profile.cpu, scratch.path()).library()).startsWith(plain);
+    void leavesNothingBehind() throws Exception {
+        Path library;
+        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+            library = Profiler.unpack(Profile.cpu, scratch.path()).library();
+            assertThat(library).isExecutable();
         }
-        assertThat(plain).isEmptyDirectory();
+        assertThat(library.getParent()).doesNotExist();
     }
 
     @Test
-    void namesTheRemedyIfNoDirectoryIsSuitable() throws Exception {
+    void namesTheRemedyIfAnOptionCannotHoldThePath() throws Exception {
         Path spaces = Files.createDirectory(directory.resolve("with spaces"));
-        try (ScratchDirectory scratch = ScratchDirectory.create(List.of(spaces.toString()))) {
-            assertThatThrownBy(() -> Profiler.unpack(Profile.cpu, scratch.path()))
-                    .hasMessageContainingAll(spaces.toString(), "noexec", "Run the command in such a directory");
-        }
+        assertThatThrownBy(() -> Profiler.unpack(Profile.cpu, spaces))
+                .hasMessageContainingAll(spaces.toString(), "has a space", "-Djava.io.tmpdir=DIR");
     }
 }

@@ -1,5 +1,6 @@
 package gcounter.lab.document.text;
 
+import com.google.common.html.HtmlEscapers;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -23,12 +24,7 @@ public record Html(String text) {
     private static String safe(Object part) {
         return part instanceof Html html ? html.text
                 : part instanceof Collection<?> parts ? parts.stream().map(Html::safe).collect(Collectors.joining())
-                : escape(String.valueOf(part));
-    }
-
-    /** Escapes text for an element, or for an attribute in double quotes. */
-    public static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+                : HtmlEscapers.htmlEscaper().escape(String.valueOf(part));
     }
 
     /** Encodes a relative path as a URL. */
