@@ -6,7 +6,7 @@ import com.google.common.escape.Escapers;
 import java.util.stream.Collectors;
 
 /** Prints JSON values as Clojure does, because nodes read values from the texts of Maelstrom's errors. Stateless. */
-final class ClojureText {
+public final class ClojureText {
     private static final Escaper STRING = Escapers.builder().addEscape('"', "\\\"").addEscape('\\', "\\\\")
             .addEscape('\n', "\\n").addEscape('\t', "\\t").addEscape('\r', "\\r").addEscape('\b', "\\b")
             .addEscape('\f', "\\f").build();
@@ -36,7 +36,8 @@ final class ClojureText {
         return value.isContainerNode() ? readable(value) : value.asText("");
     }
 
-    private static String quoted(String text) {
+    /** As {@code pr-str} prints a string, which is also its form in EDN. */
+    public static String quoted(String text) {
         return '"' + STRING.escape(text) + '"';
     }
 }

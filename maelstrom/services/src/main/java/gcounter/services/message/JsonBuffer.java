@@ -3,7 +3,10 @@ package gcounter.services.message;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A growing byte buffer for writing JSON without a generator. One thread at a time. */
+/**
+ * A growing byte buffer for writing JSON without a generator. The load generators use it in place of the node's own
+ * builder, because {@code --rev} replaces the node's classes in a benchmark's JVM. One thread at a time.
+ */
 public final class JsonBuffer {
     private static final int LONGEST_NUMBER = 20;
     private static final byte[] SMALLEST = utf8("-9223372036854775808");

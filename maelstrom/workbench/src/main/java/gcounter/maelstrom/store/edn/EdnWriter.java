@@ -1,5 +1,7 @@
 package gcounter.maelstrom.store.edn;
 
+import static gcounter.services.kv.ClojureText.quoted;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,10 +57,5 @@ public final class EdnWriter {
     /** A keyword, or a string if the name has characters that a keyword can't have. */
     private static String keyword(String name) {
         return name.matches("[\\p{L}\\d.*+!_?$%&=<>'-]+") ? ":" + name : quoted(name);
-    }
-
-    private static String quoted(String text) {
-        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r")
-                .replace("\t", "\\t") + "\"";
     }
 }
