@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * The releases, oldest first. Each has a directory, named by its commit, with the results and etcd's keys that it
- * stored. Beside these directories are the lists of what all releases have offered.
+ * The releases that first stored a form, oldest first. Each has a directory, named by its commit, with its results and
+ * etcd's keys. Beside these directories are the lists of what all releases have offered.
  */
 public enum Release {
     B89B819("b89b819"),
@@ -19,15 +19,7 @@ public enum Release {
     E64FC9B("e64fc9b"),
     FD948D07("fd948d07"),
     ACE35CF0("ace35cf0"),
-    R31078F5F("31078f5f"),
-    R3BC13F3F("3bc13f3f"),
-    R30B6D2B5("30b6d2b5"),
-    R6F5429A1("6f5429a1"),
     E903BB3E("e903bb3e"),
-    R69B79AA5("69b79aa5"),
-    R102FB3BB("102fb3bb"),
-    EA9E9672("ea9e9672"),
-    A5C02877("a5c02877"),
     C85BE85B("c85be85b");
 
     /** 1.14.0 stored this value of an inherited property, in its failed test and in its experiment. */
