@@ -2,7 +2,7 @@ package gcounter.daemon.cli;
 
 import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
-import gcounter.services.flags.TextFile;
+import gcounter.services.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;

@@ -1,6 +1,7 @@
 package gcounter.services.flags;
 
 import gcounter.services.message.Names;
+import gcounter.services.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

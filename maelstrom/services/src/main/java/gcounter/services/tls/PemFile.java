@@ -1,6 +1,6 @@
 package gcounter.services.tls;
 
-import gcounter.services.flags.TextFile;
+import gcounter.services.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.NoSuchFileException;
@@ -12,6 +12,9 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -22,7 +25,6 @@ import org.bouncycastle.openssl.PEMException;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
-import org.bouncycastle.util.io.pem.PemObject;
 
 /**
  * A PEM file (RFC 7468): labelled blocks of Base64. Text around the blocks is ignored, and so are blocks of other
@@ -31,7 +33,10 @@ import org.bouncycastle.util.io.pem.PemObject;
  * <p>All errors are clauses that name the file.
  */
 final class PemFile {
-    private static final String BOUNDARY = "-----(BEGIN|END) [^-\r\n]+-----";
+    /** A block may be indented, or be joined to the one before it by cat. After other text, it is commented out. */
+    private static final Pattern BLOCK = Pattern.compile(
+            "(?:^|\\G)[\\h\uFEFF]*+(-----BEGIN ([^-\r\n]+)-----)(.*?)(-----END \\2-----)",
+            Pattern.MULTILINE | Pattern.DOTALL);
 
     private final Path file;
     private final String text;
@@ -39,8 +44,7 @@ final class PemFile {
     PemFile(Path file) throws IOException {
         this.file = file;
         try {
-            // The parser silently skips a block that is indented, or that cat has joined to the line before it.
-            text = TextFile.readLeniently(file).replaceAll(BOUNDARY, "\n$0\n");
+            text = TextFile.readLeniently(file);
         } catch (NoSuchFileException e) {
             throw new IOException("there is no file '" + file + "'", e);
         } catch (IOException e) {
@@ -64,7 +68,7 @@ final class PemFile {
     /**
      * The first private key.
      *
-     * @param verifies the public key of its certificate, which names the curve if a key in the form SEC 1 does not
+     * @param verifies the public key of its certificate, which names the curve if the private key does not
      */
     PrivateKey privateKey(PublicKey verifies) throws IOException {
         String label = PEMParser.TYPE_PRIVATE_KEY;
@@ -84,20 +88,21 @@ final class PemFile {
     private static PrivateKeyInfo withCurve(PrivateKeyInfo key, PublicKey verifies) throws IOException {
         AlgorithmIdentifier own = key.getPrivateKeyAlgorithm();
         AlgorithmIdentifier certified = SubjectPublicKeyInfo.getInstance(verifies.getEncoded()).getAlgorithm();
-        boolean lacksCurve =
-                own.getParameters() == null && own.getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey);
+        boolean isElliptic = own.getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey);
+        boolean lacksCurve = isElliptic && !(own.getParameters() instanceof ASN1ObjectIdentifier);
         return lacksCurve ? new PrivateKeyInfo(certified, key.parsePrivateKey()) : key;
     }
 
-    /** Parses the blocks with the wanted labels; at least one. */
+    /** Parses the blocks with the wanted labels; at least one. The parser would fail on others that it meets. */
     private List<Object> blocks(String kind, Predicate<String> isWanted, String usualLabel) throws IOException {
         List<Object> blocks = new ArrayList<>();
-        try (PEMParser parser = new SelectingParser(text, isWanted)) {
-            for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
-                blocks.add(block);
+        for (MatchResult block : BLOCK.matcher(text).results().filter(any -> isWanted.test(any.group(2))).toList()) {
+            String lines = String.join("\n", block.group(1), block.group(3), block.group(4));
+            try (PEMParser parser = new PEMParser(new StringReader(lines))) {
+                blocks.add(parser.readObject());
+            } catch (IOException | RuntimeException e) { // it throws several unchecked kinds for damaged input
+                throw unusable(kind, e);
             }
-        } catch (IOException | RuntimeException e) { // the parser throws several unchecked kinds for damaged input
-            throw unusable(kind, e);
         }
         if (blocks.isEmpty()) {
             throw new IOException("'" + file + "' holds no " + kind + " in the form PEM, which is text "
@@ -109,24 +114,5 @@ final class PemFile {
     private IOException unusable(String kind, Exception cause) {
         return new IOException("'" + file + "' holds a " + kind + " that is damaged, or of a kind that TLS does not "
                 + "use: " + cause.getMessage(), cause);
-    }
-
-    /** Skips the other blocks, because {@link PEMParser} fails on those that it does not know. */
-    private static final class SelectingParser extends PEMParser {
-        private final Predicate<String> isWanted;
-
-        SelectingParser(String text, Predicate<String> isWanted) {
-            super(new StringReader(text));
-            this.isWanted = isWanted;
-        }
-
-        @Override
-        public PemObject readPemObject() throws IOException {
-            PemObject block = super.readPemObject();
-            while (block != null && !isWanted.test(block.getType())) {
-                block = super.readPemObject();
-            }
-            return block;
-        }
     }
 }

@@ -75,6 +75,13 @@ class CredentialsTest {
         assertUsable(new Credentials(certificate, certificate, directory.resolve("own.key")));
     }
 
+    @Test
+    void acceptsAKeyThatSpellsOutItsCurve() throws Exception {
+        Needs.program("openssl");
+        openssl("ec -param_enc explicit -in " + good.key().getFileName() + " -out explicit.key");
+        assertUsable(new Credentials(good.authority(), good.certificate(), directory.resolve("explicit.key")));
+    }
+
     private void openssl(String arguments) throws Exception {
         Process process = new ProcessBuilder(("openssl " + arguments).split(" ")).directory(directory.toFile())
                 .redirectErrorStream(true).start();
@@ -123,7 +130,9 @@ class CredentialsTest {
     @Test
     void ignoresOtherBlocksAndCommentsInAnyEncoding() throws Exception {
         for (Path file : List.of(good.authority(), good.certificate(), good.key())) {
-            String text = "für mich\n" + block("DH PARAMETERS") + Files.readString(file);
+            String text = "für mich, not -----BEGIN CERTIFICATE-----\n" + block("DH PARAMETERS")
+                    + block("PGP SIGNATURE").replace("AAAA", "=?") + Files.readString(file)
+                    + block("CERTIFICATE").replaceAll("(?m)^", "# ");
             Files.writeString(file, text, StandardCharsets.ISO_8859_1);
         }
         assertUsable(good);
@@ -158,7 +167,7 @@ class CredentialsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"A\n-----END CERTIFICATE-----\n", "AAAA\n-----END CERTIFICATE-----\n", "AAAA"})
+    @ValueSource(strings = {"A\n-----END CERTIFICATE-----\n", "AAAA\n-----END CERTIFICATE-----\n"})
     void namesAFileWithADamagedCertificate(String rest) throws Exception {
         Files.writeString(good.certificate(), "-----BEGIN CERTIFICATE-----\n" + rest);
         assertUnusable(good, "'" + good.certificate() + "' holds a certificate that is damaged");

@@ -1,4 +1,4 @@
-package gcounter.services.flags;
+package gcounter.services.text;
 
 import java.io.IOException;
 import java.io.InputStream;
