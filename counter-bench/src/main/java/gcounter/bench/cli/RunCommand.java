@@ -10,6 +10,7 @@ import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Variant;
 import gcounter.lab.flags.VariantFlags;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.profile.Profiler;
 import gcounter.lab.program.Revision;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.services.flags.ExitStatus;
@@ -146,6 +147,11 @@ final class RunCommand implements Callable<Integer> {
         OptionRules.require(!(bisect || isGate) || wanted.size() > 1 || experiment.hasVariants(),
                 (bisect ? "--bisect needs" : "--threshold and --fail-on need") + " a variant to compare with, such as"
                 + " --rev, --by, or two values of -p options");
+        Optional<String> noProfiler = profile == null ? Optional.empty() : Profiler.problem(profile);
+        if (noProfiler.isPresent()) {
+            context.err().println("bench: " + noProfiler.get());
+            return ExitStatus.COULD_NOT_RUN;
+        }
         try {
             experiment = experiment.with(wanted, context.home(), context.err()::println);
         } catch (Revision.BuildException e) {

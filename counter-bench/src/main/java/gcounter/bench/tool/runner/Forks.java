@@ -135,7 +135,7 @@ record Forks(Options jmh, List<Trial> alternating, Fingerprint nodes, JmhLog log
 
     private void draw(List<Trial> turns, Profile profile, Map<Trial, Path> graphs)
             throws IOException, InterruptedException {
-        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+        try (ScratchDirectory scratch = ScratchDirectory.forProfiler()) {
             Profiler profiler = Profiler.unpack(profile, scratch.path());
             Function<Trial, Path> drawn = one -> scratch.path().resolve(graphs.get(one).getFileName());
             List<Trial> profiled = turns.stream()

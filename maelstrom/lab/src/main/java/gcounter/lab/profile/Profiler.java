@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Attaches async-profiler to a JVM, which then writes a flame graph when it exits. Immutable.
@@ -18,9 +19,18 @@ public record Profiler(Profile profile, Path library) {
      */
     private static final String REHEARSAL = "gcounter/node/rehearsal/*";
 
+    /** Returns why no JVM can be profiled here, so that an experiment can say so before its rounds. */
+    public static Optional<String> problem(Profile profile) throws IOException {
+        try (ScratchDirectory scratch = ScratchDirectory.forProfiler()) {
+            unpack(profile, scratch.path());
+            return Optional.empty();
+        } catch (Recorder.UnsupportedException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
     /** Copies the native library for this platform to the path of a {@link ScratchDirectory}. */
     public static Profiler unpack(Profile profile, Path directory) throws IOException, Recorder.UnsupportedException {
-        ScratchDirectory.requirePlainPath(directory);
         Path file = directory.resolve("libasyncProfiler.so");
         String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
         String processor = System.getProperty("os.arch").replace("aarch64", "arm64").replace("amd64", "x64");
@@ -33,7 +43,7 @@ public record Profiler(Profile profile, Path library) {
             Files.copy(in, file);
         }
         if (!file.toFile().setExecutable(true) || !Files.isExecutable(file)) {
-            throw ScratchDirectory.unusable(directory, "it is mounted noexec");
+            throw ScratchDirectory.unusable("it is mounted noexec");
         }
         return new Profiler(profile, file);
     }

@@ -44,11 +44,8 @@ public final class Recorder implements AutoCloseable {
         this.program = program;
         this.environment = environment;
         this.profile = profile;
-        this.scratch = isOn() ? ScratchDirectory.create() : null;
+        this.scratch = isOn() ? ScratchDirectory.forProfiler() : null;
         try {
-            if (isOn()) {
-                ScratchDirectory.requirePlainPath(scratch.path());
-            }
             this.profiler = profile == null ? null : Profiler.unpack(profile, scratch.path());
         } catch (IOException | UnsupportedException e) {
             close();

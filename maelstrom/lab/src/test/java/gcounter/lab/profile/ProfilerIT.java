@@ -1,7 +1,6 @@
 package gcounter.lab.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import gcounter.testkit.Await;
@@ -10,16 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Profiles a program whose allocations and waits are known. */
 class ProfilerIT {
     private static final int ARRAYS = 40;
     private static final int ARRAY_BYTES = 4 << 20;
     private static final long WAIT_MILLIS = 200;
-
-    @TempDir
-    private Path directory;
 
     /** Allocates a few large arrays, and waits once for a lock. */
     static final class Known {
@@ -81,12 +76,5 @@ class ProfilerIT {
             assertThat(library).isExecutable();
         }
         assertThat(library.getParent()).doesNotExist();
-    }
-
-    @Test
-    void namesTheRemedyIfAnOptionCannotHoldThePath() throws Exception {
-        Path spaces = Files.createDirectory(directory.resolve("with spaces"));
-        assertThatThrownBy(() -> Profiler.unpack(Profile.cpu, spaces))
-                .hasMessageContainingAll(spaces.toString(), "has a space", "-Djava.io.tmpdir=DIR");
     }
 }

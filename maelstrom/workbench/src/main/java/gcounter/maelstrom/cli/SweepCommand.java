@@ -6,6 +6,7 @@ import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.profile.Profiler;
 import gcounter.lab.program.Revision;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
@@ -175,6 +176,10 @@ final class SweepCommand implements Callable<Integer> {
         Console console = new Console(spec.commandLine().getErr());
         Grid grid = newGrid();
         try {
+            Optional<String> noProfiler = profile == null ? Optional.empty() : Profiler.problem(profile);
+            if (noProfiler.isPresent()) {
+                throw new ExperimentException(noProfiler.get());
+            }
             return resume ? resume(console) : start(grid, console);
         } catch (Revision.BuildException e) {
             console.line(e.getMessage());
