@@ -172,7 +172,7 @@ class BenchReportTest {
         String page = Files.readString(directory.resolve("report.html"))
                 .replace("\"http://www.w3.org/2000/svg\"", "a name that nobody asks for anything");
         assertThat(page).contains("<!DOCTYPE html>").contains("other programs used 0 %").contains("abc1234")
-                .contains("'AddPathBenchmark.handlers1$'").doesNotContain("http://", "src=\"plots");
+                .contains("&#39;AddPathBenchmark.handlers1$&#39;").doesNotContain("http://", "src=\"plots");
         assertThat(directory.resolve("plots/add-path.svg")).isNotEmptyFile();
     }
 

@@ -131,7 +131,7 @@ class TestReportTest {
     @Test
     void tellsWhatAnOperationCostTheNodesWhereThatIsKnown() throws IOException {
         assertThat(report(history(), Map.of("node-cpu", Map.of("seconds", 3.21, "us-per-op", 123.4)), List.of()))
-                .contains("node CPU per operation", ">123 µs<", "3.21 s from the nodes' start");
+                .contains("node CPU per operation", ">123 µs<", "3.21 s from the nodes&#39; start");
         assertThat(report(history(), Map.of(), List.of())).doesNotContain("node CPU");
     }
 

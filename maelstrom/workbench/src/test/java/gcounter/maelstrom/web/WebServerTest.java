@@ -107,7 +107,7 @@ class WebServerTest {
         assertThat(post("null", form).statusCode()).isEqualTo(403);
         assertThat(post(origin, "command=test&--bin=x&token=guess").statusCode()).isEqualTo(403);
         assertThat(post(origin, form).body()).contains("No [test, --bin, x]");
-        assertThat(post(origin, form.replace("test", "serve")).body()).contains("There is no command 'serve'");
+        assertThat(post(origin, form.replace("test", "serve")).body()).contains("There is no command &#39;serve&#39;");
     }
 
     @ParameterizedTest
