@@ -14,7 +14,10 @@ public interface Extension {
     /** Adds its entries to the replica's counter. Called once, at init. */
     void attach(Replica replica);
 
-    /** Claims its slot, after the node has claimed its own. */
+    /**
+     * Claims its slot, after the node has claimed its own. It then has to confirm the main slot with {@link
+     * Replica#unlessFenced}, because it may have taken its slot from a successor.
+     */
     void claim(Runnable done);
 
     void accept(Event.KeyedAdd add);

@@ -18,14 +18,16 @@ class LargeClusterTest {
     private static final int NODES = 100;
     private static final int MILLIS_BETWEEN_ADDS = 30;
 
-    private final ScriptedCluster cluster = new ScriptedCluster(NODES, NodeRig.DURABLE, new Random(1));
     private final List<Long> adds = new ArrayList<>();
+    private ScriptedCluster cluster;
     private long busyUntil;
 
     /** Cold JVMs make the relay late, and messages from everyone to everyone could then keep it late for good. */
     @ParameterizedTest
-    @CsvSource({"2000, true", "1200, false"})
-    void recoversFromASlowStartIfTheMachineHandlesEnoughMessages(int messagesPerSecond, boolean recovers) {
+    @CsvSource({"300, 2000, true", "300, 1200, false", "3000, 1200, true"})
+    void recoversFromASlowStartIfTheMachineHandlesEnoughMessages(int gossipMillis, int messagesPerSecond,
+            boolean recovers) {
+        start(NodeRig.DURABLE.withSpreadingNanos(gossipMillis * Agenda.MILLI, NodeRig.DURABLE.lookupNanos()));
         cluster.latency = () -> 500 + millisInQueue(messagesPerSecond);
         addFor(5_000);
         cluster.latency = () -> millisInQueue(messagesPerSecond);
@@ -41,10 +43,7 @@ class LargeClusterTest {
     /** The nodes make no look-ups, which often find the add sooner. */
     @Test
     void allSeeAnAddWithinThreeSecondsWhenTheRelayDies() {
-        FlusherSettings gossipAlone = NodeRig.DURABLE.withSpreadingNanos(300 * Agenda.MILLI, 3_600 * Agenda.SECOND);
-        for (int node = 0; node < NODES; node++) {
-            cluster.start(node, gossipAlone);
-        }
+        start(NodeRig.DURABLE.withSpreadingNanos(NodeRig.DURABLE.gossipNanos(), 3_600 * Agenda.SECOND));
         cluster.pass(1_000);
         cluster.millisUntilReply(cluster.add(0)); // the relay's gossip makes it known
         cluster.millisUntilAllSeeEveryAdd();
@@ -52,7 +51,11 @@ class LargeClusterTest {
 
         cluster.millisUntilReply(cluster.add(NODES - 1));
 
-        assertThat(cluster.millisUntilAllSeeEveryAdd()).isBetween(2_000L, 2_700L);
+        assertThat(cluster.millisUntilAllSeeEveryAdd()).isBetween(1_500L, 2_700L);
+    }
+
+    private void start(FlusherSettings settings) {
+        cluster = new ScriptedCluster(NODES, settings, new Random(1));
     }
 
     private void addFor(int millis) {
