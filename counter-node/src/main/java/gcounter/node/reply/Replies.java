@@ -1,5 +1,6 @@
 package gcounter.node.reply;
 
+import gcounter.node.crdt.GCounter;
 import gcounter.node.intake.Event;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
@@ -14,6 +15,9 @@ import java.util.function.LongSupplier;
  * client that has gone. A {@link Client.Patient} gets them too. All times are nanoseconds of the node's clock.
  */
 public final class Replies {
+    public static final String OVERFLOW = "the nodes' totals add up to more than " + Long.MAX_VALUE
+            + ", so the counter has no value that a read can return; no add is lost, but use another counter";
+
     private static final long EXPIRY = TimeUnit.SECONDS.toNanos(4);
     private static final long TOO_LATE = TimeUnit.SECONDS.toNanos(5);
 
@@ -33,8 +37,11 @@ public final class Replies {
         }
     }
 
+    /** Answers a read. It fails if the value is {@link GCounter#OVERFLOW}. */
     public void readOk(Client client, long messageId, long readAt, long value) {
-        if (isWaiting(client, readAt)) {
+        if (value == GCounter.OVERFLOW) {
+            error(client, messageId, readAt, ErrorCode.CRASHED, OVERFLOW);
+        } else if (isWaiting(client, readAt)) {
             outbox.readOk(client, messageId, value);
         }
     }

@@ -27,7 +27,7 @@ class GCounterTest {
     }
 
     @Test
-    void sumsTotalsWithoutOverflow() {
+    void sumsTotalsExactlyOrNotAtAll() {
         GCounter counter = new GCounter(NODES, false, () -> { });
         counter.merge("n0", 5);
         counter.merge("n1", 7);
@@ -35,7 +35,11 @@ class GCounterTest {
         counter.merge("n2", Long.MAX_VALUE - 12);
         assertThat(counter.value()).isEqualTo(Long.MAX_VALUE);
         counter.merge("n3", 1);
-        assertThat(counter.value()).isEqualTo(Long.MAX_VALUE);
+        assertThat(counter.value()).isEqualTo(GCounter.OVERFLOW);
+        counter.merge("n3", Long.MAX_VALUE);
+        counter.merge("n0", Long.MAX_VALUE);
+        assertThat(counter.value()).as("it does not wrap round").isEqualTo(GCounter.OVERFLOW);
+        assertThat(counter.saturatedValue()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test

@@ -35,6 +35,24 @@ class AdmissionTest extends ProtocolTest {
         assertThat(acknowledged(add(5, 0))).containsExactly(5L);
     }
 
+    /** With {@code --ack local}, the node's add is not in the counter yet. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void failsAReadIfNodesHaveExceededTheRangeTogether(boolean ackLocal) {
+        node = new NodeRig(clock, 1, NodeRig.DURABLE.withAckLocal(ackLocal));
+        claim();
+        JsonNode commit = call(add(1, Long.MAX_VALUE - 4));
+        if (!ackLocal) {
+            reply(commit, ok());
+        }
+        gossip(5);
+
+        JsonNode refusal = answer(read(2));
+
+        assertThat(code(refusal)).isEqualTo(13);
+        assertThat(refusal.get("text").textValue()).contains("add up to more than 9223372036854775807");
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 9223372036854775807", "9223372036854775807, 1"})
     void rejectsTheSecondOfTwoAddsInABatchThatOverflow(long first, long second) {

@@ -59,14 +59,15 @@ final class Metrics {
                 now -> Pages.notReady(now) == null ? 1 : 0);
         // A 0 during the start would look like a reset, and Prometheus would count the whole value as an increase.
         GaugeWithCallback.builder().name(PREFIX + "value")
-                .help("The counter's value as this node knows it; absent until the node has read the store.")
+                .help("The counter's value as this node knows it; absent until the node has read the store, and after "
+                        + "an overflow.")
                 .callback(callback -> {
-                    if (figures.open()) {
+                    if (figures.hasValue()) {
                         callback.call(figures.flusher().value());
                     }
                 }).register(registry);
-        gauges("node_value", "What each node has added, as this node knows it; absent until it has read the store.",
-                "node", now -> now.open() ? now.totals() : Map.of());
+        gauges("node_value", "What each node has added, as this node knows it; absent while counterd_value is.",
+                "node", now -> now.hasValue() ? now.totals() : Map.of());
         counter("adds", "Adds received, by lines and HTTP.", now -> now.flusher().adds());
         counter("repeated_adds", "Adds with a key under which they had been counted before; part of the adds.",
                 Figures::repeatedAdds);
@@ -83,10 +84,10 @@ final class Metrics {
                 now -> now.flusher().roundTripNanos() < 0 ? Double.NaN : now.flusher().roundTripNanos() / NANOS);
         gauge("store_waited_seconds", "The age of the oldest request that the store has not answered.",
                 now -> now.storeWaited() / NANOS);
-        gauge("store_used_bytes", "The size of etcd's file, which etcd compares with its quota; 0 while unknown.",
+        gauge("store_used_bytes", "The size of etcd's file, which etcd compares with its quota; NaN while unknown.",
                 now -> now.storeSize().used());
-        gauge("store_quota_bytes", "The size at which etcd refuses to write; +Inf for no quota; 0 while unknown.",
-                now -> now.storeSize().limit());
+        gauge("store_quota_bytes", "The size at which etcd refuses to write; +Inf for no quota; NaN if unknown.",
+                now -> now.storeSize().quota());
         gauge("store_refused_members", "Members of etcd that answer with a second copy of the store, or another store.",
                 Figures::refused);
         gauge("clients", "Connections of clients, by lines and HTTP.", Figures::clients);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.daemon.server.Figures;
 import gcounter.node.ProgramVersion;
+import gcounter.node.reply.Replies;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +30,7 @@ record Pages(Supplier<Figures> snapshot, BooleanSupplier isStalled, Metrics metr
             case READINESS -> readiness(figures);
             case METRICS -> new Response(HttpResponseStatus.OK, Metrics.TYPE, metrics.text(figures));
             case OPENAPI -> Response.json(OPEN_API);
-            default -> Response.json(cluster(figures));
+            default -> cluster(figures);
         };
     }
 
@@ -58,7 +59,13 @@ record Pages(Supplier<Figures> snapshot, BooleanSupplier isStalled, Metrics metr
         }
     }
 
-    private static String cluster(Figures figures) {
+    private static Response cluster(Figures figures) {
+        if (!figures.open()) {
+            return readiness(figures);
+        }
+        if (!figures.hasValue()) {
+            return new Problem(HttpResponseStatus.INTERNAL_SERVER_ERROR, Replies.OVERFLOW).response();
+        }
         ObjectNode cluster = JSON.createObjectNode().put("node", figures.node())
                 .put("version", ProgramVersion.number()).put("store", figures.store())
                 .put("value", figures.flusher().value()).put("total", figures.totals().get(figures.node()));
@@ -71,6 +78,6 @@ record Pages(Supplier<Figures> snapshot, BooleanSupplier isStalled, Metrics metr
                 departed.addObject().put("node", node).put("total", total);
             }
         });
-        return cluster.toString();
+        return Response.json(cluster.toString());
     }
 }

@@ -34,6 +34,11 @@ public record Figures(String node, String store, boolean draining, boolean open,
                       long storeErrors, StoreSize storeSize, long refused, Map<String, Long> totals,
                       FlusherStats flusher, long repeatedAdds, Map<String, Long> lineOutcomes, int clients,
                       long memoryUsed, long memoryLimit, Map<String, Boolean> peers) {
+    /** Whether the node knows the counter's value, and a {@code long} can hold it. */
+    public boolean hasValue() {
+        return open && flusher.value() != GCounter.OVERFLOW;
+    }
+
     /** Flusher. */
     public static Figures of(DaemonOptions options, Flusher flusher, KeyedAdds keyedAdds, NetworkOutbox outbox,
                       StoreLink store, boolean draining, ClientLimits limits, Map<String, PeerLink> peers) {

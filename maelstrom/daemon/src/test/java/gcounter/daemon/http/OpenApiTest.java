@@ -63,6 +63,10 @@ class OpenApiTest {
         situations.put("get /v1/counter 500", server -> crash(server, get("/v1/counter?read=fresh")));
         situations.put("get /v1/counter 504", server -> timeOut(server, get("/v1/counter?read=fresh")));
         situations.put("get /v1/cluster 200", server -> server.send(get("/v1/cluster")).turn());
+        situations.put("get /v1/cluster 500", server -> {
+            server.daemon.overflow();
+            server.send(get("/v1/cluster")).turn();
+        });
         situations.put("get /healthz 200", server -> server.send(get("/healthz")).turn());
         for (String page : List.of("/healthz", "/metrics")) {
             situations.put("get " + page + " 503", server -> {

@@ -1,5 +1,7 @@
 package gcounter.daemon.server;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.Event;
@@ -97,6 +99,13 @@ public final class StillDaemon {
     /** Makes every CAS fail its comparison, or work again. */
     public void rejectWrites(boolean rejects) {
         rejectsWrites = rejects;
+    }
+
+    /** Two other nodes report totals whose sum no long can hold. */
+    public void overflow() throws IOException {
+        JsonNode totals = JsonNodeFactory.instance.objectNode().put("n1", Long.MAX_VALUE).put("n2", 1);
+        intake.offer(new Event.PeerTotals("n1", totals));
+        turn();
     }
 
     public void eraseStore() {

@@ -1,16 +1,11 @@
 package gcounter.services.etcd;
 
 /**
- * The size and the quota of a store, in bytes; 0 while unknown. Immutable.
+ * The size and the quota of a store, in bytes. Each is NaN if it is unknown. Immutable.
  *
  * @param used  the size of its file, including former values and free space
- * @param quota the size at which it refuses to write; negative if it has no quota
+ * @param quota the size at which it refuses to write; infinite if it has no quota
  */
-public record StoreSize(long used, long quota) {
-    public static final StoreSize UNKNOWN = new StoreSize(0, 0);
-
-    /** The quota, or infinity if there is none, so that no comparison with the size raises an alert. */
-    public double limit() {
-        return quota < 0 ? Double.POSITIVE_INFINITY : quota;
-    }
+public record StoreSize(double used, double quota) {
+    public static final StoreSize UNKNOWN = new StoreSize(Double.NaN, Double.NaN);
 }

@@ -76,7 +76,7 @@ class SizeWatchTest {
     void warnsWhenATenthOfTheQuotaIsFull() throws Exception {
         assertThat(watch.latest()).isEqualTo(StoreSize.UNKNOWN);
         pass(StatusResponse.newBuilder().setDbSize(200L * MIB));
-        assertThat(watch.latest()).isEqualTo(new StoreSize(200L * MIB, 2048L * MIB));
+        assertThat(watch.latest()).isEqualTo(new StoreSize(200L * MIB, Double.NaN));
         assertThat(warnings).isEmpty();
         pass(StatusResponse.newBuilder().setDbSize(410L * MIB));
         assertThat(warnings).singleElement().asString().contains("20 % of its quota (410 of 2048 MiB by default)",
@@ -97,7 +97,7 @@ class SizeWatchTest {
         UnknownFieldSet none = UnknownFieldSet.newBuilder()
                 .addField(12, UnknownFieldSet.Field.newBuilder().addVarint(-1).build()).build();
         pass(StatusResponse.newBuilder().setDbSize(4096L * MIB).setUnknownFields(none));
-        assertThat(watch.latest().limit()).isEqualTo(Double.POSITIVE_INFINITY);
+        assertThat(watch.latest().quota()).isEqualTo(Double.POSITIVE_INFINITY);
         assertThat(warnings).isEmpty();
     }
 }
