@@ -55,6 +55,19 @@ class KeyedAddsTest extends ProtocolTest {
     }
 
     @Test
+    void acknowledgesNothingOnceItIsFenced() throws IOException {
+        claim();
+        JsonNode keyed = call(KEYED, addOnce(1, 10, "a"));
+        JsonNode read = call(reply(call(MAIN, add(2, 5)), error(22)));
+        reply(read, found("successor", 0));
+
+        assertThat(acknowledged(reply(keyed, ok()))).isEmpty();
+
+        node.flusher().abandon("fenced");
+        assertThat(node.takeOutput()).extracting(message -> code(message.get("body"))).containsExactly(13, 13);
+    }
+
+    @Test
     void commitsKeysBesideTheOtherAdds() {
         claim();
         JsonNode plain = call(MAIN, add(1, 5));
