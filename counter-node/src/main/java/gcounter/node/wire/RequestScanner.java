@@ -36,6 +36,7 @@ public final class RequestScanner extends TokenScanner {
     private long messageId;
     private long delta;
     private long inReplyTo;
+    private int bodyMembers;
 
     public RequestScanner(ClientTable clients) {
         this.clients = clients;
@@ -49,6 +50,7 @@ public final class RequestScanner extends TokenScanner {
         messageId = -1;
         delta = -1;
         inReplyTo = -1;
+        bodyMembers = 0;
         return members() && sourceLength > 0 && type != null && switch (type) {
             case ADD -> messageId >= 0 && delta >= 0;
             case READ -> messageId >= 0;
@@ -76,6 +78,11 @@ public final class RequestScanner extends TokenScanner {
     /** The id of the call that a {@code cas_ok} answers. */
     public long inReplyTo() {
         return inReplyTo;
+    }
+
+    /** Whether the body has a member besides the type, the id, and the delta of an {@code add}. */
+    public boolean hasOtherMembers() {
+        return bodyMembers > (type == Type.ADD ? 3 : 2);
     }
 
     /** Scans message and body in one loop, so that each part of it is compiled once. */
@@ -128,6 +135,7 @@ public final class RequestScanner extends TokenScanner {
 
     /** Does the same within the body. */
     private boolean bodyMember(long name, boolean isString) {
+        bodyMembers++;
         if (name == TYPE) {
             type = word == ADD ? Type.ADD : word == READ ? Type.READ : word == CAS_OK ? Type.CAS_OK : null;
             return isString && type != null;

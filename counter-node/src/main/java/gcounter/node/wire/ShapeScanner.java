@@ -28,7 +28,7 @@ public final class ShapeScanner {
     private static final int LOOKAHEAD = Step.MAX_LITERAL + 3 * Long.BYTES;
     private static final int NO_MATCH = -1;
 
-    private final ShapeTree shapes = new ShapeTree();
+    private final ShapeTree shapes;
     private int missesUntilLesson;
 
     // The fields of the line that has matched.
@@ -37,6 +37,11 @@ public final class ShapeScanner {
     private int sourceLength;
     private long messageId;
     private long delta;
+
+    /** @param skipsOtherMembers whether it takes requests whose body has members that mean nothing to the node */
+    public ShapeScanner(boolean skipsOtherMembers) {
+        shapes = new ShapeTree(skipsOtherMembers);
+    }
 
     /**
      * Passes requests to the sink for as long as their lines have known shapes.

@@ -23,11 +23,17 @@ final class ShapeTree extends TokenScanner {
 
     private final RequestScanner scanner = new RequestScanner(new ClientTable(null));
     private final Step root = new Step(new byte[0], 0, 0, Then.LITERAL);
+    private final boolean skipsOtherMembers;
     private int steps;
     /** The last step of the line that is being learned. */
     private Step last;
     /** Where the part of that line starts that has no step yet. */
     private int literalStart;
+
+    /** @param skipsOtherMembers as for the {@link ShapeScanner} */
+    ShapeTree(boolean skipsOtherMembers) {
+        this.skipsOtherMembers = skipsOtherMembers;
+    }
 
     /** The step to try at the start of a line; null if no shape is known. */
     Step first() {
@@ -43,6 +49,9 @@ final class ShapeTree extends TokenScanner {
         }
         int length = lineFeed - offset;
         if (lineFeed == bound || !scanner.scan(line, offset, length) || scanner.type() == RequestScanner.Type.CAS_OK) {
+            return;
+        }
+        if (scanner.hasOtherMembers() && !skipsOtherMembers) {
             return;
         }
         if (steps > MAX_STEPS) {

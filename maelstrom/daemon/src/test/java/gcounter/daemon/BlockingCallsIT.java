@@ -50,7 +50,8 @@ class BlockingCallsIT {
     @Test
     void servesAndEndsWhileItsLogIsFull() throws IOException, InterruptedException {
         HostAndPort http = Fixtures.freeAddress();
-        daemon = new DaemonProcess("n0", directory, List.of("--listen", address.toString(), "--http", http.toString()));
+        daemon = new DaemonProcess("n0", directory,
+                List.of("--store", "memory", "--listen", address.toString(), "--http", http.toString()));
         daemon.jvmOptions("-Dslf4j.internal.verbosity=ERROR"); // only tests have SLF4J, which prints by itself
         // Pipes differ in size, so a process writes until it blocks.
         Process filler = new ProcessBuilder("sh", "-c", "exec cat /dev/zero >\"$0\"", pipe.toString()).start();

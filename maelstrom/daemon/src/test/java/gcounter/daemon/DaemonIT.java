@@ -3,8 +3,10 @@ package gcounter.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.server.DaemonOptions;
+import gcounter.daemon.server.HttpRules;
 import gcounter.daemon.server.Log;
 import gcounter.daemon.server.MemoryStore;
 import gcounter.services.Fixtures;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Daemons on loopback with a store in memory, and clients on lines that behave well and badly. */
@@ -151,7 +154,8 @@ class DaemonIT {
     @Thorough
     void anAnswerHasAsciiDigitsInAnyLocale(@TempDir Path directory) throws Exception {
         HostAndPort address = Fixtures.freeAddress();
-        DaemonProcess daemon = new DaemonProcess("n0", directory, List.of("--listen", address.toString()));
+        DaemonProcess daemon = new DaemonProcess("n0", directory,
+                List.of("--store", "memory", "--listen", address.toString()));
         daemon.jvmOptions("-Duser.language=ar", "-Duser.country=EG").start();
         try {
             daemon.awaitListening(address);
@@ -282,14 +286,37 @@ class DaemonIT {
         }
     }
 
-    @Test
-    void logsAFieldThatItIgnores() throws Exception {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "add","delta":2,"Key":"a"        | Key
+            "add","delta":2,"key":"a","n":{} | [n]
+            "add","delta":2,"in_reply_to":1  | in_reply_to
+            "read","read":"fresh"            | [read]
+            "read","delta":2                 | delta
+            "read","fresh":"yes"             | "yes"
+            """)
+    void namesAFieldThatItDoesNotKnow(String fields, String named) throws Exception {
         daemons.start("n0");
         try (Talker talker = talker()) {
-            talker.ask("me", "{\"type\":\"add\",\"delta\":2,\"name\":\"visits\"");
-            assertThat(talker.read("me")).isEqualTo(2);
+            JsonNode reply = talker.ask("me", "{\"type\":" + fields);
+            assertThat(reply.path("code").asInt()).isEqualTo(12);
+            assertThat(reply.path("text").asText()).contains(named);
+            assertThat(talker.read("me")).isZero();
         }
-        assertThat(daemons.told).anyMatch(line -> line.endsWith("ignored=name"));
+    }
+
+    /** Large reads take another way through the parser. */
+    @Test
+    void refusesEachLineWithAMisspelledKeyInAFlood() throws Exception {
+        daemons.start("n0");
+        try (Talker talker = talker()) {
+            talker.send("{\"src\":\"me\",\"body\":{\"type\":\"add\",\"delta\":1,\"Key\":\"a\",\"msg_id\":1}}\n"
+                    .repeat(1000));
+            for (int i = 0; i < 1000; i++) {
+                assertThat(talker.line()).contains("\"code\":12");
+            }
+            assertThat(talker.read("me")).isZero();
+        }
     }
 
     /** Its claim would fence the daemon that has the address. */
@@ -309,8 +336,8 @@ class DaemonIT {
                 throw new IllegalStateException("no call is expected");
             }
         };
-        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), daemons.address("n0"), null, null, null,
-                "memory", 10, 4096, 600, 0, 8);
+        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), daemons.address("n0"), null,
+                HttpRules.SAFE, null, null, "memory", 10, 4096, 600, 0, 8);
         Daemon second = new Daemon(options, waker -> store, MemoryStore.SERVICE, new Log(line -> { }, "n0"),
                 reason -> { });
 
@@ -327,8 +354,8 @@ class DaemonIT {
                     throw new IllegalStateException("broken store");
                 });
         CompletableFuture<String> reason = new CompletableFuture<>();
-        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, null, null, "memory", 1, 256,
-                1, 0, 1);
+        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, HttpRules.SAFE, null, null,
+                "memory", 1, 256, 1, 0, 1);
         Daemon daemon = new Daemon(options, waker -> broken, MemoryStore.SERVICE, new Log(line -> { }, "n0"),
                 reason::complete);
         daemon.start();

@@ -2,6 +2,7 @@ package gcounter.daemon;
 
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.server.DaemonOptions;
+import gcounter.daemon.server.HttpRules;
 import gcounter.daemon.server.Log;
 import gcounter.daemon.server.MemoryStore;
 import gcounter.services.Fixtures;
@@ -13,11 +14,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
-/** Daemons of one cluster, in this process, each with a store of its own in memory. */
+/** Daemons of one cluster, in this process, each with a store of its own in memory. Adds need no key. */
 public final class Daemons implements Closeable {
     private static final HostAndPort ANYWHERE = HostAndPort.fromParts("127.0.0.1", 0);
 
@@ -84,7 +86,8 @@ public final class Daemons implements Closeable {
     Daemon start(String node, String cluster) throws IOException {
         Map<String, HostAndPort> peers = new LinkedHashMap<>(addresses);
         HostAndPort own = peers.remove(node);
-        Daemon daemon = new Daemon(new DaemonOptions(node, cluster, peers, own, ANYWHERE, ANYWHERE, tls,
+        HttpRules rules = new HttpRules(true, List.of());
+        Daemon daemon = new Daemon(new DaemonOptions(node, cluster, peers, own, ANYWHERE, rules, ANYWHERE, tls,
                 "memory", clients, 4096, idleSeconds, drainSeconds, 8),
                 store, MemoryStore.SERVICE, new Log(told::add, node),
                 reason -> told.add(node + ": " + reason));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.server.DaemonOptions;
+import gcounter.daemon.server.HttpRules;
 import gcounter.daemon.server.Log;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.services.etcd.EtcdOptions;
@@ -14,6 +15,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,8 +29,8 @@ class DepartedNodesIT {
 
     private static Daemon start(String node, EtcdMembers members) throws IOException {
         EtcdOptions etcd = new EtcdOptions(members.uris(), "gcounter/", Duration.ofSeconds(1), false);
-        DaemonOptions options = new DaemonOptions(node, "gcounter", Map.of(), ANYWHERE, ANYWHERE, null, null, "etcd",
-                10, 4096, 600, 0, 8);
+        DaemonOptions options = new DaemonOptions(node, "gcounter", Map.of(), ANYWHERE, ANYWHERE,
+                new HttpRules(true, List.of()), null, null, "etcd", 10, 4096, 600, 0, 8);
         Daemon daemon = new Daemon(options,
                 waker -> new EtcdStore(etcd, waker, (kind, sentence) -> { }), "seq-kv", new Log(line -> { }, node),
                 reason -> { });

@@ -38,7 +38,7 @@ class SystemLimitsIT {
     void logsTheLimitAndServesAgainWhenClientsLeave(@TempDir Path directory) throws IOException, InterruptedException {
         // From a directory, the JVM would need a file for each class that it loads.
         String jar = Path.of("target", "counterd-app.jar").toString();
-        daemon = new DaemonProcess(jar, "n0", directory, List.of("--listen", address.toString()));
+        daemon = new DaemonProcess(jar, "n0", directory, List.of("--store", "memory", "--listen", address.toString()));
         daemon.jvmOptions("-XX:ActiveProcessorCount=2").openFiles(FILES).start();
         daemon.awaitListening(address);
         try (Talker first = new Talker(address, "n0")) {

@@ -151,6 +151,7 @@ class WorstClientsIT {
         }
         boolean hasStore = behaviour != Behaviour.LINES_WAITING_FOR_THE_STORE;
         try (ServerSocket silentStore = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            flags.add("--allow-adds-without-keys");
             flags.addAll(List.of("--store", hasStore ? "memory" : "etcd=127.0.0.1:" + silentStore.getLocalPort()));
             daemon = new DaemonProcess("n0", directory, flags).heap(HEAP_MIB);
             daemon.start();

@@ -142,7 +142,7 @@ public final class WorkbenchRuns {
     /** Starts a daemon, puts a load on it, and ends it. */
     private Score load(String launcher) throws IOException, InterruptedException {
         String address = "127.0.0.1:" + freePort();
-        LoggedProcess daemon = start(DAEMON, List.of(launcher, "--listen", address));
+        LoggedProcess daemon = start(DAEMON, List.of(launcher, "--store", "memory", "--listen", address));
         try {
             String output = workbench(List.of("load", "--connect", "n0=" + address), LOAD_FLAGS, LOADS);
             String json = output.substring(output.indexOf("\n{"), output.lastIndexOf("\n}") + 2);

@@ -1,6 +1,8 @@
 package gcounter.daemon.cli;
 
+import com.google.common.net.HostAndPort;
 import gcounter.daemon.server.Log;
+import gcounter.daemon.server.Loopback;
 import gcounter.daemon.server.MemoryStore;
 import gcounter.node.store.SeqKv;
 import gcounter.services.etcd.EtcdOptions;
@@ -28,10 +30,9 @@ final class StoreFlags {
     private static final List<String> FOR_ETCD = List.of("--cluster", "--etcd-ca", "--etcd-cert", "--etcd-key",
             "--etcd-user", "--etcd-password-file");
 
-    @Option(names = "--store", paramLabel = "STORE", defaultValue = MEMORY, hideParamSyntax = true,
+    @Option(names = "--store", paramLabel = "STORE", hideParamSyntax = true,
             description = "Where totals are stored. memory: in this process, for a trial; they are lost when it ends. "
-                + "etcd=https://HOST:PORT,...: in etcd, with these members. Use http:// without TLS. Default: "
-                + "${DEFAULT-VALUE}")
+                + "etcd=https://HOST:PORT,...: in etcd, with these members. Use http:// without TLS. Required")
     private String store;
 
     @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "gcounter",
@@ -63,6 +64,12 @@ final class StoreFlags {
     @Option(names = "--etcd-password-file", paramLabel = "FILE",
             description = "A file with the user's password. It is read again at each login.")
     private Path passwordFile;
+
+    /** @throws OptionRules.InvalidOptionException without {@code --store} */
+    void require() {
+        OptionRules.require(store != null, "--store is missing: give --store etcd=https://HOST:PORT,... or, for a "
+                + "trial whose adds are lost when it ends, --store memory");
+    }
 
     /** The store's name. */
     String name() {
@@ -110,9 +117,22 @@ final class StoreFlags {
             return waker -> new MemoryStore(kept);
         }
         List<URI> members = NetworkFlags.etcd("--store", store);
+        requireSchemes();
         EtcdOptions etcd = NetworkFlags.sound("--store", () -> new EtcdOptions(members, cluster + "/",
                 Duration.ofSeconds(1), false, kept, new Credentials(authority, certificate, key),
                 user, passwordFile == null ? null : new PasswordFile(passwordFile, log)));
         return waker -> NetworkFlags.sound("--store", () -> new EtcdStore(etcd, waker, log));
+    }
+
+    /** An address without a scheme means plain text. That has to be a choice if it shows data or a password. */
+    private void requireSchemes() {
+        for (String member : store.substring(store.indexOf('=') + 1).split(",")) {
+            if (member.contains("://")) {
+                continue;
+            }
+            boolean isLocal = Loopback.is(HostAndPort.fromString(member.replaceFirst("/$", "")).getHost());
+            OptionRules.require(isLocal && user == null, "--store has " + member + " without a scheme: write https://"
+                    + member + ", or http://" + member + " to send everything as plain text, any password included");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package gcounter.daemon.http;
 
+import gcounter.daemon.server.ClientJson;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -22,6 +23,9 @@ record Problem(HttpResponseStatus status, String detail, boolean rejectsCoding) 
             "there are too many clients");
     static final Problem STALLED = new Problem(HttpResponseStatus.SERVICE_UNAVAILABLE,
             "the flusher or an event loop has work but takes no turn; restart the node");
+    static final Problem NO_KEY = new Problem(HttpResponseStatus.BAD_REQUEST,
+            "an add needs the header Idempotency-Key with a value of its own, such as a UUID, because libraries and "
+            + "proxies repeat requests by themselves (see --allow-adds-without-keys); nothing was added");
 
     private static final AsciiString PROBLEM = AsciiString.cached("application/problem+json");
 
@@ -31,6 +35,11 @@ record Problem(HttpResponseStatus status, String detail, boolean rejectsCoding) 
 
     static Problem ofCoding(String detail) {
         return new Problem(HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE, detail, true);
+    }
+
+    static Problem ofHost(String host) {
+        return new Problem(HttpResponseStatus.MISDIRECTED_REQUEST, "without TLS, Host has to be localhost or an "
+                + "address on loopback, and not " + ClientJson.excerpt(host) + "; --allow-host adds a name");
     }
 
     /** Translates one of Maelstrom's errors. */

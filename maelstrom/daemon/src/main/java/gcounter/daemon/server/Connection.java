@@ -7,7 +7,6 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -84,16 +83,6 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         // A reset has no type of its own, and the system translates its text. So any error of the socket counts.
         boolean isOfSocket = cause instanceof IOException && !(cause instanceof SSLException);
         return isOfSocket || cause instanceof PrematureChannelClosureException;
-    }
-
-    /** Logs the fields or parameters of a request that mean nothing to the daemon, if there are any. */
-    public void logIgnored(List<String> names) {
-        if (!names.isEmpty()) {
-            log.limited("ignored", "A request has fields or parameters that are ignored. An add has delta and key; "
-                    + "the header for a key is Idempotency-Key; a fresh read is ?read=fresh, or fresh in a line. A "
-                    + "cluster has one counter, without a name.",
-                    "remote", channel.remoteAddress(), "ignored", ClientJson.excerpt(String.join(",", names)));
-        }
     }
 
     /** Admits it as a client's connection. Returns false if there are too many. */

@@ -15,6 +15,7 @@ import java.util.TreeSet;
  * @param peers        the other nodes, with their addresses for lines
  * @param listen       the address for lines; null for none
  * @param http         the address for HTTP; null for none
+ * @param httpRules    what it accepts there beyond the safe requests
  * @param health       the address for health and metrics by plain HTTP; null for none
  * @param tls          null for no TLS, which only addresses on loopback allow
  * @param store        the store's name
@@ -25,8 +26,8 @@ import java.util.TreeSet;
  * @param slots        how many commits to the store may be in flight at once
  */
 public record DaemonOptions(String node, String cluster, Map<String, HostAndPort> peers, HostAndPort listen,
-                            HostAndPort http, HostAndPort health, Credentials tls, String store, int maxClients,
-                            int maxLine, int idleSeconds, int drainSeconds, int slots) {
+                            HostAndPort http, HttpRules httpRules, HostAndPort health, Credentials tls, String store,
+                            int maxClients, int maxLine, int idleSeconds, int drainSeconds, int slots) {
     /** All nodes of the cluster, in an order that is the same at each of them. */
     public List<String> nodes() {
         Set<String> nodes = new TreeSet<>(peers.keySet());

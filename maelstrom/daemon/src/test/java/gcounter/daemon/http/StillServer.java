@@ -2,6 +2,7 @@ package gcounter.daemon.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.daemon.server.HttpRules;
 import gcounter.daemon.server.Log;
 import gcounter.daemon.server.StillDaemon;
 import io.netty.buffer.ByteBuf;
@@ -25,12 +26,17 @@ final class StillServer implements AutoCloseable {
     final List<String> logged = new ArrayList<>();
     StillDaemon daemon;
 
-    /** @param clients how many clients there may be */
+    /** Makes a server that takes adds without keys, and the host of {@link #get} and {@link #add}. */
     StillServer(int clients) {
+        this(clients, new HttpRules(true, List.of("here")));
+    }
+
+    /** @param clients how many clients there may be */
+    StillServer(int clients, HttpRules rules) {
         channel = new EmbeddedChannel(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel fresh) {
-                daemon = new StillDaemon(fresh.eventLoop(), clients);
+                daemon = new StillDaemon(fresh.eventLoop(), clients, rules);
                 new Http(daemon::figures, daemon::isStalled, new Log(logged::add, "n0"))
                         .connection(fresh, daemon.handler());
             }

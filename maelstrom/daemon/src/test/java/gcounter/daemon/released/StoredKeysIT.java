@@ -89,7 +89,7 @@ class StoredKeysIT {
             restore(release, members);
             HostAndPort address = Fixtures.freeAddress();
             DaemonProcess daemon = new DaemonProcess("n0", directory, List.of("--http", address.toString(), "--store",
-                    members.flag()));
+                    members.flag(), "--allow-adds-without-keys"));
             daemon.start();
             try {
                 URI adds = URI.create("http://" + address + "/v1/counter/add");

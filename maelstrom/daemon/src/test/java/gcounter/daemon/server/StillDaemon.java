@@ -46,8 +46,9 @@ public final class StillDaemon {
     private long now = TimeUnit.HOURS.toNanos(1);
 
     /** @param most how many clients there may be */
-    public StillDaemon(EventLoop loop, int most) {
-        options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, null, null, "memory", most, 256, 60, 0, 8);
+    public StillDaemon(EventLoop loop, int most, HttpRules rules) {
+        options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, rules, null, null, "memory", most, 256, 60,
+                0, 8);
         store = new StoreLink(ImmediateEventExecutor.INSTANCE, "n0", waker -> store(), "lin-kv", intake::offer,
                 () -> { });
         outbox = new NetworkOutbox(store, Map.of());

@@ -237,7 +237,8 @@ class ClusterPageIT {
 
     /** An add that times out still counts, and the add of 0 waits for that. */
     private void addWithoutKey(OperatorShell machine, long delta) {
-        machine.run(ADD + " -d '{\"delta\":" + delta + "}' || " + repeated(ADD + " -d '{\"delta\":0}'"));
+        String add = "tell '{\"type\":\"add\",\"msg_id\":1,\"delta\":%s}' | grep add_ok";
+        machine.run(add.formatted(delta) + " || " + repeated(add.formatted(0)));
         acknowledged += delta;
     }
 
