@@ -21,15 +21,19 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
 
     protected final LoopHandler handler;
     protected final Log log;
+    /** The store's term in which it was accepted. It takes adds with keys only in that one. */
+    final int term;
     protected Channel channel;
     private MemoryAccount memory;
     private boolean admitted;
+    private boolean isRetired;
     /** Other threads may read a stale value, which only changes the order of evictions. */
     private int silentSeconds;
 
     protected Connection(LoopHandler handler, Log log) {
         this.handler = handler;
         this.log = log;
+        this.term = handler.term();
     }
 
     @Override
@@ -131,6 +135,16 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         if (channel.isOpen()) {
             channel.pipeline().firstContext().close();
         }
+    }
+
+    /** Closes the connection once the requests so far have their replies. */
+    void retire() {
+        isRetired = true;
+        goAway();
+    }
+
+    public boolean isRetired() {
+        return isRetired;
     }
 
     /** Asks the client to send its next requests on a new connection, if the protocol has a message for that. */

@@ -6,6 +6,7 @@ import gcounter.node.flusher.FlusherStats;
 import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.store.SeqKv;
 import gcounter.services.etcd.StoreSize;
+import gcounter.services.etcd.Term;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -49,7 +50,9 @@ public record Figures(String node, String store, boolean draining, boolean open,
         Map<String, Boolean> up = new TreeMap<>();
         peers.forEach((name, link) -> up.put(name, link.isUp()));
         SeqKv kv = flusher.store();
-        String storeProblem = StoreWatch.problem(kv, outbox.recentAdds());
+        String storeProblem = store.term() == Term.LAPSED
+                ? "the node was paused or cut off from etcd, and takes no adds with keys for a moment"
+                : StoreWatch.problem(kv, outbox.recentAdds());
         return new Figures(options.node(), options.store(), draining, flusher.isReady(), storeProblem, kv.waited(),
                 kv.errors(), store.size(), store.refusedMembers(), totals, flusher.stats(), keyedAdds.repeated(),
                 outbox.lineOutcomes(), limits.connectedClients(), limits.budget().used(), limits.budget().limit(), up);

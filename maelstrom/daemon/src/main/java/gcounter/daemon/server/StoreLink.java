@@ -9,6 +9,7 @@ import gcounter.node.wire.ByteBuilder;
 import gcounter.services.etcd.EtcdStore;
 import gcounter.services.etcd.StoreName;
 import gcounter.services.etcd.StoreSize;
+import gcounter.services.etcd.Term;
 import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
 import io.netty.util.concurrent.EventExecutor;
@@ -50,6 +51,19 @@ public final class StoreLink {
         this.backend = backendFactory.apply(() -> execute(this::drain));
         this.intake = intake;
         this.serve = serve;
+    }
+
+    /** Keeps etcd's {@link Term} alive from now on. Call this before the first {@link #call}. */
+    public void start() {
+        if (backend instanceof EtcdStore etcd) {
+            execute(etcd::keepTerm);
+            loop.scheduleWithFixedDelay(Watchdog.vital(etcd::keepTerm), 1, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    /** See {@link EtcdStore#term}. A store in memory has only one term. Any thread. */
+    public int term() {
+        return backend instanceof EtcdStore etcd ? etcd.term() : 1;
     }
 
     /** Asks the store; see {@link gcounter.node.wire.Outbox#call}. Any thread. */

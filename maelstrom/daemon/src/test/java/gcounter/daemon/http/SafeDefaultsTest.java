@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.daemon.http.StillServer.Answer;
 import gcounter.daemon.server.HttpRules;
+import gcounter.services.etcd.Term;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +53,20 @@ class SafeDefaultsTest {
     void takesAKeyInTheHeaderOrInTheBody() throws IOException {
         assertThat(ask(add("{\"delta\":1}", KEY)).status()).isEqualTo(200);
         assertThat(ask(add("{\"delta\":1,\"key\":\"other\"}")).status()).isEqualTo(200);
+    }
+
+    @Test
+    void takesNoKeyAfterALapseAndThenClosesTheOlderConnection() throws IOException {
+        server.daemon.enterTerm(Term.LAPSED);
+        assertRefused(add("{\"delta\":1}", KEY), 503, "paused or cut off");
+
+        server.daemon.enterTerm(2);
+        assertThat(ask(get("/v1/counter")).status()).isEqualTo(200);
+        Answer answer = ask(add("{\"delta\":1}", KEY) + add("{\"delta\":1}", KEY));
+        assertThat(answer.status()).isEqualTo(503);
+        assertThat(answer.body()).contains("repeat them on a new one");
+        assertThat(server.channel.isOpen()).isFalse();
+        assertThat(server.daemon.figures().flusher().value()).isZero();
     }
 
     @Test

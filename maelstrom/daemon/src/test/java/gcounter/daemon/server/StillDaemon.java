@@ -41,6 +41,7 @@ public final class StillDaemon {
     private final List<String> logged = new ArrayList<>();
     private final StoreWatch storeWatch;
     private Backend memory = new MemoryStore(Duration.ofMinutes(10));
+    private int term = 1;
     private boolean silent;
     private boolean rejectsWrites;
     private long now = TimeUnit.HOURS.toNanos(1);
@@ -58,7 +59,7 @@ public final class StillDaemon {
         Submitter submitter = new Submitter(intake, intake.lane(0), () -> now, MOST_WAITING);
         submitter.identify("n0");
         limits = new ClientLimits(options, 512 << 20, 1);
-        handler = new LoopHandler(loop, submitter, () -> { }, options, limits, store::hasRoomForKeys);
+        handler = new LoopHandler(loop, submitter, () -> { }, options, limits, store::hasRoomForKeys, () -> term);
         watchdog = new Watchdog(List.of(handler), failures::add);
         storeWatch = new StoreWatch(flusher.store(), outbox.recentAdds(), new Log(logged::add, "n0"));
     }
@@ -107,6 +108,10 @@ public final class StillDaemon {
         JsonNode totals = JsonNodeFactory.instance.objectNode().put("n1", Long.MAX_VALUE).put("n2", 1);
         intake.offer(new Event.PeerTotals("n1", totals));
         turn();
+    }
+
+    public void enterTerm(int number) {
+        term = number;
     }
 
     public void eraseStore() {

@@ -32,13 +32,16 @@ final class EtcdCall {
     private final ByteString slot;
     private final ByteString from;
     private final ByteString to;
+    /** What a CAS with keys also puts, or nothing. Etcd rejects a whole transaction if a put names an expired lease. */
+    private final List<RequestOp> inTerm;
     private final List<Key> keys = new ArrayList<>();
 
     /**
      * @param prefix     goes before the request's key
      * @param keysPrefix goes before the keys of adds
+     * @param term       the lease of the {@link Term} outside which no keys are put; {@link KeyLeases#NONE} for none
      */
-    EtcdCall(ByteString prefix, ByteString keysPrefix, KeyValueRequest request) throws ServiceException {
+    EtcdCall(ByteString prefix, ByteString keysPrefix, KeyValueRequest request, long term) throws ServiceException {
         this.request = request;
         slot = prefix.concat(bytes(request.key()));
         from = request.from() == null ? null : bytes(request.from());
@@ -47,6 +50,8 @@ final class EtcdCall {
             keys.add(new Key(key.getKey(), keysPrefix.concat(ByteString.copyFromUtf8(key.getKey())),
                     ByteString.copyFromUtf8(key.getValue().toString())));
         }
+        boolean needsTerm = term != KeyLeases.NONE && !keys.isEmpty();
+        inTerm = needsTerm ? List.of(put(keysPrefix, ByteString.EMPTY, term)) : List.of(); // no add has the empty key
     }
 
     /** The key of an add. */
@@ -99,7 +104,7 @@ final class EtcdCall {
             transaction.addCompare(absent(key.path)).addSuccess(put(key.path, key.delta, lease))
                     .addFailure(range(key.path));
         }
-        return transaction.build();
+        return transaction.addAllSuccess(inTerm).build();
     }
 
     static Compare holds(ByteString key, ByteString value) {

@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 
 /**
  * Carries out key-value requests on etcd, and makes their replies. A request gets no reply if its outcome is unknown,
- * if etcd can't be reached, or if its lease has expired. Its sender then repeats it. Runs on the client's thread.
+ * if etcd can't be reached, or if its keys lack a lease or a {@link Term}. Its sender then repeats it. Runs on the
+ * client's thread.
  */
 final class EtcdService {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -27,16 +28,18 @@ final class EtcdService {
     private final String clusterPrefix;
     private final ByteString keysPrefix;
     private final KeyLeases leases;
+    private final Term term;
     private final Consumer<Message> replies;
     private final BiConsumer<String, String> log;
 
     /** @param log receives the kind and the text of each log line */
-    EtcdService(Etcd client, String clusterPrefix, KeyLeases leases, Consumer<Message> replies,
+    EtcdService(Etcd client, String clusterPrefix, KeyLeases leases, Term term, Consumer<Message> replies,
             BiConsumer<String, String> log) {
         this.client = client;
         this.clusterPrefix = clusterPrefix;
         this.keysPrefix = ByteString.copyFromUtf8(clusterPrefix + "keys/");
         this.leases = leases;
+        this.term = term;
         this.replies = replies;
         this.log = log;
     }
@@ -53,7 +56,7 @@ final class EtcdService {
                 new Listing(client, prefix, values -> to.accept(Answers.of("read_all_ok").set("value", values)),
                         result -> failed(result, to)).start();
             } else {
-                send(new EtcdCall(prefix, keysPrefix, KeyValueRequest.of(body)), to);
+                send(new EtcdCall(prefix, keysPrefix, KeyValueRequest.of(body), term.lease()), to);
             }
         } catch (ServiceException refusal) {
             replies.accept(Answers.to(request, msgId, refusal.body()));
@@ -66,6 +69,9 @@ final class EtcdService {
     private void send(EtcdCall call, Consumer<ObjectNode> to) {
         if (call.keys() == 0) {
             send(call, KeyLeases.NONE, to);
+            return;
+        }
+        if (term.isKept() && term.lease() == KeyLeases.NONE) {
             return;
         }
         leases.take(call.keys(), lease -> {

@@ -6,9 +6,11 @@ import gcounter.services.message.Message;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.TxnRequest;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -21,6 +23,7 @@ public final class EtcdStore implements Backend {
     private final EtcdClient client;
     private final EtcdService service;
     private final SizeWatch size;
+    private final Term term;
     private final Queue<Message> ready = new ArrayDeque<>();
 
     /**
@@ -30,9 +33,10 @@ public final class EtcdStore implements Backend {
     public EtcdStore(EtcdOptions options, Runnable waker, BiConsumer<String, String> log) {
         this.options = options;
         this.client = new EtcdClient(options, waker, log);
-        KeyLeases leases = new KeyLeases(client, options.retention(), System::nanoTime);
+        KeyLeases leases = new KeyLeases(client, options.retention(), System::nanoTime, new SplittableRandom());
+        this.term = new Term(client, leases::forgetAll, System::nanoTime, InstantSource.system(), log);
         this.size = new SizeWatch(client, System::nanoTime, log);
-        this.service = new EtcdService(client, options.prefix(), leases, ready::add, log);
+        this.service = new EtcdService(client, options.prefix(), leases, term, ready::add, log);
     }
 
     /**
@@ -55,6 +59,16 @@ public final class EtcdStore implements Backend {
     @Override
     public Set<String> names() {
         return Set.of("seq-kv", "lin-kv");
+    }
+
+    /** Keeps the {@link Term} alive, which commits with keys need from the first call on. Once a second. */
+    public void keepTerm() {
+        term.tick();
+    }
+
+    /** Returns the number of the {@link Term}, from 1 on, or {@link Term#LAPSED}. Any thread. */
+    public int term() {
+        return term.number();
     }
 
     /** How full etcd is, as it said within the last minute or so. Any thread. */

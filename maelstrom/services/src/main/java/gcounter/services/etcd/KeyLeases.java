@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 
 /**
  * Obtains the leases with which etcd expires the keys of adds. A lease lives somewhat longer than the retention, and
@@ -17,7 +18,7 @@ import java.util.function.LongSupplier;
  * a busy node does not wait for a grant. Runs on the client's thread.
  *
  * <p>Etcd stores a key as {@code CLUSTER/keys/KEY}, and deletes it when its lease expires. So a key outlives the
- * retention by up to a minute. It may live longer still, because an election in etcd renews all leases.
+ * retention by up to three and a half minutes. It may live longer still, because an election in etcd renews all leases.
  */
 final class KeyLeases {
     /** No lease. */
@@ -33,9 +34,21 @@ final class KeyLeases {
     private static final long MAX_EXTRA_SECONDS = 60;
     /** The part of that time that is kept for the last transaction. An add waits no longer for its answer. */
     private static final long TRANSACTION_SECONDS = 5;
+    /**
+     * A delay that is shorter than a {@link Term} goes unnoticed. There may be three: before the first attempt's key is
+     * stored, before a repeat is read, and before that repeat is committed.
+     */
+    private static final long UNNOTICED_SECONDS = 3 * Term.LENGTH.toSeconds();
+    /**
+     * Each lease lives for a random time longer: up to a third of the retention, and at most this. An election restarts
+     * all leases, and etcd would stall if it had to delete all keys at once.
+     */
+    private static final long MAX_SPREAD_SECONDS = 60;
 
     private final Etcd client;
-    private final LeaseGrantRequest request;
+    private final long leastSeconds;
+    private final long spreadSeconds;
+    private final RandomGenerator random;
     /** For how long a lease takes keys. */
     private final long windowNanos;
     private final LongSupplier clock;
@@ -48,10 +61,12 @@ final class KeyLeases {
     }
 
     /** @param clock nanoseconds */
-    KeyLeases(Etcd client, Duration retention, LongSupplier clock) {
+    KeyLeases(Etcd client, Duration retention, LongSupplier clock, RandomGenerator random) {
         long extra = Longs.constrainToRange(retention.toSeconds(), MIN_EXTRA_SECONDS, MAX_EXTRA_SECONDS);
         this.client = client;
-        this.request = LeaseGrantRequest.newBuilder().setTTL(retention.toSeconds() + extra).build();
+        this.leastSeconds = retention.toSeconds() + extra + UNNOTICED_SECONDS;
+        this.spreadSeconds = Math.min(retention.toSeconds() / 3, MAX_SPREAD_SECONDS);
+        this.random = random;
         this.windowNanos = TimeUnit.SECONDS.toNanos(extra - TRANSACTION_SECONDS);
         this.clock = clock;
     }
@@ -70,6 +85,11 @@ final class KeyLeases {
         leases.removeIf(lease -> lease.id == gone);
     }
 
+    /** The process was held up, and its clock may not show how old the leases are. */
+    void forgetAll() {
+        leases.clear();
+    }
+
     private void serve() {
         while (!waiting.isEmpty() && !leases.isEmpty()) {
             Lease lease = leases.element();
@@ -84,6 +104,8 @@ final class KeyLeases {
         if (!granting && needsAnother()) {
             granting = true;
             long requestedAt = clock.getAsLong();
+            long seconds = leastSeconds + random.nextLong(spreadSeconds + 1);
+            LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setTTL(seconds).build();
             client.call(LeaseGrpc.getLeaseGrantMethod(), request, result -> onGrant(result.answer(), requestedAt));
         }
     }

@@ -8,17 +8,16 @@ import com.google.protobuf.ByteString;
 import gcounter.services.kv.Backend;
 import gcounter.services.tls.Credentials;
 import gcounter.testkit.Await;
-import gcounter.testkit.Thorough;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
+import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -124,16 +123,14 @@ class EtcdKeysIT {
     }
 
     @Test
-    @Thorough
-    void aKeyIsForgottenAfterItsTimeAndNotBefore() throws Exception {
+    void aKeyHasALeaseThatOutlivesTheRetention() throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory);
                 EtcdStore store = store(members, asker, Duration.ofSeconds(2))) {
-            long put = System.nanoTime();
             assertDone(ask(store, create("n0", 1, "\"k\":1")));
-            JsonNode answer = Await.value("the key's expiry", () -> ask(store, cas("n0", 1, 2, "\"k\":1")),
-                    reply -> reply.path("code").asInt() != KNOWN);
-            assertDone(answer);
-            assertThat(System.nanoTime() - put).isGreaterThan(TimeUnit.SECONDS.toNanos(2));
+            long lease = members.ask(0, KVGrpc.getRangeMethod(), RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("c/keys/k")).build()).getKvs(0).getLease();
+            LeaseTimeToLiveRequest life = LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
+            assertThat(members.ask(0, LeaseGrpc.getLeaseTimeToLiveMethod(), life).getGrantedTTL()).isEqualTo(102);
         }
     }
 

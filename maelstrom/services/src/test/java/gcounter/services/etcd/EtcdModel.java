@@ -6,6 +6,8 @@ import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeRequest;
@@ -57,10 +59,22 @@ final class EtcdModel {
             startLease(++grants, TimeUnit.SECONDS.toMillis(grant.getTTL()));
             return LeaseGrantResponse.newBuilder().setID(grants).setTTL(grant.getTTL()).build();
         }
+        if (request instanceof LeaseKeepAliveRequest renewal) {
+            return renew(renewal.getID());
+        }
         List<PutRequest> puts = new ArrayList<>();
         TxnResponse response = evaluate((TxnRequest) request, puts);
         apply(puts, sentAt);
         return response;
+    }
+
+    private LeaseKeepAliveResponse renew(long id) {
+        if (isGone(id)) {
+            return LeaseKeepAliveResponse.getDefaultInstance();
+        }
+        long ttl = leases.get(id).ttl;
+        startLease(id, ttl);
+        return LeaseKeepAliveResponse.newBuilder().setID(id).setTTL(TimeUnit.MILLISECONDS.toSeconds(ttl)).build();
     }
 
     private void startLease(long id, long ttl) {
@@ -116,8 +130,8 @@ final class EtcdModel {
         for (PutRequest put : puts) {
             values.put(put.getKey().toStringUtf8(), stored(put, revision));
         }
-        puts.stream().mapToLong(PutRequest::getLease).filter(lease -> lease != 0)
-                .forEach(lease -> countKey(lease, sentAt));
+        puts.stream().filter(put -> put.getLease() != 0 && !put.getValue().isEmpty()) // the term's put has no value
+                .forEach(put -> countKey(put.getLease(), sentAt));
     }
 
     private static KeyValue stored(PutRequest put, long revision) {

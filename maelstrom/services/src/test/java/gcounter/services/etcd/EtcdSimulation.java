@@ -19,8 +19,8 @@ import java.util.TreeMap;
  * itself, so the stored totals show how often it has counted. Times are milliseconds.
  *
  * <p>The daemons have the real core, leases and transactions, on a fake clock. Etcd expires leases, delays and loses
- * calls, and is restored from snapshots. Daemons are killed, and clients repeat their adds after long quiet times. Each
- * schedule checks four things:
+ * calls, and is restored from snapshots. Daemons are killed, paused, suspended and cut off, also for longer than a key
+ * lives. Clients repeat their adds after long quiet times. Each schedule checks four things:
  *
  * <ul>
  * <li>No key counts twice within the retention, unless a restore has erased it.
@@ -92,7 +92,7 @@ final class EtcdSimulation {
     }
 
     private void step() {
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(13)) {
             case 0, 1 -> etcd.start(any(List.of(FaultyEtcd.Fault.values())), random.nextInt(8000));
             case 2 -> time.pass(random.nextInt(retention / 2, retention + Math.min(2 * retention, 90_000)));
             case 3 -> model.saveSnapshot();
@@ -100,7 +100,30 @@ final class EtcdSimulation {
             case 5 -> kill();
             case 6 -> addPlain();
             case 7 -> fillLeases();
+            case 8 -> holdUp();
             default -> addAndRepeat();
+        }
+    }
+
+    /** Holds attempts in a daemon's queue, in its sockets or on its way to etcd, while other attempts count. */
+    private void holdUp() {
+        if (hasRestores) {
+            return; // a restore can bring a lapsed term back, and it loses keys anyway
+        }
+        SimulatedDaemon daemon = daemons.get(any(NODES));
+        int duration = random.nextInt(any(List.of(40_000, retention + 300_000)));
+        boolean isLink = random.nextInt(3) == 0;
+        addAndRepeat();
+        time.pass(random.nextInt(any(List.of(5, 5_000))));
+        if (isLink) {
+            etcd.start(FaultyEtcd.Fault.PAUSED, duration);
+        } else {
+            daemon.pause();
+        }
+        addAndRepeat();
+        time.pass(duration);
+        if (!isLink) {
+            daemon.resume(random.nextBoolean());
         }
     }
 

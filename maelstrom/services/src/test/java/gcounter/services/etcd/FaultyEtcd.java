@@ -1,5 +1,6 @@
 package gcounter.services.etcd;
 
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -59,13 +60,14 @@ final class FaultyEtcd implements Etcd {
         }
     }
 
+    /** Leaves out the renewal that each daemon sends once a second. */
     long calls() {
         return calls;
     }
 
     @Override
     public <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
-        calls++;
+        calls += request instanceof LeaseKeepAliveRequest ? 0 : 1;
         long sentAt = time.now();
         Consumer<EtcdResult<A>> first = new FirstOnly<>(to);
         time.after(DEADLINE, () -> first.accept(new EtcdResult<>(MEMBER, null, Status.DEADLINE_EXCEEDED, true)));

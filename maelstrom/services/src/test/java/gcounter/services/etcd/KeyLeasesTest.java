@@ -12,13 +12,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class KeyLeasesTest {
-    /** A lease outlives these 600 s by a minute, so it is granted for 660 s. */
+    /** A lease outlives these 600 s by a minute and three terms, so it is granted for 750 s at least. */
     private static final Duration RETENTION = Duration.ofMinutes(10);
     /** For how long a lease takes keys: that minute, less 5 s for the last transaction. */
     private static final Duration WINDOW = Duration.ofSeconds(55);
@@ -34,6 +37,7 @@ class KeyLeasesTest {
     private final Queue<Runnable> results = new ArrayDeque<>();
     private FakeMember member;
     private EtcdClient client;
+    private RandomGenerator random = () -> 0;
     private long now;
 
     @BeforeEach
@@ -56,7 +60,7 @@ class KeyLeasesTest {
                 client.call(method, request, result -> results.add(() -> to.accept(result)));
             }
         };
-        return new KeyLeases(delayed, retention, () -> now);
+        return new KeyLeases(delayed, retention, () -> now, random);
     }
 
     private void arrive() {
@@ -80,7 +84,7 @@ class KeyLeasesTest {
         now++;
         leases.take(ONE_KEY, taken::add);
         assertThat(taken).containsExactly(FIRST_LEASE, FIRST_LEASE, FIRST_LEASE, SECOND_LEASE);
-        assertThat(asked).containsExactly("m0 lease of 660 s", "m0 lease of 660 s");
+        assertThat(asked).containsExactly("m0 lease of 750 s", "m0 lease of 750 s");
     }
 
     @Test
@@ -88,7 +92,7 @@ class KeyLeasesTest {
         KeyLeases leases = leases(RETENTION);
         leases.take(ONE_KEY, taken::add);
         arrive();
-        now = Duration.ofSeconds(656).toNanos(); // the first lease still lives, but would keep a key for only 4 s
+        now = Duration.ofSeconds(746).toNanos(); // the first lease still lives, but would keep a key for only 4 s
         leases.take(ONE_KEY, taken::add);
         leases.take(ONE_KEY, taken::add);
         arrive();
@@ -104,7 +108,21 @@ class KeyLeasesTest {
         leases.take(KeyLeases.MAX_KEYS / 2, taken::add);
         leases.take(ONE_KEY, taken::add);
         assertThat(taken).containsExactly(FIRST_LEASE, FIRST_LEASE, SECOND_LEASE);
-        assertThat(asked).containsExactly("m0 lease of 12 s", "m0 lease of 12 s");
+        assertThat(asked).containsExactly("m0 lease of 102 s", "m0 lease of 102 s");
+    }
+
+    /** An election restarts them all at once. */
+    @Test
+    void leasesEndOverAMinute() {
+        random = new Random(1);
+        KeyLeases leases = leases(RETENTION);
+        for (int i = 0; i < 100; i++) {
+            leases.take(KeyLeases.MAX_KEYS, taken::add);
+            arrive();
+        }
+        List<Integer> seconds = List.copyOf(asked).stream().map(line -> Integer.valueOf(line.split(" ")[3])).toList();
+        assertThat(seconds).allMatch(life -> life >= 750 && life <= 810);
+        assertThat(Set.copyOf(seconds)).hasSizeGreaterThan(40);
     }
 
     @Test

@@ -16,12 +16,17 @@ import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
 import gcounter.services.message.Message;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** One process of a daemon on a fake clock: the real core and the real adapter to etcd, without threads or sockets. */
 final class SimulatedDaemon implements Outbox {
@@ -33,6 +38,13 @@ final class SimulatedDaemon implements Outbox {
     private final Submitter submitter;
     private final Flusher flusher;
     private final EtcdService store;
+    private final Term term;
+    private final Random random;
+    /** What is due while the process is paused; null while it runs. */
+    private List<Runnable> held;
+    private long pausedAt;
+    /** For how long its clock has stood still. */
+    private long sleptNanos;
     private long turns;
     private boolean killed;
 
@@ -52,14 +64,24 @@ final class SimulatedDaemon implements Outbox {
     SimulatedDaemon(String name, List<String> nodes, Duration retention, Etcd etcd, Timeline time, Random random) {
         this.name = name;
         this.time = time;
+        this.random = random;
         FlusherSettings settings = FlusherSettings.DEFAULTS.listingSlots();
-        flusher = new Flusher(intake, this, time::nanos, random, settings, new KeyedAdds());
-        KeyLeases leases = new KeyLeases(etcd, retention, time::nanos);
-        store = new EtcdService(etcd, PREFIX, leases, this::onAnswer, (kind, sentence) -> {
+        flusher = new Flusher(intake, this, this::nanos, random, settings, new KeyedAdds());
+        Etcd link = new Etcd() {
+            @Override
+            public <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
+                etcd.call(method, request, result -> whenRunning(() -> to.accept(result)));
+            }
+        };
+        KeyLeases leases = new KeyLeases(link, retention, this::nanos, random);
+        term = new Term(link, leases::forgetAll, this::nanos, () -> Instant.ofEpochMilli(time.now()),
+                (kind, sentence) -> { });
+        store = new EtcdService(link, PREFIX, leases, term, this::onAnswer, (kind, sentence) -> {
             throw new AssertionError(sentence);
         });
-        submitter = new Submitter(intake, intake.lane(0), time::nanos, FlusherSettings.MAX_WAITING);
+        submitter = new Submitter(intake, intake.lane(0), this::nanos, FlusherSettings.MAX_WAITING);
         submitter.identify(name);
+        keepTerm();
         submit(() -> submitter.deliver(new Event.Init(name, nodes, new Client(name), 0)));
     }
 
@@ -69,11 +91,57 @@ final class SimulatedDaemon implements Outbox {
     }
 
     void add(long delta, Caller caller) {
-        submit(() -> submitter.add(new Client("c", caller), 0, delta));
+        whenRunning(() -> submit(() -> submitter.add(new Client("c", caller), 0, delta)));
     }
 
+    /** Sends an add on a connection of its own. After a pause, the process takes its time to read that. */
     void addOnce(String key, long delta, Caller caller) {
-        submit(() -> submitter.addOnce(new Client("c", caller), 0, delta, key));
+        int termOfConnection = term.number();
+        Runnable read = () -> {
+            if (termOfConnection != Term.LAPSED && termOfConnection == term.number()) {
+                submit(() -> submitter.addOnce(new Client("c", caller), 0, delta, key));
+            } else {
+                caller.onReply(false);
+            }
+        };
+        if (held == null) {
+            read.run();
+        } else {
+            held.add(random.nextBoolean() ? read : () -> time.after(random.nextInt(10_000), () -> whenRunning(read)));
+        }
+    }
+
+    void pause() {
+        held = new ArrayList<>();
+        pausedAt = time.nanos();
+    }
+
+    /** @param wasSuspended whether its clock has stood still */
+    void resume(boolean wasSuspended) {
+        sleptNanos += wasSuspended ? time.nanos() - pausedAt : 0;
+        List<Runnable> due = held;
+        held = null;
+        Collections.shuffle(due, random); // they are for different threads
+        due.forEach(Runnable::run);
+    }
+
+    private void whenRunning(Runnable task) {
+        if (held == null) {
+            task.run();
+        } else {
+            held.add(task);
+        }
+    }
+
+    private long nanos() {
+        return time.nanos() - sleptNanos;
+    }
+
+    private void keepTerm() {
+        if (isRunning()) {
+            term.tick();
+            time.after(1000, () -> whenRunning(this::keepTerm));
+        }
     }
 
     void kill() {
@@ -115,12 +183,12 @@ final class SimulatedDaemon implements Outbox {
             throw new UncheckedIOException(e);
         }
         long turn = ++turns;
-        long wait = TimeUnit.NANOSECONDS.toMillis(flusher.nextTurn() - time.nanos());
-        time.after(Math.max(0, wait) + 1, () -> {
+        long wait = TimeUnit.NANOSECONDS.toMillis(flusher.nextTurn() - nanos());
+        time.after(Math.max(0, wait) + 1, () -> whenRunning(() -> {
             if (turn == turns && isRunning()) {
                 turn();
             }
-        });
+        }));
     }
 
     @Override

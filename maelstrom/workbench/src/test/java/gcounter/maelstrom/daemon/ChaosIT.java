@@ -37,6 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class ChaosIT {
     private static final int NODES = 3;
     private static final int SECONDS = Integer.getInteger("chaos.seconds", 10);
+    private static final long BEYOND_A_TERM_MILLIS = 35_000;
     private static final long SEED = Long.getLong("chaos.seed", 1);
 
     @TempDir
@@ -91,7 +92,7 @@ class ChaosIT {
             load.awaitBegin();
             long end = System.nanoTime() + SECONDS * 1_000_000_000L;
             for (int i = 0; System.nanoTime() < end; i++) {
-                harm(i, members);
+                harm(i, members, end - System.nanoTime());
                 Thread.sleep(500);
             }
             assertThat(load.isExact()).as(() -> summary(load)).isTrue();
@@ -117,7 +118,7 @@ class ChaosIT {
     }
 
     /** Each kind in turn. The last kinds need more than the usual seconds if a daemon starts slowly. */
-    private void harm(int round, EtcdMembers members) throws Exception {
+    private void harm(int round, EtcdMembers members, long nanosLeft) throws Exception {
         int victim = random.nextInt(NODES);
         switch (round % 7) {
             case 0 -> {
@@ -134,8 +135,9 @@ class ChaosIT {
                 members.restart(leader);
             }
             case 2 -> {
-                note("daemon paused", victim);
-                daemons.get(victim).pause(800);
+                long millis = outage(nanosLeft);
+                note("daemon paused for " + millis + " ms", victim);
+                daemons.get(victim).pause(millis);
             }
             case 3 -> {
                 note("cut off from etcd", victim);
@@ -160,6 +162,11 @@ class ChaosIT {
                 members.restart(victim);
             }
         }
+    }
+
+    /** If the test has time for it, a daemon's term lapses. */
+    private static long outage(long nanosLeft) {
+        return nanosLeft > TimeUnit.MINUTES.toNanos(1) ? BEYOND_A_TERM_MILLIS : 800;
     }
 
     private static void cut(Wire wire) throws IOException, InterruptedException {

@@ -1,0 +1,132 @@
+package gcounter.services.etcd;
+
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrantResponse;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.LeaseKeepAliveResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * A time in which this process was never held up for long. It lasts as long as a short lease that the process keeps
+ * alive, and that each commit with keys needs. So etcd's clock, which also expires the keys, notices a pause, a
+ * suspended machine or a stalled link, and an attempt that was held up beyond the life of its key can't count again.
+ *
+ * <p>When a term has <em>lapsed</em>, the attempts that the process holds may have any age. Those in its queue expire
+ * before the next term begins. Those in its sockets are refused, because a connection takes keys only in the term in
+ * which it was accepted. For the client's thread, except for {@link #number}.
+ */
+public final class Term {
+    /** The number from a lapse until the next term. */
+    public static final int LAPSED = 0;
+    /** The lease's time to live. A shorter one would lapse when etcd's leader pauses briefly. */
+    static final Duration LENGTH = Duration.ofSeconds(30);
+
+    /** The least time between two terms. It is longer than an add waits. */
+    private static final Duration QUARANTINE = Duration.ofSeconds(5);
+
+    private final Etcd client;
+    private final Runnable onLapse;
+    private final LongSupplier clock;
+    private final InstantSource calendar;
+    private final BiConsumer<String, String> log;
+    /** Null until the first {@link #tick}. */
+    private Instant startedAt;
+    private long lease = KeyLeases.NONE;
+    private long lapsedAt;
+    private boolean isCalling;
+    private int terms = 1;
+    private volatile int number = terms;
+
+    /**
+     * @param clock    nanoseconds, as for the adds
+     * @param calendar measures the time before the first lease, because it also runs while the machine is suspended
+     */
+    Term(Etcd client, Runnable onLapse, LongSupplier clock, InstantSource calendar, BiConsumer<String, String> log) {
+        this.client = client;
+        this.onLapse = onLapse;
+        this.clock = clock;
+        this.calendar = calendar;
+        this.log = log;
+    }
+
+    /** Whether commits with keys need a term. That is so from the first {@link #tick} on, which only a daemon calls. */
+    boolean isKept() {
+        return startedAt != null;
+    }
+
+    /** Returns {@link KeyLeases#NONE} while there is none. */
+    long lease() {
+        return lease;
+    }
+
+    /** Counts the terms from 1 on, or returns {@link #LAPSED}. The first term begins with the process. Any thread. */
+    int number() {
+        return number;
+    }
+
+    /** Renews the lease, or asks for one. Once a second. */
+    void tick() {
+        if (startedAt == null) {
+            startedAt = calendar.instant();
+        }
+        if (isCalling) {
+            return;
+        }
+        if (lease != KeyLeases.NONE) {
+            renew();
+        } else if (isFirstLeaseLate()) {
+            lapse();
+        } else if (number != LAPSED || clock.getAsLong() - lapsedAt >= QUARANTINE.toNanos()) {
+            requestLease();
+        }
+    }
+
+    private void renew() {
+        isCalling = true;
+        LeaseKeepAliveRequest request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
+        client.call(LeaseGrpc.getLeaseKeepAliveMethod(), request, result -> onRenewal(result.answer()));
+    }
+
+    /** @param renewal null if the call has failed */
+    private void onRenewal(LeaseKeepAliveResponse renewal) {
+        isCalling = false;
+        if (renewal != null && renewal.getTTL() <= 0) {
+            lapse();
+        }
+    }
+
+    private void requestLease() {
+        isCalling = true;
+        LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setTTL(LENGTH.toSeconds()).build();
+        client.call(LeaseGrpc.getLeaseGrantMethod(), request, result -> onGrant(result.answer()));
+    }
+
+    /** @param grant null if the call has failed */
+    private void onGrant(LeaseGrantResponse grant) {
+        isCalling = false;
+        if (grant != null && !isFirstLeaseLate()) {
+            lease = grant.getID();
+            number = terms;
+        }
+    }
+
+    /** Whether the process has run without a lease for so long that one would have expired. */
+    private boolean isFirstLeaseLate() {
+        return terms == 1 && calendar.instant().isAfter(startedAt.plus(LENGTH));
+    }
+
+    private void lapse() {
+        number = LAPSED;
+        terms++;
+        lease = KeyLeases.NONE;
+        lapsedAt = clock.getAsLong();
+        onLapse.run();
+        log.accept("etcd term", "This node was paused or cut off from etcd, or etcd was restored. It refuses adds "
+                + "with keys for 5 s, and then closes each older connection that brings one.");
+    }
+}

@@ -1,0 +1,61 @@
+package gcounter.services.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TermTest {
+    private final Timeline time = new Timeline();
+    private final FaultyEtcd etcd = new FaultyEtcd(new EtcdModel(time), time, new Random(1), 0);
+    private final List<String> events = new ArrayList<>();
+    private final Term term = new Term(etcd, () -> events.add("lapse"), time::nanos,
+            () -> Instant.ofEpochMilli(time.now()), (kind, sentence) -> events.add(kind));
+
+    private void run(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            term.tick();
+            time.pass(1000);
+        }
+    }
+
+    @Test
+    void outlastsPausesThatAreShorterThanItsLease() {
+        for (int i = 0; i < 10; i++) {
+            run(2);
+            time.pass(28_000);
+        }
+        assertThat(term.number()).isEqualTo(1);
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void hasNoLeaseForFiveSecondsAfterALongerPause() {
+        run(2);
+        time.pass(30_000);
+
+        run(5);
+        assertThat(term.number()).isEqualTo(Term.LAPSED);
+        assertThat(term.lease()).isEqualTo(KeyLeases.NONE);
+        assertThat(events).containsExactly("lapse", "etcd term");
+
+        run(2);
+        assertThat(term.number()).isEqualTo(2);
+        assertThat(term.lease()).isNotEqualTo(KeyLeases.NONE);
+    }
+
+    /** No lease can show a pause before the first one, and connections may be that old. */
+    @ParameterizedTest
+    @CsvSource({"20, 1", "40, 2"})
+    void keepsTheFirstTermOnlyIfItsLeaseComesInTime(int secondsWithoutEtcd, int number) {
+        etcd.start(FaultyEtcd.Fault.DOWN, secondsWithoutEtcd * 1000L);
+        run(secondsWithoutEtcd + 2);
+        assertThat(term.number()).isEqualTo(number);
+        assertThat(term.lease()).isNotEqualTo(KeyLeases.NONE);
+    }
+}
