@@ -24,6 +24,9 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
     /** The store's term in which it was accepted. It takes adds with keys only in that one. */
     final int term;
     protected Channel channel;
+    /** How many requests have come. Each gets one reply. */
+    protected long requests;
+    protected long answered;
     private MemoryAccount memory;
     private boolean admitted;
     private boolean isRetired;
@@ -111,9 +114,20 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         silentSeconds = 0;
     }
 
-    /** Counts another second of silence, and returns the sum. */
-    int tick() {
-        return ++silentSeconds;
+    /** Counts a request that will get a reply. */
+    public void onOwed() {
+        requests++;
+    }
+
+    public void onAnswered() {
+        answered++;
+    }
+
+    /** Counts another second of silence, and returns whether it exceeds the limit. A request may wait beyond that. */
+    boolean isIdleAfterTick(int limitSeconds) {
+        silentSeconds++;
+        boolean awaitsReply = answered < requests && silentSeconds <= LAST_REPLY_SECONDS;
+        return silentSeconds > limitSeconds && !awaitsReply;
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** An HTTP connection in memory to a {@link StillDaemon}. */
 final class StillServer implements AutoCloseable {
@@ -41,6 +42,15 @@ final class StillServer implements AutoCloseable {
                         .connection(fresh, daemon.handler());
             }
         });
+        channel.freezeTime();
+    }
+
+    /** Lets the event loop's time pass, and not the flusher's. */
+    void passSeconds(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            channel.advanceTimeBy(1, TimeUnit.SECONDS);
+            channel.runPendingTasks();
+        }
     }
 
     /** @param fields of the header, each with its end of line */

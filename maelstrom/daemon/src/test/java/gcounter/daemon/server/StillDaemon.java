@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 public final class StillDaemon {
     /** So many adds, and as many reads, may wait for the store. */
     public static final int MOST_WAITING = 64;
+    public static final int IDLE_SECONDS = 2;
 
     private final Intake intake = new Intake(1, 1 << 10);
     private final KeyedAdds keyedAdds = new KeyedAdds();
@@ -48,8 +49,8 @@ public final class StillDaemon {
 
     /** @param most how many clients there may be */
     public StillDaemon(EventLoop loop, int most, HttpRules rules) {
-        options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, rules, null, null, "memory", most, 256, 60,
-                0, 8);
+        options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, rules, null, null, "memory", most, 256,
+                IDLE_SECONDS, 0, 8);
         store = new StoreLink(ImmediateEventExecutor.INSTANCE, "n0", waker -> store(), "lin-kv", intake::offer,
                 () -> { });
         outbox = new NetworkOutbox(store, Map.of());
