@@ -3,12 +3,15 @@ package gcounter.services.tls;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.Await;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +26,14 @@ class ReloadingSslContextTest {
     private final List<String> log = new ArrayList<>();
     @TempDir
     private Path directory;
+    private TestAuthority authority;
     private List<Path> files;
     private SslContext context;
 
     @BeforeEach
     void load() throws Exception {
-        Credentials credentials = new TestAuthority(directory).issue("n0");
+        authority = new TestAuthority(directory);
+        Credentials credentials = authority.issue("n0");
         files = List.of(credentials.authority(), credentials.certificate(), credentials.key());
         context = new ReloadingSslContext(credentials, credentials::server, (kind, sentence) -> log.add(sentence));
     }
@@ -68,6 +73,59 @@ class ReloadingSslContextTest {
 
         assertThat(context.newEngine(ByteBufAllocator.DEFAULT).getNeedClientAuth()).isTrue();
         assertThat(log).singleElement().asString().contains("the old ones stay", chain + "' has 'CN=n0' twice");
+    }
+
+    @Test
+    void takesACertificateOnlyOnceItIsValid() throws IOException {
+        authority.postdate(Duration.ofDays(1));
+        renew(authority.issue("n0"));
+        assertKeepsTheOld("is not valid before");
+
+        authority.postdate(Duration.ofSeconds(2));
+        renew(authority.issue("n0"));
+        Await.until("the renewal", () -> {
+            context.newEngine(ByteBufAllocator.DEFAULT);
+            return log.contains("New certificates are in use.");
+        }, () -> log);
+    }
+
+    /** Both authorities have the same name. */
+    @Test
+    void keepsTheOldCertificatesIfTheIssuerInTheNewChainHasNotSignedIt() throws IOException {
+        renew(new TestAuthority(directory.resolve("other")).issue("n0"));
+        Files.writeString(files.get(1), Files.readString(authority.certificate()), StandardOpenOption.APPEND);
+        assertKeepsTheOld("has not signed the certificate before it");
+    }
+
+    @Test
+    void takesACertificateOfAnotherAuthorityOnceThatIsTrusted() throws IOException {
+        TestAuthority other = new TestAuthority(directory.resolve("other"));
+        renew(other.issue("n0"));
+        assertKeepsTheOld("is signed by no trusted authority");
+
+        Files.writeString(files.get(0), Files.readString(other.certificate()), StandardOpenOption.APPEND);
+        assertReloadsOnce();
+    }
+
+    @Test
+    void renewsACertificateWhoseAuthorityOnlyOthersTrust() throws IOException {
+        Files.copy(new TestAuthority(directory.resolve("clients")).certificate(), directory.resolve("clients.pem"));
+        Credentials next = authority.issue("n0");
+        Files.move(directory.resolve("clients.pem"), files.get(0), REPLACE_EXISTING);
+        assertReloadsOnce();
+
+        renew(next);
+        assertReloadsOnce();
+    }
+
+    private void renew(Credentials next) throws IOException {
+        Files.move(next.certificate(), files.get(1), REPLACE_EXISTING);
+        Files.move(next.key(), files.get(2), REPLACE_EXISTING);
+    }
+
+    private void assertKeepsTheOld(String reason) {
+        context.newEngine(ByteBufAllocator.DEFAULT);
+        assertThat(log).singleElement().asString().contains("the old ones stay", reason);
     }
 
     private void assertReloadsOnce() {

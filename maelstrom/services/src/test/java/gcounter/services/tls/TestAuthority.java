@@ -35,6 +35,7 @@ public final class TestAuthority {
     private final Path directory;
     private final KeyPair keys = newKeys("EC");
     private int serialNumber;
+    private Duration age = AGE;
 
     /** @param directory where all files go */
     public TestAuthority(Path directory) throws IOException {
@@ -42,6 +43,11 @@ public final class TestAuthority {
         X509v3CertificateBuilder own = draft(NAME, keys, Duration.ofDays(AUTHORITY_DAYS))
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
         write(certificate(), sign(own));
+    }
+
+    /** Makes the certificates that follow valid only after this time. */
+    void postdate(Duration delay) {
+        age = delay.negated();
     }
 
     /** The authority's own certificate. */
@@ -112,7 +118,7 @@ public final class TestAuthority {
 
     private X509v3CertificateBuilder draft(X500Name subject, KeyPair owner, Duration life) {
         serialNumber++;
-        Date begin = Date.from(Instant.now().minus(AGE));
+        Date begin = Date.from(Instant.now().minus(age));
         Date end = Date.from(Instant.now().plus(life));
         return new JcaX509v3CertificateBuilder(NAME, BigInteger.valueOf(serialNumber), begin, end, subject,
                 owner.getPublic());
