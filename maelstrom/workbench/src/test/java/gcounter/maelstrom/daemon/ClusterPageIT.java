@@ -110,6 +110,9 @@ class ClusterPageIT {
         assertCountsExactly();
         String asClient = "etcdctl --endpoints https://$HERE:2379 --cacert ca.pem --cert client.pem --key client.key";
         assertThat(onOne(failing(asClient + " put gcounter/a b"))).contains("permission denied");
+        String listMembers = "curl -fsS --noproxy '*' --cacert members-ca.pem https://$HERE:2380/members";
+        onOne(failing(listMembers + " --cert client.pem --key client.key"));
+        onOne(listMembers + " --cert member-n1.pem --key member-n1.key");
     }
 
     private void checkWhileEachMemberIsKilled() throws IOException {
