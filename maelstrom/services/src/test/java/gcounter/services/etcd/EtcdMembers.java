@@ -153,7 +153,7 @@ public final class EtcdMembers implements Closeable {
     }
 
     /** What a member answers, or null. */
-    <Q, A> A ask(int member, MethodDescriptor<Q, A> method, Q request) {
+    public <Q, A> A ask(int member, MethodDescriptor<Q, A> method, Q request) {
         return clients.get(member).ask(method, request).answer();
     }
 
