@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Daemons on loopback with a store in memory, and clients on lines that behave well and badly. */
 @Execution(ExecutionMode.CONCURRENT)
 class DaemonIT {
+    private static final HttpRules SAFE = new HttpRules(false, List.of());
     private static final String READ = "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"read\",\"msg_id\":1}}\n";
     private static final String ADD = "{\"src\":\"c1\",\"body\":{\"type\":\"add\",\"delta\":1,\"msg_id\":1}}";
 
@@ -337,7 +338,7 @@ class DaemonIT {
             }
         };
         DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), daemons.address("n0"), null,
-                HttpRules.SAFE, null, null, "memory", 10, 4096, 600, 0, 8);
+                SAFE, null, null, "memory", 10, 4096, 600, 0, 8);
         Daemon second = new Daemon(options, waker -> store, MemoryStore.SERVICE, new Log(line -> { }, "n0"),
                 reason -> { });
 
@@ -354,7 +355,7 @@ class DaemonIT {
                     throw new IllegalStateException("broken store");
                 });
         CompletableFuture<String> reason = new CompletableFuture<>();
-        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, HttpRules.SAFE, null, null,
+        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, SAFE, null, null,
                 "memory", 1, 256, 1, 0, 1);
         Daemon daemon = new Daemon(options, waker -> broken, MemoryStore.SERVICE, new Log(line -> { }, "n0"),
                 reason::complete);

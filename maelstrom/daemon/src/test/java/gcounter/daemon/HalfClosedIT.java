@@ -26,10 +26,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource
 @Thorough
 class HalfClosedIT {
-    private static final String ADD = "POST /v1/counter/add HTTP/1.1\r\nHost: x\r\nContent-Length: 11\r\n\r\n"
+    private static final String ADD = "POST /v1/counter/add HTTP/1.1\r\nHost: localhost\r\nContent-Length: 11\r\n\r\n"
             + "{\"delta\":1}";
     private static final String LINE = "{\"src\":\"c\",\"dest\":\"n0\",\"body\":{\"type\":\"add\",\"delta\":1,"
             + "\"msg_id\":1}}\n";
+    private static final String READ = LINE.replace("\"add\",\"delta\":1", "\"read\"");
     /** A request in the README, and the line below it. */
     private static final Pattern NETCAT = Pattern.compile("echo '(.*)' \\| nc -N .*\n(.*\n)");
 
@@ -80,21 +81,21 @@ class HalfClosedIT {
     void countsALastLineWithoutANewlineOnce() throws IOException {
         HostAndPort lines = daemons.address("n0");
         assertThat(exchange(lines, LINE + LINE.strip()).lines()).hasSize(2).allMatch(line -> line.contains("add_ok"));
-        assertThat(exchange(lines, LINE.replace("add", "read").strip())).contains("\"value\":2");
+        assertThat(exchange(lines, READ.strip())).contains("\"value\":2");
     }
 
     @Test
     void rejectsOnlyTheLineThatIsCutOff() throws IOException {
         HostAndPort lines = daemons.address("n0");
         assertThat(exchange(lines, LINE + LINE.replace("}\n", ""))).hasLineCount(2).contains("add_ok", "\"code\":12");
-        assertThat(exchange(lines, LINE.replace("add", "read"))).contains("\"value\":1");
+        assertThat(exchange(lines, READ)).contains("\"value\":1");
     }
 
     @Test
     void repliesToTheLinesBeforeABadOneAndIgnoresThoseAfterIt() throws IOException {
         HostAndPort lines = daemons.address("n0");
         assertThat(exchange(lines, LINE + "\n" + LINE)).hasLineCount(2).contains("add_ok", "\"code\":12");
-        assertThat(exchange(lines, LINE.replace("add", "read"))).contains("\"value\":1");
+        assertThat(exchange(lines, READ)).contains("\"value\":1");
     }
 
     @Test
@@ -102,7 +103,7 @@ class HalfClosedIT {
         HostAndPort lines = daemons.address("n0");
         assertThat(exchange(lines, LINE.repeat(1500) + LINE.strip() + LINE))
                 .hasLineCount(1501).containsOnlyOnce("is missing between two messages");
-        assertThat(exchange(lines, LINE.replace("add", "read"))).contains("\"value\":1500");
+        assertThat(exchange(lines, READ)).contains("\"value\":1500");
     }
 
     @Test

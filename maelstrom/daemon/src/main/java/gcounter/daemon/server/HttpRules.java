@@ -10,8 +10,6 @@ import java.util.List;
  * @param hosts                 the names besides loopback's under which it answers without TLS
  */
 public record HttpRules(boolean allowsAddsWithoutKeys, List<String> hosts) {
-    public static final HttpRules SAFE = new HttpRules(false, List.of());
-
     /**
      * Whether a header {@code Host} names this daemon. A web page can make its own name resolve to 127.0.0.1, and the
      * browser then lets it add and read. But the header still has the page's name.

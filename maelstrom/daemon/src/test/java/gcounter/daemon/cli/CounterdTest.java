@@ -48,6 +48,8 @@ class CounterdTest {
 
     private static HttpRules rules(String... flags) {
         String line = "--store=memory --http=localhost:0 " + String.join(" ", flags);
-        return CommandLine.populateCommand(new Counterd(), line.strip().split(" ")).options().httpRules();
+        CommandLine command = Counterd.commandLine();
+        command.parseArgs(line.strip().split(" "));
+        return command.<Counterd>getCommand().options().httpRules();
     }
 }

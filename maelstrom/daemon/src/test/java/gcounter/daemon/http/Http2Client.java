@@ -62,7 +62,7 @@ final class Http2Client implements AutoCloseable {
         CompletableFuture<String> answer = new CompletableFuture<>();
         FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, path,
                 Unpooled.copiedBuffer(body, StandardCharsets.UTF_8));
-        request.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/json").set(HttpHeaderNames.HOST, "here");
+        request.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/json").set(HttpHeaderNames.HOST, "localhost");
         Channel opened = new Http2StreamChannelBootstrap(channel).handler(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel stream) {

@@ -217,7 +217,7 @@ class HttpIT {
 
     @Test
     void answersAnOversizedBodyWith413() throws Exception {
-        String answer = talk("POST /v1/counter/add HTTP/1.1\r\nHost: here\r\nContent-Length: 1000000\r\n\r\n"
+        String answer = talk("POST /v1/counter/add HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1000000\r\n\r\n"
                 + "x".repeat(1_000_000), false);
         assertThat(answer).startsWith("HTTP/1.1 413").contains("a body may have 4096 bytes");
     }

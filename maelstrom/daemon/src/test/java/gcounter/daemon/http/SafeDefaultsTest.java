@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SafeDefaultsTest {
     private static final String KEY = "Idempotency-Key: k\r\n";
 
-    private final StillServer server = new StillServer(1, new HttpRules(false, List.of("here")));
+    private final StillServer server = new StillServer(1, new HttpRules(false, List.of("proxy")));
 
     @BeforeEach
     void begin() throws IOException {
@@ -91,19 +91,19 @@ class SafeDefaultsTest {
         "10.0.0.1", "[::1", "localhost:x", ""})
     void answersOnlyProbesUnderAForeignName(String host) throws IOException {
         String foreign = "Host: " + host;
-        assertRefused(add("{\"delta\":1}", KEY).replace("Host: here", foreign), 421, "--allow-host");
+        assertRefused(add("{\"delta\":1}", KEY).replace("Host: localhost", foreign), 421, "--allow-host");
         for (String path : List.of("/v1/counter", "/v1/cluster", "/metrics", "/openapi.json")) {
-            assertRefused(get(path).replace("Host: here", foreign), 421, "not " + host);
+            assertRefused(get(path).replace("Host: localhost", foreign), 421, "not " + host);
         }
         for (String path : List.of("/healthz", "/readyz")) {
-            assertThat(ask(get(path).replace("Host: here", foreign)).status()).isEqualTo(200);
+            assertThat(ask(get(path).replace("Host: localhost", foreign)).status()).isEqualTo(200);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"localhost", "LOCALHOST.:8080", "counter.localhost", "127.0.0.1", "127.7.7.7:80",
-        "[::1]:8080", "HERE:80"})
+        "[::1]:8080", "PROXY:80"})
     void answersUnderALocalOrAllowedName(String host) throws IOException {
-        assertThat(ask(get("/v1/counter").replace("here", host)).status()).isEqualTo(200);
+        assertThat(ask(get("/v1/counter").replace("localhost", host)).status()).isEqualTo(200);
     }
 }

@@ -27,9 +27,9 @@ final class StillServer implements AutoCloseable {
     final List<String> logged = new ArrayList<>();
     StillDaemon daemon;
 
-    /** Makes a server that takes adds without keys, and the host of {@link #get} and {@link #add}. */
+    /** Makes a server that takes adds without keys. */
     StillServer(int clients) {
-        this(clients, new HttpRules(true, List.of("here")));
+        this(clients, new HttpRules(true, List.of()));
     }
 
     /** @param clients how many clients there may be */
@@ -55,12 +55,12 @@ final class StillServer implements AutoCloseable {
 
     /** @param fields of the header, each with its end of line */
     static String get(String path, String... fields) {
-        return "GET " + path + " HTTP/1.1\r\nHost: here\r\n" + String.join("", fields) + "\r\n";
+        return "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n" + String.join("", fields) + "\r\n";
     }
 
     /** @param fields of the header, each with its end of line */
     static String add(String body, String... fields) {
-        return "POST /v1/counter/add HTTP/1.1\r\nHost: here\r\n" + String.join("", fields) + "Content-Length: "
+        return "POST /v1/counter/add HTTP/1.1\r\nHost: localhost\r\n" + String.join("", fields) + "Content-Length: "
                 + body.length() + "\r\n\r\n" + body;
     }
 

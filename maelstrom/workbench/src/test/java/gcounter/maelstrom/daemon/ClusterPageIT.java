@@ -110,7 +110,7 @@ class ClusterPageIT {
         assertCountsExactly();
         String asClient = "etcdctl --endpoints https://$HERE:2379 --cacert ca.pem --cert client.pem --key client.key";
         assertThat(onOne(failing(asClient + " put gcounter/a b"))).contains("permission denied");
-        String listMembers = "curl -fsS --noproxy '*' --cacert members-ca.pem https://$HERE:2380/members";
+        String listMembers = "curl -fsS --http1.1 --noproxy '*' --cacert members-ca.pem https://$HERE:2380/members";
         onOne(failing(listMembers + " --cert client.pem --key client.key"));
         onOne(listMembers + " --cert member-n1.pem --key member-n1.key");
     }
