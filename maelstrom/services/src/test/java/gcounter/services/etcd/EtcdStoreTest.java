@@ -11,6 +11,8 @@ import gcounter.services.tls.Credentials;
 import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.ResponseOp;
@@ -28,10 +30,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the store against fake members, with responses that a healthy etcd seldom gives. */
 class EtcdStoreTest {
@@ -102,6 +107,19 @@ class EtcdStoreTest {
         ask("seq-kv", READ);
         assertThat(ask("seq-kv", CAS).path("type").asText()).isEqualTo("cas_ok");
         assertThat(asked).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void renewsALeaseBehindEitherKindOfProxy(boolean buffersStreams) throws IOException {
+        member();
+        servers.get(0).buffersStreams = buffersStreams;
+        timeout = Duration.ofMillis(500);
+        try (EtcdClient client = new EtcdClient(options(), () -> { }, (kind, sentence) -> told.add(sentence))) {
+            LeaseKeepAliveRequest renewal = LeaseKeepAliveRequest.getDefaultInstance();
+            IntPredicate renews = i -> client.ask(LeaseGrpc.getLeaseKeepAliveMethod(), renewal).answer() != null;
+            Await.until("two renewals in a row", () -> IntStream.range(0, 2).allMatch(renews), () -> told);
+        }
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseOp;
@@ -32,7 +34,9 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A fake member of etcd that gives scripted responses, and records the requests. */
@@ -53,6 +57,8 @@ final class FakeMember implements Closeable {
     private long leases;
     /** As in etcd 3.5.28 and later, when authentication is on. */
     volatile boolean statusNeedsLogin;
+    /** Whether it acts as if behind a proxy that buffers requests, and not behind etcd's own. */
+    volatile boolean buffersStreams;
     /** Its error for a Status call; null for none. */
     volatile Status statusError;
     final AtomicInteger statusCalls = new AtomicInteger();
@@ -114,6 +120,47 @@ final class FakeMember implements Closeable {
         public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> to) {
             asked.add(name + "lease of " + request.getTTL() + " s");
             answer(LeaseGrantResponse.newBuilder().setID(++leases).build(), to);
+        }
+
+        @Override
+        public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(StreamObserver<LeaseKeepAliveResponse> to) {
+            return new Renewal(to);
+        }
+    }
+
+    private final class Renewal implements StreamObserver<LeaseKeepAliveRequest> {
+        private final StreamObserver<LeaseKeepAliveResponse> to;
+        private boolean hasEnded;
+
+        Renewal(StreamObserver<LeaseKeepAliveResponse> to) {
+            this.to = to;
+        }
+
+        @Override
+        public void onNext(LeaseKeepAliveRequest request) {
+            if (!buffersStreams) {
+                CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS).execute(this::respond);
+            }
+        }
+
+        private synchronized void respond() {
+            if (!hasEnded) {
+                to.onNext(LeaseKeepAliveResponse.newBuilder().setTTL(30).build());
+            }
+        }
+
+        @Override
+        public synchronized void onCompleted() {
+            if (buffersStreams) {
+                respond();
+            }
+            hasEnded = true;
+            to.onCompleted();
+        }
+
+        @Override
+        public synchronized void onError(Throwable cause) {
+            hasEnded = true;
         }
     }
 
