@@ -21,33 +21,53 @@ record Chain(Path file, List<X509Certificate> certificates, List<X509Certificate
      * @throws IOException if it would; the message is a clause
      */
     void requireFitToReplace(Chain inUse) throws IOException {
-        if (certificates.equals(inUse.certificates) || inUse.hasExpired()) {
+        if (certificates.equals(inUse.certificates) || hasExpired(inUse.certificates.get(0))) {
             return;
         }
-        for (int i = 0; i < certificates.size(); i++) {
-            X509Certificate certificate = certificates.get(i);
-            Instant validFrom = certificate.getNotBefore().toInstant();
-            if (validFrom.isAfter(Instant.now())) {
-                throw unfit(certificate, "is not valid before " + validFrom);
+        X509Certificate issued = null;
+        for (X509Certificate certificate : certificates) {
+            requireValidNow(certificate);
+            if (issued != null) {
+                requireIssuer(certificate, issued);
             }
-            if (i > 0 && !hasSigned(certificate, certificates.get(i - 1))) {
-                throw unfit(certificate, "has not signed the certificate before it");
+            if (isTrusted(certificate)) {
+                return; // the other side needs no more of the chain
             }
+            issued = certificate;
         }
         // Others may trust an authority that this side does not. So only the loss of a trusted one counts.
-        if (inUse.isTrusted() && !isTrusted()) {
-            throw unfit(certificates.get(certificates.size() - 1), "is signed by no trusted authority: append its "
-                    + "issuer, or add the new authority to the trusted ones");
+        if (inUse.certificates.stream().anyMatch(inUse::isTrusted)) {
+            throw unfit(issued, "is signed by no trusted authority: append its issuer, or add the new authority to "
+                    + "the trusted ones");
         }
     }
 
-    private boolean hasExpired() {
-        return certificates.get(0).getNotAfter().toInstant().isBefore(Instant.now());
+    private void requireValidNow(X509Certificate certificate) throws IOException {
+        Instant validFrom = certificate.getNotBefore().toInstant();
+        if (validFrom.isAfter(Instant.now())) {
+            throw unfit(certificate, "is not valid before " + validFrom);
+        }
+        if (hasExpired(certificate)) {
+            throw unfit(certificate, "has expired at " + certificate.getNotAfter().toInstant());
+        }
     }
 
-    private boolean isTrusted() {
-        return certificates.stream().anyMatch(own -> authorities.stream()
-                .anyMatch(authority -> authority.equals(own) || hasSigned(authority, own)));
+    private void requireIssuer(X509Certificate issuer, X509Certificate issued) throws IOException {
+        if (!hasSigned(issuer, issued)) {
+            throw unfit(issuer, "has not signed the certificate before it");
+        }
+        boolean canHaveExtensions = issuer.getVersion() >= 3;
+        if (canHaveExtensions && issuer.getBasicConstraints() < 0) {
+            throw unfit(issuer, "may not sign certificates, because it lacks CA:true");
+        }
+    }
+
+    private static boolean hasExpired(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant().isBefore(Instant.now());
+    }
+
+    private boolean isTrusted(X509Certificate own) {
+        return authorities.stream().anyMatch(authority -> authority.equals(own) || hasSigned(authority, own));
     }
 
     private static boolean hasSigned(X509Certificate issuer, X509Certificate issued) {

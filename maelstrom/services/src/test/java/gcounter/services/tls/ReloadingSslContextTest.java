@@ -18,6 +18,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A change of any one file counts, whatever its time. */
 class ReloadingSslContextTest {
@@ -95,6 +97,16 @@ class ReloadingSslContextTest {
         renew(new TestAuthority(directory.resolve("other")).issue("n0"));
         Files.writeString(files.get(1), Files.readString(authority.certificate()), StandardOpenOption.APPEND);
         assertKeepsTheOld("has not signed the certificate before it");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, true, has expired", "10, false, lacks CA:true"})
+    void takesAChainOnlyWithAGoodIssuer(int days, boolean isAuthority, String reason) throws IOException {
+        renew(authority.issueThrough("n0", days, isAuthority));
+        assertKeepsTheOld(reason);
+
+        renew(authority.issueThrough("n0", 10, true));
+        assertReloadsOnce();
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -86,6 +87,17 @@ public final class TestAuthority {
         Path issued = write(directory.resolve(file + ".pem"), sign(draft));
         Path key = write(directory.resolve(file + ".key"), new JcaPKCS8Generator(owner.getPrivate(), null));
         return new Credentials(certificate(), issued, key);
+    }
+
+    /** Makes a chain with an issuer between this authority and the name. That issuer is good for so many days. */
+    Credentials issueThrough(String name, int days, boolean isAuthority) throws IOException {
+        TestAuthority issuer = new TestAuthority(directory.resolve("issuer-" + serialNumber));
+        X509v3CertificateBuilder draft = draft(NAME, issuer.keys, Duration.ofDays(days))
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(isAuthority));
+        Credentials issued = issuer.issue(name);
+        String link = Files.readString(write(issuer.certificate(), sign(draft)));
+        Files.writeString(issued.certificate(), link, StandardOpenOption.APPEND);
+        return new Credentials(certificate(), issued.certificate(), issued.key());
     }
 
     /** Makes a pair of RSA keys, {@code name.key} and {@code name.pub}. */
