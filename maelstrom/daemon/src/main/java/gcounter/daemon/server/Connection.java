@@ -153,8 +153,11 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
 
     /** Closes the connection once the requests so far have their replies. */
     void retire() {
-        isRetired = true;
-        goAway();
+        if (!isRetired) {
+            isRetired = true;
+            goAway();
+            afterReplyTimeout(this::abort); // HTTP/2 would wait without end for a request that is never completed
+        }
     }
 
     public boolean isRetired() {

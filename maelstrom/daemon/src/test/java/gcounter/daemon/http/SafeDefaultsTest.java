@@ -56,6 +56,14 @@ class SafeDefaultsTest {
     }
 
     @Test
+    void closesAnOlderConnectionThatDoesNotEndByItself() {
+        server.daemon.enterTerm(2);
+        server.send(add("{\"delta\":1}", KEY)); // the flusher takes no turn, so the request stays open
+        server.passSeconds(5);
+        assertThat(server.channel.isOpen()).isFalse();
+    }
+
+    @Test
     void takesNoKeyAfterALapseAndThenClosesTheOlderConnection() throws IOException {
         server.daemon.enterTerm(Term.LAPSED);
         assertRefused(add("{\"delta\":1}", KEY), 503, "paused or cut off");
