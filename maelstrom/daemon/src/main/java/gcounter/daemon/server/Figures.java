@@ -51,7 +51,7 @@ public record Figures(String node, String store, boolean draining, boolean open,
         peers.forEach((name, link) -> up.put(name, link.isUp()));
         SeqKv kv = flusher.store();
         String storeProblem = store.term() == Term.LAPSED
-                ? "the node was paused or cut off from etcd, and takes no adds with keys for a moment"
+                ? Term.WHILE_LAPSED
                 : StoreWatch.problem(kv, outbox.recentAdds());
         return new Figures(options.node(), options.store(), draining, flusher.isReady(), storeProblem, kv.waited(),
                 kv.errors(), store.size(), store.refusedMembers(), totals, flusher.stats(), keyedAdds.repeated(),

@@ -23,6 +23,9 @@ import java.util.function.LongSupplier;
 public final class Term {
     /** The number from a lapse until the next term. */
     public static final int LAPSED = 0;
+    /** Explains that time to a client. */
+    public static final String WHILE_LAPSED = "this node was paused or cut off from etcd, and takes no adds with keys "
+            + "until etcd grants it a lease (if that takes more than seconds, its log says why)";
     /** The lease's time to live. A shorter one would lapse when etcd's leader pauses briefly. */
     static final Duration LENGTH = Duration.ofSeconds(30);
 
@@ -80,7 +83,7 @@ public final class Term {
         if (lease != KeyLeases.NONE) {
             renew();
         } else if (isFirstLeaseLate()) {
-            lapse();
+            lapse("Etcd has granted this node no lease within 30 s of its start.");
         } else if (number != LAPSED || clock.getAsLong() - lapsedAt >= QUARANTINE.toNanos()) {
             requestLease();
         }
@@ -96,7 +99,7 @@ public final class Term {
     private void onRenewal(LeaseKeepAliveResponse renewal) {
         isCalling = false;
         if (renewal != null && renewal.getTTL() <= 0) {
-            lapse();
+            lapse("This node was paused or cut off from etcd, or etcd was restored.");
         }
     }
 
@@ -120,13 +123,13 @@ public final class Term {
         return terms == 1 && calendar.instant().isAfter(startedAt.plus(LENGTH));
     }
 
-    private void lapse() {
+    private void lapse(String why) {
         number = LAPSED;
         terms++;
         lease = KeyLeases.NONE;
         lapsedAt = clock.getAsLong();
         onLapse.run();
-        log.accept("etcd term", "This node was paused or cut off from etcd, or etcd was restored. It refuses adds "
-                + "with keys for 5 s, and then closes each older connection that brings one.");
+        log.accept("etcd term", why + " It refuses adds with keys for 5 s and until it has a lease, and then closes "
+                + "each older connection that brings one.");
     }
 }
