@@ -126,7 +126,7 @@ public final class RequestScanner extends TokenScanner {
     /** Stores a scalar if its name is known. Returns false if the line is left to Jackson. */
     private boolean messageMember(long name, boolean isString) {
         if (name != SRC) {
-            return name != BODY;
+            return name != BODY && name != KEY && name != FRESH;
         }
         sourceStart = stringStart;
         sourceLength = stringLength;

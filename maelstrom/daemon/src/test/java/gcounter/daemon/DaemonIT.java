@@ -307,12 +307,12 @@ class DaemonIT {
     }
 
     /** Large reads take another way through the parser. */
-    @Test
-    void refusesEachLineWithAMisspelledKeyInAFlood() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"\"body\":{\"Key\":\"a\",", "\"key\":\"a\",\"body\":{"})
+    void refusesEachLineWithAMisspelledOrMisplacedKeyInAFlood(String start) throws Exception {
         daemons.start("n0");
         try (Talker talker = talker()) {
-            talker.send("{\"src\":\"me\",\"body\":{\"type\":\"add\",\"delta\":1,\"Key\":\"a\",\"msg_id\":1}}\n"
-                    .repeat(1000));
+            talker.send(("{\"src\":\"me\"," + start + "\"type\":\"add\",\"delta\":1,\"msg_id\":1}}\n").repeat(1000));
             for (int i = 0; i < 1000; i++) {
                 assertThat(talker.line()).contains("\"code\":12");
             }
