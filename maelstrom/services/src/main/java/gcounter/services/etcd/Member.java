@@ -76,9 +76,11 @@ final class Member {
         long sentAt = clock.getAsLong();
         login.send(method, request, callPatience, unchecked -> {
             EtcdResult<A> result = unchecked.expecting(store);
-            callNanos = clock.getAsLong() - sentAt;
-            wasAnswered = result.answer() != null;
-            learn(result, health);
+            if (MemberConnection.showsHealth(method)) {
+                callNanos = clock.getAsLong() - sentAt;
+                wasAnswered = result.answer() != null;
+                learn(result, health);
+            }
             to.accept(result);
         });
     }

@@ -1,6 +1,7 @@
 package gcounter.services.etcd;
 
 import gcounter.services.etcd.EtcdNetwork.Link.State;
+import io.etcd.jetcd.api.LeaseGrpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
@@ -51,16 +52,28 @@ final class MemberConnection {
         return silence() > SILENCE * timeout.toNanos();
     }
 
+    /**
+     * Whether a call shows how the member serves. A renewal of a lease does not: etcd answers it without its disk, and
+     * even while it holds all other calls back for their token.
+     */
+    static boolean showsHealth(MethodDescriptor<?, ?> method) {
+        return !method.equals(LeaseGrpc.getLeaseKeepAliveMethod());
+    }
+
     /** Sends a call once. One that has to wait for a handshake gets more time. */
     <Q, A> void send(MethodDescriptor<Q, A> method, Q request, Metadata headers, Patience patience,
             Consumer<EtcdResult<A>> to) {
         replaceIfStuck();
+        long millis = patience.millis() + (state == State.READY ? 0 : timeout.toMillis());
+        if (!showsHealth(method)) {
+            link.call(method, request, headers, millis, to);
+            return;
+        }
         long sentAt = clock.getAsLong();
         if (!isAwaited) {
             isAwaited = true;
             awaitedSince = sentAt;
         }
-        long millis = patience.millis() + (state == State.READY ? 0 : timeout.toMillis());
         link.call(method, request, headers, millis, result -> {
             isAwaited &= result.blamesTheMember();
             if (result.showsSpeed()) {

@@ -9,6 +9,8 @@ import gcounter.services.etcd.SimulatedMembers.Server;
 import gcounter.services.tls.Credentials;
 import gcounter.testkit.TestSize;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import java.net.InetAddress;
 import java.net.URI;
@@ -29,8 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The real client on a simulated network, with a call every 100 ms. Times are milliseconds.
- * Members of etcd hang, die or are replaced.
+ * The real client on a simulated network, with a call every 100 ms, and the renewal of a lease each second. Times are
+ * milliseconds. Members of etcd hang, die or are replaced.
  *
  * <p>The schedules combine each layout of addresses, kind of security and fault, on a near and on a distant link. The
  * fault starts before the client or later. Calls have to succeed again within 5 s, at the speed of a healthy member.
@@ -126,6 +128,10 @@ class MembersTest {
                     answers.add(new Answer(calledAt, time.now() - calledAt, result.header().getClusterId()));
                 }
             });
+            if (calledAt % 1000 < INTERVAL) {
+                client.call(LeaseGrpc.getLeaseKeepAliveMethod(), LeaseKeepAliveRequest.getDefaultInstance(),
+                        result -> { });
+            }
             time.pass(INTERVAL);
         }
         return answers.stream().filter(answer -> answer.calledAt >= start).toList();
@@ -631,12 +637,13 @@ class MembersTest {
         assertThat(servers).extracting(server -> server.transactions).containsExactly(1, 0, 0);
     }
 
-    @Test
-    void aSingleSlowMemberKeepsItsConnection() {
-        connect(Layout.ONE_ADDRESS, Security.TLS, 1, 1, new Random(1));
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void aSingleSlowMemberKeepsItsConnection(int seed) {
+        connect(Layout.ONE_ADDRESS, Security.TLS, 1, 1, new Random(seed));
         load(2000);
 
-        servers.get(0).roundTrip = 1500;
+        servers.get(0).roundTrip = 1300; // with its jitter, and after a deadline of 1 s, that is no silence yet
         load(RECOVERY);
 
         assertThat(load(10_000)).hasSizeGreaterThanOrEqualTo(80);

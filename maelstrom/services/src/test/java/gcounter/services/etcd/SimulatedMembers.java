@@ -3,6 +3,8 @@ package gcounter.services.etcd;
 import com.google.common.net.InetAddresses;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
@@ -234,6 +236,9 @@ final class SimulatedMembers implements EtcdNetwork {
             } else if (request instanceof AuthenticateRequest) {
                 A login = (A) AuthenticateResponse.newBuilder().setToken(server.token()).build();
                 time.after(HASH_MILLIS + back, () -> call.end(login, Status.OK));
+            } else if (request instanceof LeaseKeepAliveRequest) { // it needs no token
+                A renewal = (A) LeaseKeepAliveResponse.newBuilder().setTTL(30).build();
+                time.after(back, () -> call.end(renewal, Status.OK));
             } else if (server.needsLogin && !server.token().equals(headers.get(TOKEN))) {
                 if (server.holdsOldTokensBack && headers.containsKey(TOKEN)) {
                     return;
