@@ -62,7 +62,7 @@ record Chain(Path file, List<X509Certificate> certificates, List<X509Certificate
         }
     }
 
-    private static boolean hasExpired(X509Certificate certificate) {
+    static boolean hasExpired(X509Certificate certificate) {
         return certificate.getNotAfter().toInstant().isBefore(Instant.now());
     }
 
