@@ -2,7 +2,8 @@ package gcounter.node.exploration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.node.MutatedNode;
+import gcounter.node.Mutation;
+import gcounter.testkit.Mutant;
 import gcounter.testkit.TestSize;
 import gcounter.testkit.Thorough;
 import java.lang.reflect.Method;
@@ -91,7 +92,7 @@ class ExplorationTest {
     }
 
     private long withTheEagerNode(String method) throws Exception {
-        try (URLClassLoader loader = new MutatedNode(directory).eager().load()) {
+        try (URLClassLoader loader = Mutation.eager(new Mutant(directory)).load()) {
             Method explore = loader.loadClass(ExplorationTest.class.getName()).getDeclaredMethod(method);
             explore.setAccessible(true);
             return (long) explore.invoke(null);

@@ -1,4 +1,4 @@
-package gcounter.node;
+package gcounter.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +32,8 @@ import javax.tools.ToolProvider;
  * is named by its {@link Safeguard} mark. Any method can also be named as {@code Class.method}.
  */
 final class SourcePlaces extends TreeScanner<Void, CompilationUnitTree> {
-    private static final SourcePlaces ALL = parse(Path.of("src"));
+    private static final SourcePlaces ALL =
+            parse(Repository.path("counter-node/src"), Path.of("src").toAbsolutePath());
 
     private final Map<String, Place> marks = new HashMap<>();
     private final Map<String, Place> methods = new HashMap<>();
@@ -51,11 +52,11 @@ final class SourcePlaces extends TreeScanner<Void, CompilationUnitTree> {
         return place;
     }
 
-    private static SourcePlaces parse(Path root) {
+    private static SourcePlaces parse(Path node, Path module) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
-                Stream<Path> paths = Files.walk(root)) {
-            List<Path> sources = paths.filter(path -> path.toString().endsWith(".java")).toList();
+                Stream<Path> paths = Stream.concat(Files.walk(node), Files.walk(module))) {
+            List<Path> sources = paths.filter(path -> path.toString().endsWith(".java")).distinct().toList();
             JavacTask task = (JavacTask) compiler.getTask(null, files, null, null, null,
                     files.getJavaFileObjectsFromPaths(sources));
             SourcePlaces places = new SourcePlaces(Trees.instance(task).getSourcePositions());
