@@ -184,7 +184,7 @@ public abstract class HandOverContract {
     }
 
     private static Event gossip(String source) {
-        return new Event.PeerTotals(source, null);
+        return new Event.PeerTotals(source, null, "");
     }
 
     private static Thread start(Runnable work) {

@@ -41,7 +41,7 @@ class MutexCounterTest {
         MutexCounter counter = new MutexCounter(new StreamOutbox(output), true);
         counter.event(new Event.Init("n0", List.of("n0", "n1"), client, 0));
         messagesUntilIdle(counter);
-        counter.event(new Event.PeerTotals("n1", JSON.createObjectNode().put("n1", Long.MAX_VALUE - 10)));
+        counter.event(new Event.PeerTotals("n1", JSON.createObjectNode().put("n1", Long.MAX_VALUE - 10), ""));
         counter.add(client, 1, 4);
         messagesUntilIdle(counter);
 

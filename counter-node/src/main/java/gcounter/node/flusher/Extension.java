@@ -11,7 +11,7 @@ public interface Extension {
     /** For a node without adds with keys. */
     Extension NONE = new NoExtension();
 
-    /** Adds its entries to the replica's counter. Called once, at init. */
+    /** Adds its entries to the replica's counter. Called at init, and for each later generation of the store. */
     void attach(Replica replica);
 
     /**

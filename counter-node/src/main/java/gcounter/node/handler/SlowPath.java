@@ -49,7 +49,7 @@ public final class SlowPath {
         } else if (type == null) {
             warn("\"body\" must be an object with a \"type\"", bytes, offset, length);
         } else if (type.equals("gossip")) {
-            submitter.deliver(new Event.PeerTotals(source.textValue(), body.path("totals")));
+            submitter.deliver(new Event.PeerTotals(source.textValue(), body.path("totals"), ""));
         } else if (isReply(type, body)) {
             submitter.deliver(Event.Answer.of(source.textValue(), body));
         } else if (!isMessageId(body.path("msg_id"))) {

@@ -77,7 +77,10 @@ public final class Replies {
         return expired;
     }
 
-    /** Answers all waiting requests with an error. It is a definite one if their expiry would have been. */
+    /**
+     * Answers all waiting requests with an error, which is a definite one if their expiry would have been. Their
+     * backlogs must not be used again.
+     */
     public void abandon(String reason) {
         for (Backlog backlog : backlogs) {
             int code = backlog.expiryCode == ErrorCode.TIMED_OUT ? ErrorCode.CRASHED : backlog.expiryCode;
@@ -85,6 +88,7 @@ public final class Replies {
                 backlog.failOldest(code, reason);
             }
         }
+        backlogs = new Backlog[0];
     }
 
     /** Whether any request waits. */

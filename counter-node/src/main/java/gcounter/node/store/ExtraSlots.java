@@ -1,6 +1,5 @@
 package gcounter.node.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.timer.Timer;
 
@@ -57,12 +56,8 @@ public final class ExtraSlots implements Timer {
             long now) {
         this.main = main;
         this.announcement = new Announcement(main, most, areListed);
-        this.claims = new SlotClaims(owner, main, listener, most);
+        this.claims = new SlotClaims(owner, main, listener);
         this.pacing = new Pacing(owner.kv(), most, isEager, now);
-    }
-
-    Slot main() {
-        return main;
     }
 
     /** Claims the slots that the main slot announced when it was claimed. */
@@ -70,19 +65,6 @@ public final class ExtraSlots implements Timer {
         announcement.inherit();
         hasToSettle = !announcement.isSettled(main.total());
         claims.claimAnnounced(done);
-    }
-
-    /** Takes a listing of the store. */
-    void onListed(JsonNode values) {
-        claims.onListed(values);
-    }
-
-    /**
-     * Starts to claim the listed slots that earlier processes have left without announcing them. Otherwise a snapshot
-     * would keep their old owner, and its restore would fence this process. Call this after {@link #claimedTotal}.
-     */
-    public void claimLeftOver() {
-        claims.claimListed();
     }
 
     /** The node's total, once all announced slots are claimed. */

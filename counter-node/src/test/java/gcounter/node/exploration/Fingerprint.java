@@ -43,8 +43,8 @@ final class Fingerprint {
     private static final Set<Class<?>> STATELESS = Set.of(StreamOutbox.class, Warnings.class, SlowPath.class,
             RequestScanner.class, ClientTable.class, Lane.class, ByteBuilder.class);
     private static final Set<String> STATISTICS =
-            Set.of("Reads.count", "GroupCommit.commits", "SeqKv.sent", "SeqKv.resent", "SeqKv.rollback",
-                    "Backoff.since", "Submitter.requests");
+            Set.of("Reads.count", "GroupCommit.commits", "SeqKv.sent", "SeqKv.resent", "Backoff.since",
+                    "Submitter.requests");
     private static final Set<String> RENEWED = Set.of("Submitter.credit", "Deadlines.nextTurn");
     /** It matters only after eight meetings of two adds, and an exploration has too few adds for that. */
     private static final String PAIRING = "Pairing.count";

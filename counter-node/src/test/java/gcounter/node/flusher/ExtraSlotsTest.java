@@ -40,7 +40,7 @@ class ExtraSlotsTest extends ProtocolTest {
     }
 
     @Test
-    void writesNoLostExtraSlotIfARestoreHasTakenItsMainSlot() {
+    void writesNoLostExtraSlotIfItHasBeenReplaced() {
         JsonNode commit = call(OTHER, claimedOther(mainUnderWay()));
         JsonNode check = call(MAIN, reply(commit, error(20)));
         assertThat(reply(check, found("earlier", 0))).isEmpty();
@@ -56,24 +56,16 @@ class ExtraSlotsTest extends ProtocolTest {
     }
 
     @Test
-    void raisesNoExtraSlotInAClaimIfARestoreHasTakenItsMainSlot() {
+    void raisesNoExtraSlotInAClaimIfItHasBeenReplaced() {
         JsonNode main = mainUnderWay();
         JsonNode confirmation = takeOver(claimOther(), found("predecessor", 2));
         JsonNode takeover = call(OTHER, reply(confirmation, found(main.get("from"))));
-        JsonNode readAfterRestore = call(reply(takeover, error(22)));
+        JsonNode readAfterLoss = call(reply(takeover, error(22)));
 
-        JsonNode check = call(MAIN, reply(readAfterRestore, found("earlier", 1)));
+        JsonNode check = call(MAIN, reply(readAfterLoss, found("earlier", 1)));
 
         assertThat(reply(check, found("earlier", 1))).isEmpty();
         assertThat(node.flusher().failure()).contains("another process");
-    }
-
-    /** The daemon computes from this total what a restore has lost. */
-    @Test
-    void ownsATotalThatOnlyAnExtraSlotHolds() {
-        JsonNode commit = call(OTHER, claimedOther(mainUnderWay()));
-        reply(commit, ok());
-        assertThat(node.flusher().ownTotals()).isEqualTo(Map.of("n0", 6L));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
-import gcounter.node.store.Rollback;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,28 +30,14 @@ class SlotListingTest extends ProtocolTest {
     }
 
     @Test
-    void claimsTheExtraSlotsThatAnEarlierProcessHasLeft() {
-        JsonNode listing = call(reply(call(init()), ok()));
+    void continuesFromAnExtraSlotThatIsNotAnnounced() {
+        open("\"g-counter/n0/4\":{\"owner\":\"earlier\",\"total\":500}");
 
-        List<JsonNode> output = reply(listing, all("\"g-counter/n0/2\":{\"owner\":\"earlier\",\"total\":0}"));
+        JsonNode commit = call(add(2, 100));
+        reply(commit, ok());
 
-        assertThat(allTo("seq-kv", output)).extracting(call -> type(call) + " " + call.get("key").textValue())
-                .containsExactly("cas g-counter/n0/1", "cas g-counter/n0/2");
-        assertThat(node.flusher().isReady()).isTrue();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"false, 1", "true, 0"})
-    void takesALeftOverSlotOnlyWhileTheMainSlotIsItsOwn(boolean isReplaced, int takeovers) {
-        JsonNode mainClaim = call(init());
-        JsonNode listing = call(reply(mainClaim, ok()));
-        JsonNode creation = call(reply(listing, all("\"g-counter/n0/1\":{\"owner\":\"earlier\",\"total\":0}")));
-        JsonNode read = call(reply(creation, error(22)));
-        JsonNode confirmation = call("g-counter/n0", reply(read, found("other", 0)));
-
-        List<JsonNode> output = reply(confirmation, isReplaced ? found("other", 0) : found(mainClaim.get("to")));
-
-        assertThat(allTo("seq-kv", output)).hasSize(takeovers).allMatch(call -> type(call).equals("cas"));
+        assertThat(total(commit)).isEqualTo(600);
+        assertThat(value()).isEqualTo(600);
     }
 
     @Test
@@ -105,19 +90,30 @@ class SlotListingTest extends ProtocolTest {
     }
 
     @Test
-    void doesNotOwnTheTotalOfItsSuccessor() {
+    void stopsWhenALookUpFindsAnotherOwner() {
         open("");
-        reply(call(add(2, 5)), ok());
         clock.advanceMillis(1_000);
 
         reply(call(node.turn()), all("\"g-counter/n0\":{\"owner\":\"next\",\"total\":80}"));
 
-        assertThat(value()).isEqualTo(80);
-        assertThat(node.flusher().ownTotals()).isEqualTo(Map.of("n0", 5L));
+        assertThat(node.flusher().failure()).contains("another process").contains("next");
     }
 
     @Test
-    void writesItsTotalAgainWhenALookUpShowsThatTheStoreWentBack() {
+    void aLookUpFromBeforeTheClaimMayShowThePredecessor() {
+        JsonNode claim = call(init());
+        clock.advanceMillis(1_000);
+        JsonNode lookUp = allTo("seq-kv", node.turn()).stream().filter(call -> type(call).equals("read_all"))
+                .findFirst().orElseThrow();
+        reply(takeOver(claim, found("earlier", 5)), ok());
+
+        reply(lookUp, all("\"g-counter/n0\":{\"owner\":\"earlier\",\"total\":5}"));
+
+        assertThat(node.flusher().failure()).isNull();
+    }
+
+    @Test
+    void writesItsTotalAgainWhenALookUpShowsThatItsSlotIsGone() {
         open("");
         JsonNode commit = call(add(2, 5));
         reply(commit, ok());
@@ -126,10 +122,9 @@ class SlotListingTest extends ProtocolTest {
         assertThat(allTo("seq-kv", whileIntact)).isEmpty();
 
         clock.advanceMillis(1_000);
-        JsonNode read = call(reply(call(node.turn()), all("\"g-counter/n0\":" + commit.get("from"))));
+        JsonNode read = call(reply(call(node.turn()), all("")));
 
-        assertThat(node.flusher().store().takeRollback()).isEqualTo(new Rollback("g-counter/n0", 0, 5));
-        assertThat(total(call(reply(read, found(commit.get("from")))))).isEqualTo(5);
+        assertThat(total(call(reply(read, error(20))))).isEqualTo(5);
     }
 
     @ParameterizedTest

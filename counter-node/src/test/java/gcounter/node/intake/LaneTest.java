@@ -136,7 +136,7 @@ class LaneTest {
     @Test
     void isEmptyOnceEverythingIsDrained() {
         Intake intake = new Intake(2, SMALL);
-        intake.offer(new Event.PeerTotals("n1", null));
+        intake.offer(new Event.PeerTotals("n1", null, ""));
         assertThat(intake.isEmpty()).isFalse();
         assertThat(intake.drain(event -> { }, (from, id, readAt, delta) -> { }, 8)).isEqualTo(1);
         assertThat(intake.isEmpty()).isTrue();

@@ -8,7 +8,6 @@ import gcounter.node.ProtocolTest;
 import gcounter.node.intake.Submitter;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,18 +94,6 @@ class KeyedAddsTest extends ProtocolTest {
 
         assertThat(call(KEYED, addOnce(1, 3, "a")).get("from")).isEqualTo(second.get("to"));
         assertThat(call(MAIN, add(2, 1)).get("from")).isEqualTo(main.get("to"));
-    }
-
-    /** After a restore, peers still know the larger totals of this node's previous process. */
-    @Test
-    void ownsOnlyTheTotalsThatItHasCommitted() {
-        claim();
-        node.exchange(NodeRig.line("n1", "{\"type\":\"gossip\",\"totals\":{\"n0\":100,\"n0+keys\":7000,\"n1\":9}}"));
-        reply(call(MAIN, add(1, 5)), ok());
-        reply(call(KEYED, addOnce(2, 20, "committed")), ok());
-        addOnce(3, 300, "in-flight");
-
-        assertThat(node.flusher().ownTotals()).isEqualTo(Map.of("n0", 5L, "n0+keys", 20L));
     }
 
     @Test
@@ -258,7 +245,7 @@ class KeyedAddsTest extends ProtocolTest {
     }
 
     @Test
-    void writesNoLostSlotIfARestoreHasTakenItsMainSlot() {
+    void writesNoLostSlotIfItHasBeenReplaced() {
         claim();
         JsonNode group = call(addOnce(1, 3, "a"));
 

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 /**
  * Several processes of node n0 that pause and resume in any order, beside a peer n1. The network forgets no CAS: an
  * old one may come again whenever it would succeed. Processes often pause just after a claim whose answer is lost.
- * Clients send adds with and without keys, and default and fresh reads. One seed decides everything.
+ * Clients send adds with and without keys, and default and fresh reads. In some schedules, somebody deletes a slot
+ * that holds no add of its own. One seed decides everything.
  *
  * <p>{@link Ledger} checks the count. The other checks by name:
  * <ul>
@@ -59,6 +60,7 @@ final class OverlappingProcesses {
     private final Map<Held, String> history = new LinkedHashMap<>();
     private final Map<String, PausableProcess> owners = new HashMap<>();
     private PausableProcess running;
+    private boolean mayDeleteASlot;
 
     private record SentCas(PausableProcess sender, JsonNode body) {}
 
@@ -80,14 +82,20 @@ final class OverlappingProcesses {
     }
 
     private void run() {
+        mayDeleteASlot = settings.listsSlots() && !readsGoBack && random.nextInt(4) > 0;
         if (random.nextBoolean()) {
             leaveAnAnnouncement();
+        } else if (mayDeleteASlot) {
+            leaveAnExtraSlot();
         }
         peer.init();
         readWithoutFaults(peer);
 
         store.setReadsGoBack(readsGoBack);
         startProcess();
+        if (mayDeleteASlot) {
+            leadToExtraSlots();
+        }
         for (int i = 0; i < STEPS; i++) {
             step();
         }
@@ -112,8 +120,63 @@ final class OverlappingProcesses {
         store.restore(Map.of(MAIN_SLOT, value));
     }
 
+    /** An earlier process of n0 has used an extra slot, and has returned to its main slot. */
+    private void leaveAnExtraSlot() {
+        int total = Math.toIntExact(ledger.newDelta()); // a parsed value would not equal a node with a long
+        JsonNode value = JsonNodeFactory.instance.objectNode().put("owner", "earlier").put("total", total);
+        store.restore(Map.of(MAIN_SLOT, value, MAIN_SLOT + "/1", value));
+    }
+
+    /** A daemon needs more waiting adds for its extra slots than most schedules bring before it is replaced. */
+    private void leadToExtraSlots() {
+        readWithoutFaults(running);
+        for (int i = random.nextInt(6); i > 0; i--) {
+            burst();
+            faultyRoundTrip();
+        }
+    }
+
+    /** Lets a successor get ready, deletes a slot, and has the replaced process add again. */
+    private void deleteASuccessorsSlot() {
+        if (mayDeleteASlot && running.isReady()) {
+            overtake();
+            deleteASlot();
+            addWithKey(running);
+            burst();
+        }
+    }
+
+    /** Starts another process and lets it get ready, while the running one is paused. */
+    private void overtake() {
+        PausableProcess replaced = running;
+        startProcess();
+        for (int i = 0; i < CLAIM_ROUND_TRIPS && !running.isReady(); i++) {
+            roundTrip(running);
+        }
+        running = replaced;
+    }
+
+    /** Values of that slot may then recur, so its old CAS operations are over. */
+    private void deleteASlot() {
+        List<String> spare = store.snapshot().keySet().stream().filter(this::isSpare).sorted().toList();
+        if (mayDeleteASlot && !spare.isEmpty()) {
+            String slot = anyOf(spare);
+            mayDeleteASlot = false;
+            store.forget(slot);
+            history.keySet().removeIf(held -> held.slot.equals(slot));
+            everyCas.removeIf(cas -> cas.body.get("key").textValue().equals(slot));
+        }
+    }
+
+    private boolean isSpare(String slot) {
+        if (slot.startsWith(MAIN_SLOT + "/")) {
+            return !store.isAheadInAnExtraSlot("n0");
+        }
+        return slot.equals(MAIN_SLOT + "+keys") && store.total("n0+keys") == 0;
+    }
+
     private void step() {
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(17)) {
             case 0 -> switchProcess();
             case 1, 2 -> repeatOldCas();
             case 3 -> add(anyClientsProcess());
@@ -123,6 +186,7 @@ final class OverlappingProcesses {
             case 8 -> deliverGossip();
             case 9 -> roundTrip(peer);
             case 10, 11 -> runUntilReady();
+            case 12 -> deleteASuccessorsSlot();
             default -> faultyRoundTrip();
         }
         if (running.failure() != null) {
@@ -249,7 +313,18 @@ final class OverlappingProcesses {
                 return;
             }
             process.receive("seq-kv", answer);
+            if (mayDeleteASlot && isTakeOverDue(process, call)) {
+                deleteASlot();
+                overtake();
+                return;
+            }
         }
+    }
+
+    /** Whether a process has just confirmed its main slot, and is about to take an extra slot from its predecessor. */
+    private static boolean isTakeOverDue(PausableProcess process, JsonNode answered) {
+        return process.isReady() && answered.get("type").textValue().equals("read")
+                && process.calls.stream().anyMatch(call -> call.at("/from/owner").asText().equals("earlier"));
     }
 
     private void loseOrDelay(PausableProcess process, JsonNode call) {
@@ -288,26 +363,29 @@ final class OverlappingProcesses {
 
     /** Returns the body of the answer. */
     private String execute(PausableProcess sender, JsonNode call) {
+        boolean exists = store.snapshot().containsKey(call.path("key").asText());
         JsonNode answer = store.handle(sender.name, call);
         if (answer.get("type").textValue().equals("cas_ok")) {
-            onWritten(sender, new Held(call.get("key").textValue(), call.get("to")));
+            boolean isNewClaim = !exists && call.at("/to/total").longValue() == 0;
+            onWritten(sender, new Held(call.get("key").textValue(), call.get("to")), isNewClaim);
         }
         return answer.toString();
     }
 
-    private void onWritten(PausableProcess writer, Held held) {
+    /** @param isNewClaim whether it claims a missing slot, and can't know whose that was */
+    private void onWritten(PausableProcess writer, Held held, boolean isNewClaim) {
         if (history.putIfAbsent(held, writer.name) != null) {
             fail("recurs: " + writer.name + " writes " + held.value + " to " + held.slot + " again");
         }
         PausableProcess previous = owners.put(held.slot, writer);
         if (previous != null && !previous.equals(writer)) {
-            onTaken(held.slot, writer, previous);
+            previous.hasLostASlot = true;
+            checkOusting(held.slot, writer, previous, isNewClaim);
         }
     }
 
-    private void onTaken(String slot, PausableProcess taker, PausableProcess loser) {
-        loser.hasLostASlot = true;
-        if (taker.isReady() && loser.equals(owners.get(MAIN_SLOT)) && !readsGoBack) {
+    private void checkOusting(String slot, PausableProcess taker, PausableProcess loser, boolean isNewClaim) {
+        if (taker.isReady() && loser.equals(owners.get(MAIN_SLOT)) && !readsGoBack && !isNewClaim) {
             fail("ousted: " + taker.name + " takes " + slot + " from its successor " + loser.name);
         }
     }

@@ -70,11 +70,6 @@ class SimulationTest {
     }
 
     @Test
-    void aRestoreUnderLoadNeitherHidesNorDoublesAnAdd() {
-        assertThat(RestoredNode.firstViolation(FIRST_SEED, SCHEDULES)).isNull();
-    }
-
-    @Test
     void overlappingProcessesNeitherLoseNorDoubleAnAdd() {
         assertThat(OverlappingProcesses.firstViolation(FIRST_SEED, OVERLAPS)).isNull();
     }

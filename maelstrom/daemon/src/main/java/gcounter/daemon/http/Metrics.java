@@ -90,6 +90,8 @@ final class Metrics {
                 now -> now.storeSize().quota());
         gauge("store_refused_members", "Members of etcd that answer with a second copy of the store, or another store.",
                 Figures::refused);
+        gauge("key_pause_seconds", "For how long adds with keys are still refused after a restore; otherwise 0.",
+                Figures::keyPause);
         gauge("clients", "Connections of clients, by lines and HTTP.", Figures::clients);
         gauge("client_memory_bytes", "Memory for unread replies, incomplete requests and open streams.",
                 Figures::memoryUsed);

@@ -46,7 +46,8 @@ record Response(HttpResponseStatus status, AsciiString type, String body, Mark m
         return new Response(HttpResponseStatus.OK, HttpHeaderValues.APPLICATION_JSON, body, mark);
     }
 
-    FullHttpResponse encode(PendingRequest request, ByteBufAllocator allocator) {
+    /** @param keyPause for how many seconds adds with keys are refused; 0 if they are not */
+    FullHttpResponse encode(PendingRequest request, long keyPause, ByteBufAllocator allocator) {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         HttpHeaders headers = HEADERS.newHeaders().set(HttpHeaderNames.CONTENT_TYPE, type)
                 .setInt(HttpHeaderNames.CONTENT_LENGTH, bytes.length)
@@ -56,7 +57,7 @@ record Response(HttpResponseStatus status, AsciiString type, String body, Mark m
         if (answersOptions || status.equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
             headers.set(HttpHeaderNames.ALLOW, request.route().allowed());
         } else if (status.equals(HttpResponseStatus.SERVICE_UNAVAILABLE)) {
-            headers.setInt(HttpHeaderNames.RETRY_AFTER, RETRY_SECONDS);
+            headers.set(HttpHeaderNames.RETRY_AFTER, Math.max(RETRY_SECONDS, request.hasKey() ? keyPause : 0));
         } else if (mark == Mark.REJECTS_CODING) {
             headers.set(HttpHeaderNames.ACCEPT_ENCODING, HttpHeaderValues.IDENTITY);
         } else if (mark == Mark.REPEAT) {

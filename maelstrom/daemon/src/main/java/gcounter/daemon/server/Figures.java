@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param storeErrors  how many of the store's replies were indefinite errors
  * @param storeSize    how full the store is
  * @param refused      how many members of etcd are refused for what they hold
+ * @param keyPause     as {@link StoreState#closedSeconds}
  * @param totals       of each node of the cluster and of those that have left it, as known here
  * @param flusher      the flusher's counters
  * @param repeatedAdds how many adds had keys under which they were counted before
@@ -32,7 +33,7 @@ import java.util.TreeMap;
  * @param peers        whether there is a connection, for each peer
  */
 public record Figures(String node, String store, boolean draining, boolean open, String storeProblem, long storeWaited,
-                      long storeErrors, StoreSize storeSize, long refused, Map<String, Long> totals,
+                      long storeErrors, StoreSize storeSize, long refused, long keyPause, Map<String, Long> totals,
                       FlusherStats flusher, long repeatedAdds, Map<String, Long> lineOutcomes, int clients,
                       long memoryUsed, long memoryLimit, Map<String, Boolean> peers) {
     /** Whether the node knows the counter's value, and a {@code long} can hold it. */
@@ -42,7 +43,7 @@ public record Figures(String node, String store, boolean draining, boolean open,
 
     /** Flusher. */
     public static Figures of(DaemonOptions options, Flusher flusher, KeyedAdds keyedAdds, NetworkOutbox outbox,
-                      StoreLink store, boolean draining, ClientLimits limits, Map<String, PeerLink> peers) {
+                      StoreState store, boolean draining, ClientLimits limits, Map<String, PeerLink> peers) {
         Map<String, Long> totals = new TreeMap<>();
         flusher.totals().forEach((entry, total) ->
                 totals.merge(KeyedAdds.nodeOf(entry), total, GCounter::saturatedSum));
@@ -50,11 +51,12 @@ public record Figures(String node, String store, boolean draining, boolean open,
         Map<String, Boolean> up = new TreeMap<>();
         peers.forEach((name, link) -> up.put(name, link.isUp()));
         SeqKv kv = flusher.store();
-        String storeProblem = store.term() == Term.LAPSED
-                ? Term.WHILE_LAPSED
-                : StoreWatch.problem(kv, outbox.recentAdds());
+        long keyPause = store.closedSeconds();
+        boolean isLapsed = store.term() == Term.LAPSED && keyPause == 0; // in a pause, no other node takes keys either
+        String storeProblem = isLapsed ? Term.WHILE_LAPSED : StoreWatch.problem(kv, outbox.recentAdds());
         return new Figures(options.node(), options.store(), draining, flusher.isReady(), storeProblem, kv.waited(),
-                kv.errors(), store.size(), store.refusedMembers(), totals, flusher.stats(), keyedAdds.repeated(),
-                outbox.lineOutcomes(), limits.connectedClients(), limits.budget().used(), limits.budget().limit(), up);
+                kv.errors(), store.size(), store.refusedMembers(), keyPause, totals, flusher.stats(),
+                keyedAdds.repeated(), outbox.lineOutcomes(), limits.connectedClients(), limits.budget().used(),
+                limits.budget().limit(), up);
     }
 }

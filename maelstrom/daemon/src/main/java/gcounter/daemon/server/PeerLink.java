@@ -65,12 +65,12 @@ public final class PeerLink extends NodeLink {
     void send(String body) {
         Channel to = channel;
         if (to != null && to.isWritable()) {
-            to.eventLoop().execute(() -> write(to, body));
+            StoreName name = store.get(); // now, because the totals in the body belong to this store
+            to.eventLoop().execute(() -> write(to, name, body));
         }
     }
 
-    private void write(Channel to, String body) {
-        StoreName name = store.get();
+    private void write(Channel to, StoreName name, String body) {
         String line = "{\"src\":" + Outbox.quote(self) + ",\"dest\":" + Outbox.quote(node) + ",\"store\":"
                 + Outbox.quote(name.etcd()) + ",\"store_id\":" + Outbox.quote(name.id()) + ",\"body\":" + body + "}\n";
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
@@ -87,8 +87,8 @@ public final class PeerLink extends NodeLink {
     protected void up(Channel fresh) {
         opened = fresh;
         fresh.pipeline().addFirst(new IdleStateHandler(SILENCE, 0, 0));
-        write(fresh, ping);
-        Future<?> pings = loop.scheduleAtFixedRate(() -> write(fresh, ping), PING_SECONDS, PING_SECONDS,
+        write(fresh, store.get(), ping);
+        Future<?> pings = loop.scheduleAtFixedRate(() -> write(fresh, store.get(), ping), PING_SECONDS, PING_SECONDS,
                 TimeUnit.SECONDS);
         fresh.closeFuture().addListener(closed -> pings.cancel(false));
     }

@@ -1,13 +1,11 @@
 package gcounter.daemon.server;
 
-import gcounter.node.store.Rollback;
 import gcounter.node.store.SeqKv;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Logs the troubles of the store that no failed call shows: it went back in time, or the node makes no progress. The
- * flusher runs it once a second.
+ * Logs that the node makes no progress with the store, which no failed call shows. The flusher runs it once a second.
  *
  * <p>The node retries without end, so the log and {@code /readyz} have to show a loop that makes no progress. These
  * loops retry:
@@ -53,12 +51,6 @@ public final class StoreWatch implements Runnable {
 
     @Override
     public void run() {
-        Rollback rollback = store.takeRollback();
-        if (rollback != null) {
-            log.limited("rollback", "The store went back in time, as after a restore. This node writes its totals "
-                    + "again. Keys that the store has lost no longer keep an add from counting twice.",
-                    "slot", rollback.slot(), "found", rollback.found(), "committed", rollback.committed());
-        }
         recentAdds.tick();
         String problem = problem(store, recentAdds);
         if (problem != null) {

@@ -77,6 +77,27 @@ class SafeDefaultsTest {
         assertThat(server.daemon.figures().flusher().value()).isZero();
     }
 
+    /** A restore usually ends the term too. */
+    @Test
+    void saysForHowLongARestoredStoreRefusesKeysAndStaysReady() throws IOException {
+        server.daemon.restore(700, true);
+        server.daemon.enterTerm(Term.LAPSED);
+
+        assertRefused(add("{\"delta\":1}", KEY), 503, "adds with keys are refused for up to 700 s");
+        assertThat(ask(add("{\"delta\":1}", KEY)).retryAfter()).isEqualTo("700");
+        assertThat(ask(get("/readyz")).status()).isEqualTo(200);
+        assertThat(ask(get("/v1/counter?read=fresh")).status()).isEqualTo(200);
+        assertThat(ask(get("/metrics")).body()).contains("counterd_key_pause_seconds 700");
+    }
+
+    @Test
+    void refusesFreshReadsUntilARestoredStoreHasItsGeneration() throws IOException {
+        server.daemon.restore(700, false);
+
+        assertRefused(get("/v1/counter?read=fresh"), 503, "until the operator writes the next generation");
+        assertThat(ask(get("/v1/counter?read=fresh")).retryAfter()).isEqualTo("1");
+    }
+
     @Test
     void namesAnUnknownFieldOrParameterOfAnAdd() throws IOException {
         assertRefused(add("{\"delta\":1,\"counter\":\"likes\"}", KEY), 400, "not [counter]");

@@ -9,6 +9,7 @@ import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
 import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.wire.Client;
+import gcounter.services.etcd.StoreSize;
 import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
 import io.netty.channel.EventLoop;
@@ -35,6 +36,7 @@ public final class StillDaemon {
     private final LoopHandler handler;
     private final DaemonOptions options;
     private final StoreLink store;
+    private final StoreState state = new State();
     private final NetworkOutbox outbox;
     private final ClientLimits limits;
     private final Watchdog watchdog;
@@ -43,6 +45,8 @@ public final class StillDaemon {
     private final StoreWatch storeWatch;
     private Backend memory = new MemoryStore(Duration.ofMinutes(10));
     private int term = 1;
+    private long closedSeconds;
+    private boolean lacksGeneration;
     private boolean silent;
     private boolean rejectsWrites;
     private long now = TimeUnit.HOURS.toNanos(1);
@@ -52,7 +56,7 @@ public final class StillDaemon {
         options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, rules, null, null, "memory", most, 256,
                 IDLE_SECONDS, 0, 8);
         store = new StoreLink(ImmediateEventExecutor.INSTANCE, "n0", waker -> store(), "lin-kv", intake::offer,
-                () -> { });
+                () -> { }, id -> { });
         outbox = new NetworkOutbox(store, Map.of());
         FlusherSettings settings = FlusherSettings.DEFAULTS.withLimits(MOST_WAITING, MOST_WAITING)
                 .withSpreadingNanos(TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1)).listingSlots();
@@ -60,7 +64,7 @@ public final class StillDaemon {
         Submitter submitter = new Submitter(intake, intake.lane(0), () -> now, MOST_WAITING);
         submitter.identify("n0");
         limits = new ClientLimits(options, 512 << 20, 1);
-        handler = new LoopHandler(loop, submitter, () -> { }, options, limits, store::hasRoomForKeys, () -> term);
+        handler = new LoopHandler(loop, submitter, () -> { }, options, limits, state);
         watchdog = new Watchdog(List.of(handler), failures::add);
         storeWatch = new StoreWatch(flusher.store(), outbox.recentAdds(), new Log(logged::add, "n0"));
     }
@@ -86,7 +90,7 @@ public final class StillDaemon {
     }
 
     public Figures figures() {
-        return Figures.of(options, flusher, keyedAdds, outbox, store, handler.isDraining(), limits, Map.of());
+        return Figures.of(options, flusher, keyedAdds, outbox, state, handler.isDraining(), limits, Map.of());
     }
 
     /** Others take all the places that there are for clients. */
@@ -107,7 +111,7 @@ public final class StillDaemon {
     /** Two other nodes report totals whose sum no long can hold. */
     public void overflow() throws IOException {
         JsonNode totals = JsonNodeFactory.instance.objectNode().put("n1", Long.MAX_VALUE).put("n2", 1);
-        intake.offer(new Event.PeerTotals("n1", totals));
+        intake.offer(new Event.PeerTotals("n1", totals, ""));
         turn();
     }
 
@@ -115,8 +119,23 @@ public final class StillDaemon {
         term = number;
     }
 
+    /** The store has been restored, and refuses keys for so long. */
+    public void restore(long seconds, boolean hasGeneration) {
+        closedSeconds = seconds;
+        lacksGeneration = !hasGeneration;
+    }
+
     public void eraseStore() {
         memory = new MemoryStore(Duration.ofMinutes(10));
+    }
+
+    /** The store's answer to a listing. */
+    public String slots() {
+        byte[] listing = "{\"type\":\"read_all\",\"msg_id\":0}".getBytes(StandardCharsets.UTF_8);
+        StringBuilder answer = new StringBuilder();
+        memory.submit(new Message("test", MemoryStore.SERVICE, "", listing));
+        memory.drain(reply -> answer.append(reply.text()));
+        return answer.toString();
     }
 
     /** All lines about the store, up to now. */
@@ -154,6 +173,38 @@ public final class StillDaemon {
     public void abandon() throws IOException {
         turn();
         flusher.abandon("it has come to an end");
+    }
+
+    private final class State implements StoreState {
+        @Override
+        public boolean hasRoomForKeys() {
+            return store.hasRoomForKeys();
+        }
+
+        @Override
+        public int term() {
+            return term;
+        }
+
+        @Override
+        public long closedSeconds() {
+            return closedSeconds;
+        }
+
+        @Override
+        public boolean lacksGeneration() {
+            return lacksGeneration;
+        }
+
+        @Override
+        public StoreSize size() {
+            return store.size();
+        }
+
+        @Override
+        public long refusedMembers() {
+            return store.refusedMembers();
+        }
     }
 
     /** A store in memory that drops requests while it is silent. */

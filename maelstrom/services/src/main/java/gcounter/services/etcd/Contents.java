@@ -1,50 +1,58 @@
 package gcounter.services.etcd;
 
+import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
+import gcounter.node.safeguard.Safeguard;
 import java.security.SecureRandom;
+import java.util.Objects;
 
 /**
- * What a probe has found at a member of etcd. Immutable.
+ * What a member of etcd holds. The store id shows whose data that is. Etcd's cluster id can't show that, because a
+ * restore changes it and a wiped member may keep it. It only tells two copies of the data apart. Immutable.
  *
- * @param cluster    the id of etcd's cluster
- * @param id         the store id
- * @param idRevision the revision at which the id was written, or 0 if there is none. So an operator who writes the
- *                   same id again makes new contents, which no node has ruled out yet
- * @param hasSlots   whether a node has stored a total there
+ * @param cluster the id of etcd's cluster
+ * @param id      the store id; empty if there is none. It is a random <em>stem</em>, to which an operator appends a
+ *                <em>generation</em> after each restore, as in {@code 5f3a.2}
  */
-record Contents(long cluster, ByteString id, long idRevision, boolean hasSlots) {
+record Contents(long cluster, ByteString id) {
     /** Stands for a member that has not answered yet, and for our store before there is one. */
-    static final Contents UNKNOWN = empty(0);
+    static final Contents UNKNOWN = new Contents(0, ByteString.EMPTY);
 
-    /** Begins the id of a store that had slots before it had an id, so that its early snapshots have none. */
-    private static final ByteString UPGRADED = ByteString.copyFromUtf8("upgraded-");
-
-    static Contents empty(long cluster) {
-        return new Contents(cluster, ByteString.EMPTY, 0, false);
+    static ByteString newId() {
+        return ByteString.copyFromUtf8(Long.toHexString(new SecureRandom().nextLong()));
     }
 
     boolean hasId() {
-        return idRevision != 0;
+        return !id.isEmpty();
     }
 
-    boolean isEmpty() {
-        return !hasId() && !hasSlots;
+    /** Returns 0 if the id has none. */
+    long generation() {
+        String afterTheDot = id.toStringUtf8().replaceFirst("[^.]*\\.?", "");
+        return Objects.requireNonNullElse(Longs.tryParse(afterTheDot), 0L);
     }
 
-    boolean hasIdOf(Contents other) {
-        return hasId() && other.hasId() && id.equals(other.id);
+    private String stem() {
+        return id.toStringUtf8().replaceFirst("\\..*", "");
     }
 
-    /** Returns whether this is that store, or may be a snapshot of it. */
-    boolean isCopyOf(Contents store) {
-        boolean mayBeEarlySnapshot = hasSlots && !hasId() && store.id.startsWith(UPGRADED);
-        return equals(store) || hasIdOf(store) || mayBeEarlySnapshot;
+    /**
+     * Returns whether an operator has declared that these contents replace that store. Within one cluster of etcd the
+     * stem may differ, because the operator may overwrite an id that a restarted node has given to an emptied etcd.
+     */
+    @Safeguard("a node leaves its store only for a later generation")
+    boolean succeeds(Contents store) {
+        boolean isRelated = stem().equals(store.stem()) || cluster == store.cluster;
+        return isRelated && generation() > store.generation();
     }
 
-    /** Returns a new id for these contents. */
-    ByteString newId() {
-        ByteString random = ByteString.copyFromUtf8(Long.toHexString(new SecureRandom().nextLong()));
-        return hasSlots ? UPGRADED.concat(random) : random;
+    /** Returns the id with which those contents would succeed these, also for the nodes that use them already. */
+    String nextId(Contents other) {
+        return stem() + "." + (Math.max(generation(), other.generation()) + 1);
+    }
+
+    StoreName name() {
+        return hasId() ? new StoreName(Long.toHexString(cluster), id.toStringUtf8()) : StoreName.UNKNOWN;
     }
 
     @Override

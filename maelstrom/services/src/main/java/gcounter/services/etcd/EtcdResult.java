@@ -42,7 +42,8 @@ record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
         return this;
     }
 
-    private EtcdResult<A> failure(String text) {
+    /** Returns a failure in place of this answer. */
+    EtcdResult<A> failure(String text) {
         return new EtcdResult<>(member, null, Status.UNAVAILABLE.withDescription(text), true);
     }
 

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 
 /**
  * Carries out key-value requests on etcd, and makes their replies. A request gets no reply if its outcome is unknown,
- * if etcd can't be reached, or if its keys lack a lease or a {@link Term}. Its sender then repeats it. Runs on the
- * client's thread.
+ * if etcd can't be reached, if its keys lack a lease or a {@link Term}, or if a {@link Recovery} holds it back. Its
+ * sender then repeats it. The last two apply only to a daemon. Runs on the client's thread.
  */
 final class EtcdService {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -29,17 +29,19 @@ final class EtcdService {
     private final ByteString keysPrefix;
     private final KeyLeases leases;
     private final Term term;
+    private final Recovery recovery;
     private final Consumer<Message> replies;
     private final BiConsumer<String, String> log;
 
     /** @param log receives the kind and the text of each log line */
-    EtcdService(Etcd client, String clusterPrefix, KeyLeases leases, Term term, Consumer<Message> replies,
-            BiConsumer<String, String> log) {
+    EtcdService(Etcd client, String clusterPrefix, KeyLeases leases, Term term, Recovery recovery,
+            Consumer<Message> replies, BiConsumer<String, String> log) {
         this.client = client;
         this.clusterPrefix = clusterPrefix;
         this.keysPrefix = ByteString.copyFromUtf8(clusterPrefix + "keys/");
         this.leases = leases;
         this.term = term;
+        this.recovery = recovery;
         this.replies = replies;
         this.log = log;
     }
@@ -53,8 +55,7 @@ final class EtcdService {
             ByteString prefix = ByteString.copyFromUtf8(clusterPrefix + request.dest() + "/");
             Consumer<ObjectNode> to = answer -> replies.accept(Answers.to(request, id, answer));
             if (body.path("type").asText().equals("read_all")) {
-                new Listing(client, prefix, values -> to.accept(Answers.of("read_all_ok").set("value", values)),
-                        result -> failed(result, to)).start();
+                list(prefix, to);
             } else {
                 send(new EtcdCall(prefix, keysPrefix, KeyValueRequest.of(body), term.lease()), to);
             }
@@ -66,19 +67,31 @@ final class EtcdService {
         }
     }
 
+    private void list(ByteString prefix, Consumer<ObjectNode> to) {
+        if (!term.isKept() || recovery.allowsListings()) {
+            new Listing(client, prefix, values -> to.accept(Answers.of("read_all_ok").set("value", values)),
+                    result -> failed(result, to)).start();
+        }
+    }
+
     private void send(EtcdCall call, Consumer<ObjectNode> to) {
         if (call.keys() == 0) {
             send(call, KeyLeases.NONE, to);
             return;
         }
-        if (term.isKept() && term.lease() == KeyLeases.NONE) {
+        if (!takesKeys()) {
             return;
         }
+        term.noticePause();
         leases.take(call.keys(), lease -> {
-            if (lease != KeyLeases.NONE) {
+            if (lease != KeyLeases.NONE && takesKeys()) {
                 send(call, lease, to);
             }
         });
+    }
+
+    private boolean takesKeys() {
+        return !term.isKept() || (term.lease() != KeyLeases.NONE && recovery.takesKeys());
     }
 
     /** @param lease keeps its keys */

@@ -24,6 +24,7 @@ public final class EtcdStore implements Backend {
     private final EtcdService service;
     private final SizeWatch size;
     private final Term term;
+    private final Recovery recovery;
     private final Queue<Message> ready = new ArrayDeque<>();
 
     /**
@@ -34,9 +35,10 @@ public final class EtcdStore implements Backend {
         this.options = options;
         this.client = new EtcdClient(options, waker, log);
         KeyLeases leases = new KeyLeases(client, options.retention(), System::nanoTime, new SplittableRandom());
-        this.term = new Term(client, leases::forgetAll, System::nanoTime, InstantSource.system(), log);
+        this.term = new Term(client, leases::forgetUpTo, System::nanoTime, InstantSource.system(), log);
         this.size = new SizeWatch(client, System::nanoTime, log);
-        this.service = new EtcdService(client, options.prefix(), leases, term, ready::add, log);
+        this.recovery = new Recovery(client, client::store, options.prefix(), leases.life(), System::nanoTime, log);
+        this.service = new EtcdService(client, options.prefix(), leases, term, recovery, ready::add, log);
     }
 
     /**
@@ -61,9 +63,20 @@ public final class EtcdStore implements Backend {
         return Set.of("seq-kv", "lin-kv");
     }
 
-    /** Keeps the {@link Term} alive, which commits with keys need from the first call on. Once a second. */
-    public void keepTerm() {
+    /** Keeps the {@link Term} alive, and follows a {@link Recovery}. A daemon calls it once a second. */
+    public void tick() {
         term.tick();
+        recovery.pollIfDue();
+    }
+
+    /** See {@link Recovery#closedSeconds}. Any thread. */
+    public long closedSeconds() {
+        return recovery.closedSeconds();
+    }
+
+    /** See {@link Recovery#lacksGeneration}. Any thread. */
+    public boolean lacksGeneration() {
+        return recovery.lacksGeneration();
     }
 
     /** Returns the number of the {@link Term}, from 1 on, or {@link Term#LAPSED}. Any thread. */
@@ -83,9 +96,7 @@ public final class EtcdStore implements Backend {
 
     /** Returns {@link StoreName#UNKNOWN} until etcd has answered. Any thread. */
     public StoreName name() {
-        Contents store = client.store();
-        return store.hasId() ? new StoreName(Long.toHexString(store.cluster()), store.id().toStringUtf8())
-                : StoreName.UNKNOWN;
+        return client.store().name();
     }
 
     @Override
@@ -97,6 +108,9 @@ public final class EtcdStore implements Backend {
     @Override
     public int drain(Consumer<Message> to) {
         client.drain();
+        if (term.isKept()) {
+            recovery.pollIfDue();
+        }
         int drained = ready.size();
         for (int i = 0; i < drained; i++) {
             to.accept(ready.remove());

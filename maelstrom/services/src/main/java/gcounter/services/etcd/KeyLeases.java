@@ -85,9 +85,14 @@ final class KeyLeases {
         leases.removeIf(lease -> lease.id == gone);
     }
 
-    /** The process was held up, and its clock may not show how old the leases are. */
-    void forgetAll() {
-        leases.clear();
+    /** The leases up to this time may be older than the clock shows, or belong to a store that has been replaced. */
+    void forgetUpTo(long time) {
+        leases.removeIf(lease -> time - lease.requestedAt >= 0);
+    }
+
+    /** Returns the least time to live of a lease. No attempt at an add arrives later than that after the first. */
+    Duration life() {
+        return Duration.ofSeconds(leastSeconds);
     }
 
     private void serve() {

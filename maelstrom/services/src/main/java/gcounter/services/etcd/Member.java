@@ -1,10 +1,14 @@
 package gcounter.services.etcd;
 
+import gcounter.node.safeguard.Safeguard;
+import gcounter.services.etcd.StoreChoice.Seen;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.HashSet;
@@ -34,6 +38,11 @@ final class Member {
         FAILS
     }
 
+    /** A replaced member of etcd has a new id at its old address. A clone has the same id at another address. */
+    private record Holder(Contents store, long id) {}
+
+    private final URI name;
+    private final boolean isOnIpv6;
     private final String label;
     private final String etcdctl;
     private final MemberConnection connection;
@@ -44,11 +53,16 @@ final class Member {
     private final Patience probePatience;
     /** Why probes have failed since its last answer. One fault may alternate between several reasons. */
     private final Set<String> reasons = new HashSet<>();
+    /** Who has lacked a revision at this address. That lasts, because other writes may raise its revision again. */
+    private final Set<Holder> behind = new HashSet<>();
 
     private Health health = Health.UNKNOWN;
     /** What the last probe has found. */
     private Contents contents = Contents.UNKNOWN;
     private long id;
+    private long revision;
+    /** Which store was ours when that probe was sent. */
+    private Contents probedFor = Contents.UNKNOWN;
     /** How long the last call took, and whether it got an answer. */
     private long callNanos;
     private boolean wasAnswered = true;
@@ -60,6 +74,8 @@ final class Member {
     private long roundTripExpiresAt;
 
     Member(URI name, InetAddress address, EtcdNetwork.Link link, EtcdOptions options, LongSupplier clock) {
+        this.name = name;
+        isOnIpv6 = address instanceof Inet6Address;
         label = EtcdOptions.label(name, address);
         etcdctl = options.etcdctl(name);
         this.clock = clock;
@@ -72,10 +88,10 @@ final class Member {
     }
 
     /** Makes a call as the user, and learns from its result. An answer that is not from this store is a failure. */
-    <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Contents store, Consumer<EtcdResult<A>> to) {
+    <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Seen seen, Consumer<EtcdResult<A>> to) {
         long sentAt = clock.getAsLong();
         login.send(method, request, callPatience, unchecked -> {
-            EtcdResult<A> result = unchecked.expecting(store);
+            EtcdResult<A> result = checkRevision(unchecked.expecting(seen.store()), seen);
             if (MemberConnection.showsHealth(method)) {
                 callNanos = clock.getAsLong() - sentAt;
                 wasAnswered = result.answer() != null;
@@ -85,13 +101,28 @@ final class Member {
         });
     }
 
+    private <A> EtcdResult<A> checkRevision(EtcdResult<A> result, Seen seen) {
+        boolean wentBack = result.answer() instanceof TxnResponse response && noteIfBehind(response.getHeader(), seen);
+        return wentBack ? result.failure("it has lost revisions") : result;
+    }
+
+    /** Checks an answer from our store. A transaction is linearizable, so it shows all that was seen before it. */
+    @Safeguard("a store that went back is not used")
+    private boolean noteIfBehind(ResponseHeader header, Seen seen) {
+        Holder holder = new Holder(seen.store(), header.getMemberId());
+        if (header.getRevision() < seen.revision()) {
+            behind.add(holder);
+        }
+        return behind.contains(holder);
+    }
+
     /** Makes a call that says nothing about the member's health. */
     <Q, A> void inspect(MethodDescriptor<Q, A> method, Q request, Consumer<EtcdResult<A>> to) {
         login.send(method, request, callPatience, to);
     }
 
     /** Sends a transaction of {@link StoreKey} that reads the contents. Does nothing while another is in flight. */
-    void probe(TxnRequest probe, Consumer<EtcdResult<?>> to) {
+    void probe(TxnRequest probe, Seen seen, Consumer<EtcdResult<?>> to) {
         if (isProbing) {
             return;
         }
@@ -99,7 +130,7 @@ final class Member {
         probedAt = clock.getAsLong();
         isProbeTimed = connection.isReady() && !login.isDue();
         Consumer<EtcdResult<TxnResponse>> onResult = result -> {
-            onProbed(result);
+            onProbed(result, seen);
             to.accept(result);
         };
         if (!login.isDue()) {
@@ -116,7 +147,7 @@ final class Member {
         });
     }
 
-    private void onProbed(EtcdResult<TxnResponse> result) {
+    private void onProbed(EtcdResult<TxnResponse> result, Seen seen) {
         isProbing = false;
         learn(result, Health.REFUSES);
         if (result.answer() == null) {
@@ -124,6 +155,11 @@ final class Member {
         }
         contents = StoreKey.contents(result.answer());
         id = result.header().getMemberId();
+        revision = result.header().getRevision();
+        probedFor = seen.store();
+        if (contents.equals(probedFor)) {
+            noteIfBehind(result.header(), seen);
+        }
         if (isProbeTimed) {
             roundTrip = clock.getAsLong() - probedAt;
             roundTripExpiresAt = clock.getAsLong() + freshNanos;
@@ -154,6 +190,24 @@ final class Member {
         return health == Health.SERVES && !contents.equals(Contents.UNKNOWN);
     }
 
+    /** Returns whether it answers, and holds this store. */
+    boolean serves(Contents store) {
+        return serves() && holds(store);
+    }
+
+    /** Returns whether its last probe has found this store, and it has never lacked a revision of that. */
+    boolean holds(Contents store) {
+        return contents.equals(store) && !behind.contains(new Holder(store, id));
+    }
+
+    URI name() {
+        return name;
+    }
+
+    boolean isOnIpv6() {
+        return isOnIpv6;
+    }
+
     /** Returns etcd's id of the member, which is the same at all its addresses. */
     long id() {
         return id;
@@ -163,9 +217,14 @@ final class Member {
         return contents;
     }
 
-    /** Returns whether the probe that has found its contents was sent after a moment, and no other is in flight. */
-    boolean wasProbedAfter(long moment) {
-        return !isProbing && probedAt - moment > 0;
+    /** Returns the revision that its last probe has shown. */
+    long revision() {
+        return revision;
+    }
+
+    /** Returns whether that probe was sent while this store was ours. */
+    boolean wasProbedFor(Contents store) {
+        return probedFor.equals(store);
     }
 
     /** Returns the start of a command line that reaches this member as the client does. */

@@ -1,78 +1,80 @@
 package gcounter.services.etcd;
 
 import com.google.protobuf.ByteString;
-import gcounter.services.etcd.Member.Health;
+import gcounter.node.safeguard.Safeguard;
+import gcounter.services.shell.CommandText;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 
 /**
- * Decides where the counter's store is, from the {@link Contents} of etcd's members. The store id shows whose data a
- * member has. Etcd's cluster id can't show that, because a restore may change it and a wiped member may keep it. It
- * only tells two copies of the data apart. For the client's thread, except for {@link #ours} and
- * {@link #refusedMembers}. Times are nanoseconds.
+ * Decides where the counter's store is. For the client's thread, except for {@link #ours} and {@link #refusedMembers}.
  *
- * <p>Every transaction compares the id. If no member has one, a starting daemon creates it, preferably at a member that
- * has the counter's totals. The daemon's {@code doc/cluster.md} has the rules that operators need.
+ * <ol>
+ * <li>A starting node takes the store that wins the {@link Vote}, and gives it an id if it has none.
+ * <li>It never leaves that store by itself, because no rule can tell a restored store from an old copy. An operator
+ *     sends it to another by writing a later generation of the id there. It goes once no member serves its own.
+ * </ol>
  */
 final class StoreChoice {
-    /** For so many timeouts, new connections look for a lost id, because a balancer may lead to a wiped member. */
-    private static final int SEARCH_TIMEOUTS = 3;
-    /**
-     * Our store is left only after so many timeouts of silence. No rule can tell a restored store from an old copy,
-     * but a restore takes longer than most stalls.
-     */
-    private static final int SILENT_TIMEOUTS = 10;
-
     private final StoreKey key;
-    private final long searchNanos;
-    private final long silentNanos;
+    private final EtcdOptions options;
     private final BiConsumer<Member, ByteString> writeId;
     private final BiConsumer<String, String> log;
-    /** What has answered beside our store. It stays, because a copy that is down may return out of date. */
-    private final Set<Contents> ruledOut = new HashSet<>();
-    /** The most members that have held our store. It does not fall, because a name may lose addresses in an outage. */
-    private long mostHolders;
-    private long searchEndsAt;
-    /** The last moment at which no member served our store. */
-    private long missedAt;
-    private boolean wasServed;
-    /** When our store was first missed. Its last answer won't do, because an idle node seldom asks. */
-    private long silentSince;
-    private volatile Contents ours = Contents.UNKNOWN;
+    /** Later generations that our store has outlived. They are left over, and no stall may send the node there. */
+    private final Set<Contents> outlived = new HashSet<>();
+    private volatile Seen seen = new Seen(Contents.UNKNOWN, 0);
     private volatile long refusedMembers;
+
+    /** Our store, and the newest revision that it has shown. A member that shows an older one later has lost data. */
+    record Seen(Contents store, long revision) {}
 
     /** @param writeId gives a member an id, unless it has one; an {@link #update} follows */
     StoreChoice(StoreKey key, EtcdOptions options, BiConsumer<Member, ByteString> writeId,
             BiConsumer<String, String> log) {
         this.key = key;
-        this.searchNanos = SEARCH_TIMEOUTS * options.timeout().toNanos();
-        this.silentNanos = SILENT_TIMEOUTS * options.timeout().toNanos();
+        this.options = options;
         this.writeId = writeId;
         this.log = log;
     }
 
     Contents ours() {
-        return ours;
+        return seen.store;
     }
 
-    /** Returns how many members answer with contents that are ruled out. */
+    Seen seen() {
+        return seen;
+    }
+
+    /** Returns how many members answer with something else. */
     long refusedMembers() {
         return refusedMembers;
     }
 
-    boolean isOurs(Contents contents) {
-        return contents.hasIdOf(ours) && contents.cluster() == ours.cluster();
+    boolean isServedBy(Member member) {
+        return member.serves(ours());
     }
 
-    boolean isServedBy(Member member) {
-        return member.serves() && isOurs(member.contents());
+    /** Takes the revision of a call. That of a probe must not count, or a clone that is ahead would oust our store. */
+    void onRevision(Contents store, long revision) {
+        if (store.equals(ours()) && revision > seen.revision) {
+            seen = new Seen(store, revision);
+        }
+    }
+
+    /** Returns the later generations that members serve. */
+    List<Contents> successors(Collection<Member> members) {
+        return members.stream().filter(Member::serves).map(Member::contents)
+                .filter(contents -> ours().hasId() && contents.succeeds(ours())).toList();
+    }
+
+    /** Our store has answered a probe that was sent after these {@link #successors} were found. */
+    void onOutlived(List<Contents> successors) {
+        outlived.addAll(successors);
     }
 
     /**
@@ -81,118 +83,81 @@ final class StoreChoice {
      * @param members   in the order of the options
      * @param isWaiting whether a look-up or a probe that is in flight may still find the store
      */
-    void update(Collection<Member> members, boolean isWaiting, long now) {
+    void update(Collection<Member> members, boolean isWaiting) {
+        if (ours().hasId()) {
+            successor(members).ifPresent(next -> move(next, members));
+            reportRefusals(members);
+        } else if (!isWaiting) {
+            start(members);
+        }
+    }
+
+    private void start(Collection<Member> members) {
         List<Member> serving = members.stream().filter(Member::serves).toList();
-        refusedMembers = count(serving, contents -> ruledOut.contains(contents) && !isOurs(contents));
-        long holders = count(members, this::isOurs);
-        mostHolders = Math.max(mostHolders, holders);
-        boolean isServed = serving.stream().anyMatch(this::isServedBy);
-        if (wasServed) {
-            silentSince = now;
-        }
-        wasServed = isServed;
-        if (!isServed) {
-            missedAt = now;
-        }
-        if (isServed || serving.isEmpty()) {
-            searchEndsAt = now + searchNanos;
-        }
-        if (serving.isEmpty()) {
-            return;
-        }
-        Member best = best(serving);
-        Contents found = best.contents();
-        if (!ours.hasId()) {
-            // A wiped member asks for no password, so it must not win because the others refuse ours.
-            long refusing = members.stream().filter(member -> member.health() == Health.REFUSES).count();
-            if (!isWaiting && (!found.isEmpty() || serving.size() > refusing)) {
-                take(best, found.newId());
-            }
-        } else if (isRealStore(found, serving)) {
-            take(best, found.newId());
-        } else if (!isServed && now - silentSince >= silentNanos) {
-            findAgain(serving, holders > 0, !isWaiting && now - searchEndsAt >= 0);
+        Vote vote = new Vote(options.members(), members);
+        @Safeguard("a node starts on the store of the majority")
+        boolean needsVote = !options.erase(); // the keys of a test are new, so any etcd will do
+        Optional<Contents> elected = serving.stream().map(Member::contents)
+                .filter(contents -> !needsVote || vote.elects(contents)).findFirst();
+        if (elected.isEmpty()) {
+            serving.forEach(this::reportMinority);
+        } else if (elected.get().hasId()) {
+            take(elected.get(), members);
+        } else {
+            // Members of one cluster keep the first of these ids, and a wiped member with their cluster id its own.
+            holders(elected.get(), members).forEach(member -> writeId.accept(member, Contents.newId()));
         }
     }
 
-    /**
-     * Returns whether this node has begun at a wiped member, and these contents are the store that it has missed. After
-     * a power cut such a member may be up first, because it needs no quorum.
-     */
-    private boolean isRealStore(Contents found, List<Member> serving) {
-        boolean wasEmpty = found.isEmpty() || ruledOut.contains(Contents.empty(found.cluster()));
-        return !wasEmpty && !found.isCopyOf(ours) && countCopies(found, serving) > mostHolders;
-    }
-
-    /** @param isHolderSilent whether a member that had our store at its last answer may come back */
-    private void findAgain(List<Member> serving, boolean isHolderSilent, boolean isSearchOver) {
-        List<Member> possible = serving.stream().filter(member -> !ruledOut.contains(member.contents())).toList();
-        List<Member> restored = possible.stream().filter(member -> member.contents().isCopyOf(ours)).toList();
-        if (!restored.isEmpty() && (isSearchOver || best(restored).contents().hasId())) {
-            take(best(restored), ours.id());
-        } else if (isSearchOver && !isHolderSilent && possible.size() >= mostHolders) {
-            take(best(possible), ours.id());
-        } else if (isSearchOver) {
-            offerToGoOn(best(serving));
+    private Optional<Contents> successor(Collection<Member> members) {
+        if (members.stream().anyMatch(this::isServedBy)) {
+            return Optional.empty();
         }
+        return successors(members).stream().filter(contents -> !outlived.contains(contents))
+                .max(Comparator.comparingLong(Contents::generation));
     }
 
-    private void offerToGoOn(Member member) {
-        String warning = !ruledOut.contains(member.contents()) ? "" : "What etcd at " + member + " holds was refused "
-                + "before, and may be out of date. Unless it is the one you want, change --endpoints in the command. ";
-        log.accept("etcd waiting", "This node waits for the members of etcd that hold " + ours + ". " + warning
-                + "If its members are lost, this command lets the node go on with others: " + member.etcdctl()
-                + " put " + key + " " + ours.id().toStringUtf8());
+    private void move(Contents next, Collection<Member> members) {
+        log.accept("etcd store " + next, "This node leaves " + ours() + ", and goes on with " + next + ".");
+        take(next, members);
     }
 
-    /** Prefers data to none, then the store that most members have, then a copy with its id, then the first member. */
-    private static Member best(List<Member> members) {
-        return Collections.min(members, Comparator.comparing(Member::contents, Comparator.comparing(Contents::isEmpty)
-                .thenComparingLong(contents -> -countCopies(contents, members))
-                .thenComparing(contents -> !contents.hasId())));
+    /** Expects the median of the members' revisions, so that a single clone decides nothing. */
+    private void take(Contents store, Collection<Member> members) {
+        List<Long> revisions = holders(store, members).stream().map(Member::revision).sorted().toList();
+        seen = new Seen(store, revisions.get(revisions.size() / 2));
     }
 
-    private static long countCopies(Contents store, List<Member> members) {
-        return count(members, contents -> contents.isCopyOf(store));
+    private static List<Member> holders(Contents store, Collection<Member> members) {
+        return members.stream().filter(member -> member.serves(store)).toList();
     }
 
-    /** A member counts once, however many addresses it has. */
-    private static long count(Collection<Member> members, Predicate<Contents> holds) {
-        return members.stream().filter(member -> holds.test(member.contents())).map(Member::id).distinct().count();
+    private void reportMinority(Member member) {
+        log.accept("etcd waiting " + member, "This node waits until more than half of --store serve one store. etcd at "
+                + member + " holds " + member.contents() + ". If the others are gone for good, take them off --store.");
     }
 
-    /** Makes a member's contents ours. If they have no id, it writes this one, and the next update takes them. */
-    private void take(Member member, ByteString id) {
+    private void reportRefusals(Collection<Member> members) {
+        List<Member> refused = members.stream().filter(this::isRefused).toList();
+        boolean isServed = members.stream().anyMatch(this::isServedBy);
+        refusedMembers = refused.stream().map(Member::id).distinct().count();
+        refused.forEach(member -> reportRefusal(member, isServed));
+    }
+
+    /** A probe from before this store was ours proves nothing, and a successor is not refused yet. */
+    private boolean isRefused(Member member) {
+        boolean isSuccessor = member.contents().succeeds(ours()) && !outlived.contains(member.contents());
+        return member.serves() && member.wasProbedFor(ours()) && !isServedBy(member) && !isSuccessor;
+    }
+
+    private void reportRefusal(Member member, boolean isServed) {
         Contents found = member.contents();
-        if (ours.hasId()) {
-            log.accept("etcd store " + found, "This node leaves " + ours + ", and goes on with etcd at "
-                    + member + ", which holds " + found + ".");
-        }
-        if (!found.hasId()) {
-            writeId.accept(member, id);
-            return;
-        }
-        ours = found;
-        mostHolders = 1;
-        wasServed = true;
-    }
-
-    /** Returns whether a member has shown something else while our store seemed to serve. */
-    boolean isStranger(Member member) {
-        return member.serves() && !isOurs(member.contents()) && member.wasProbedAfter(missedAt);
-    }
-
-    /** Rules out what {@linkplain #isStranger strangers} have shown, now that our store has answered after them. */
-    void ruleOut(Map<Member, Contents> strangers) {
-        ruledOut.addAll(strangers.values());
-        strangers.forEach(this::report);
-    }
-
-    private void report(Member member, Contents contents) {
-        String advice = contents.isCopyOf(ours)
-                ? "Two copies of the counter may be running: stop and wipe the members of the one that is out of date."
-                : "Check --store: a member that has lost its disk has to join its cluster again.";
-        log.accept("etcd refused " + member, "etcd at " + member + " is refused, because it holds " + contents
-                + ", and this node uses " + ours + ". " + advice);
+        String held = found.equals(ours()) ? "an earlier state of " + found : found.toString();
+        String advice = isServed
+                ? "Wipe that member, and let it join its cluster again or take it off --store."
+                : "If that store is gone for good, and this member has what the counter is to go on with, run: "
+                        + member.etcdctl() + " put " + key + " " + CommandText.quoted(ours().nextId(found));
+        log.accept("etcd refused " + member + isServed, "etcd at " + member + " is refused, because it holds " + held
+                + ", and this node uses " + ours() + ". " + advice);
     }
 }

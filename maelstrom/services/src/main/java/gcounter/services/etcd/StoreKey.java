@@ -3,7 +3,6 @@ package gcounter.services.etcd;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KeyValue;
-import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.TxnRequest;
@@ -17,11 +16,7 @@ final class StoreKey {
     /** @param prefix as {@link EtcdOptions#prefix} */
     StoreKey(String prefix) {
         key = ByteString.copyFromUtf8(prefix + "store-id");
-        ByteString slots = ByteString.copyFromUtf8(prefix + "seq-kv/");
-        RangeRequest.Builder anySlot = RangeRequest.newBuilder().setKey(slots).setRangeEnd(KeyRange.beyond(slots))
-                .setLimit(1);
-        probe = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(anySlot))
-                .addSuccess(EtcdCall.range(key)).build();
+        probe = TxnRequest.newBuilder().addSuccess(EtcdCall.range(key)).build();
     }
 
     /** Reads a member's contents. The read is linearizable, so only a member that reaches a majority answers. */
@@ -38,9 +33,7 @@ final class StoreKey {
 
     /** Reads the answer to {@link #probe} or {@link #create}. */
     static Contents contents(TxnResponse answer) {
-        boolean hasSlots = answer.getResponses(answer.getResponsesCount() - 2).getResponseRange().getKvsCount() > 0;
-        KeyValue id = lastRead(answer);
-        return new Contents(answer.getHeader().getClusterId(), id.getValue(), id.getModRevision(), hasSlots);
+        return new Contents(answer.getHeader().getClusterId(), lastRead(answer).getValue());
     }
 
     /**
@@ -64,7 +57,8 @@ final class StoreKey {
         return !answer.getSucceeded() && answer.getResponsesCount() > 0 && !hasId;
     }
 
-    private static KeyValue lastRead(TxnResponse answer) {
+    /** Returns what a transaction's last operation has read; the default instance if that is nothing. */
+    static KeyValue lastRead(TxnResponse answer) {
         ResponseOp last = Iterables.getLast(answer.getResponsesList(), ResponseOp.getDefaultInstance());
         return Iterables.getFirst(last.getResponseRange().getKvsList(), KeyValue.getDefaultInstance());
     }

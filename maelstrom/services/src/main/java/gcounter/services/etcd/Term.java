@@ -1,5 +1,6 @@
 package gcounter.services.etcd;
 
+import gcounter.node.safeguard.Safeguard;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -18,7 +20,11 @@ import java.util.function.LongSupplier;
  *
  * <p>When a term has <em>lapsed</em>, the attempts that the process holds may have any age. Those in its queue expire
  * before the next term begins. Those in its sockets are refused, because a connection takes keys only in the term in
- * which it was accepted. For the client's thread, except for {@link #number}.
+ * which it was accepted.
+ *
+ * <p>A shorter break may hide a restore. A transaction can't compare etcd's cluster id, so a commit with keys would
+ * succeed on the restored store, which may lack its keys. So after any break the process takes new {@link KeyLeases},
+ * whose grant shows the cluster id first. For the client's thread, except for {@link #number}.
  */
 public final class Term {
     /** The number from a lapse until the next term. */
@@ -31,14 +37,17 @@ public final class Term {
 
     /** The least time between two terms. It is longer than an add waits. */
     private static final Duration QUARANTINE = Duration.ofSeconds(5);
+    /** A longer time without a {@link #tick} is a break. */
+    private static final Duration PAUSE = Duration.ofSeconds(2);
 
     private final Etcd client;
-    private final Runnable onLapse;
+    private final LongConsumer onBreak;
     private final LongSupplier clock;
     private final InstantSource calendar;
     private final BiConsumer<String, String> log;
     /** Null until the first {@link #tick}. */
     private Instant startedAt;
+    private Instant ranAt;
     private long lease = KeyLeases.NONE;
     private long lapsedAt;
     private boolean isCalling;
@@ -46,15 +55,18 @@ public final class Term {
     private volatile int number = terms;
 
     /**
+     * @param onBreak  gets the time of each lapse, pause of the process or failed renewal
      * @param clock    nanoseconds, as for the adds
-     * @param calendar measures the time before the first lease, because it also runs while the machine is suspended
+     * @param calendar measures pauses and the wait for the first lease, because it runs while the machine is suspended
      */
-    Term(Etcd client, Runnable onLapse, LongSupplier clock, InstantSource calendar, BiConsumer<String, String> log) {
+    Term(Etcd client, LongConsumer onBreak, LongSupplier clock, InstantSource calendar,
+            BiConsumer<String, String> log) {
         this.client = client;
-        this.onLapse = onLapse;
+        this.onBreak = onBreak;
         this.clock = clock;
         this.calendar = calendar;
         this.log = log;
+        this.ranAt = calendar.instant();
     }
 
     /** Whether commits with keys need a term. That is so from the first {@link #tick} on, which only a daemon calls. */
@@ -77,6 +89,7 @@ public final class Term {
         if (startedAt == null) {
             startedAt = calendar.instant();
         }
+        noticePause();
         if (isCalling) {
             return;
         }
@@ -89,16 +102,33 @@ public final class Term {
         }
     }
 
+    /** Call this before each commit with keys too, because that may come before the first tick after a pause. */
+    void noticePause() {
+        Instant now = calendar.instant();
+        if (isKept() && Duration.between(ranAt, now).compareTo(PAUSE) > 0) {
+            noteBreak(clock.getAsLong());
+        }
+        ranAt = now;
+    }
+
+    @Safeguard("no keys go to a restored store unnoticed")
+    private void noteBreak(long at) {
+        onBreak.accept(at);
+    }
+
     private void renew() {
         isCalling = true;
         LeaseKeepAliveRequest request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
-        client.call(LeaseGrpc.getLeaseKeepAliveMethod(), request, result -> onRenewal(result.answer()));
+        long sentAt = clock.getAsLong();
+        client.call(LeaseGrpc.getLeaseKeepAliveMethod(), request, result -> onRenewal(result.answer(), sentAt));
     }
 
     /** @param renewal null if the call has failed */
-    private void onRenewal(LeaseKeepAliveResponse renewal) {
+    private void onRenewal(LeaseKeepAliveResponse renewal, long sentAt) {
         isCalling = false;
-        if (renewal != null && renewal.getTTL() <= 0) {
+        if (renewal == null) {
+            noteBreak(sentAt);
+        } else if (renewal.getTTL() <= 0) {
             lapse("This node was paused or cut off from etcd, or etcd was restored.");
         }
     }
@@ -128,7 +158,7 @@ public final class Term {
         terms++;
         lease = KeyLeases.NONE;
         lapsedAt = clock.getAsLong();
-        onLapse.run();
+        onBreak.accept(lapsedAt);
         log.accept("etcd term", why + " It refuses adds with keys for 5 s and until it has a lease, and then closes "
                 + "each older connection that brings one.");
     }

@@ -14,6 +14,7 @@
  *     connection for the next call. {@code Members} also reconnects while no member serves our store.
  * <li>If etcd grants no lease, or has lost one, {@code KeyLeases} requests another when the node repeats its commit.
  * <li>If the process was paused or cut off, {@code Term} keeps the commits with keys that it holds from counting.
+ * <li>If etcd was restored, {@code StoreChoice} waits for the operator, and {@code Recovery} holds back keys.
  * </ul>
  *
  * <p>It uses gRPC because etcd's JSON gateway is slower: three times for a transaction that swaps one value, and six

@@ -40,6 +40,7 @@ public final class EtcdMembers implements Closeable {
     private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
     /** For the store id of its own clients. It sorts after the keys of all tests. */
     private static final String OWN_PREFIX = "~/";
+    private static final String SNAPSHOT = "snapshot.db";
 
     private final Path directory;
     /** The credentials of members and clients; null for plain connections. */
@@ -48,7 +49,7 @@ public final class EtcdMembers implements Closeable {
     private final List<Integer> clientPorts = new ArrayList<>();
     private final List<Integer> peerPorts = new ArrayList<>();
     private final List<Process> processes = new ArrayList<>();
-    private final List<EtcdClient> clients;
+    private List<EtcdClient> clients;
 
     /** Starts so many members and waits until they serve. */
     public EtcdMembers(int members, Path directory) throws IOException, InterruptedException {
@@ -69,14 +70,52 @@ public final class EtcdMembers implements Closeable {
             clientPorts.add(Fixtures.freeAddress().getPort());
             peerPorts.add(Fixtures.freeAddress().getPort());
         }
+        launchAll();
+    }
+
+    private void launchAll() throws IOException, InterruptedException {
         clients = uris().stream()
                 .map(uri -> new EtcdClient(options(List.of(uri), OWN_PREFIX), () -> { }, (kind, text) -> { })).toList();
-        for (int i = 0; i < members; i++) {
+        processes.clear();
+        for (int i = 0; i < clientPorts.size(); i++) {
             processes.add(launch(i, "new"));
         }
-        for (int i = 0; i < members; i++) {
+        for (int i = 0; i < clientPorts.size(); i++) {
             awaitService(i);
         }
+    }
+
+    /** Saves a snapshot. The members need credentials. */
+    public void saveSnapshot() throws IOException, InterruptedException {
+        run("etcdctl", "--endpoints", clientUrl(clientPorts.get(0)), "--cacert", credentials.authority().toString(),
+                "--cert", credentials.certificate().toString(), "--key", credentials.key().toString(),
+                "snapshot", "save", SNAPSHOT);
+    }
+
+    /** Kills all members at once, and starts them from the snapshot, with the cluster id that the token gives. */
+    public void restore(String token) throws IOException, InterruptedException {
+        close();
+        for (int i = 0; i < size(); i++) {
+            erase(i);
+            run("sh", "-c", "\"$(command -v etcdutl || command -v etcdctl)\" \"$@\"", "sh", "snapshot", "restore",
+                    SNAPSHOT, "--name", "m" + i, "--data-dir", "m" + i, "--initial-cluster", cluster(),
+                    "--initial-advertise-peer-urls", peerUrl(i), "--initial-cluster-token", token);
+        }
+        launchAll();
+    }
+
+    private void run(String... command) throws IOException, InterruptedException {
+        Path log = directory.resolve("tool.log");
+        Process tool = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(log.toFile()).start();
+        if (Await.exit(tool) != 0) {
+            throw new IOException(List.of(command) + " has failed: " + Files.readString(log));
+        }
+    }
+
+    private String cluster() {
+        return IntStream.range(0, peerPorts.size()).mapToObj(i -> "m" + i + "=" + peerUrl(i))
+                .collect(Collectors.joining(","));
     }
 
     /** The options for a client of these members. */
@@ -91,15 +130,13 @@ public final class EtcdMembers implements Closeable {
 
     /** @param state of the cluster when a member without data comes: new or existing */
     private Process launch(int member, String state) throws IOException {
-        String cluster = IntStream.range(0, peerPorts.size()).mapToObj(i -> "m" + i + "=" + peerUrl(i))
-                .collect(Collectors.joining(","));
         String clientUrl = clientUrl(clientPorts.get(member));
         String peer = peerUrl(member);
         Path log = directory.resolve("m" + member + ".log");
         List<String> command = new ArrayList<>(List.of("etcd", "--name", "m" + member, "--data-dir",
                 directory.resolve("m" + member).toString(), "--listen-client-urls", clientUrl,
                 "--advertise-client-urls", clientUrl, "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
-                "--initial-cluster", cluster, "--initial-cluster-state", state, "--logger", "zap"));
+                "--initial-cluster", cluster(), "--initial-cluster-state", state, "--logger", "zap"));
         command.addAll(flags);
         if (credentials != null) {
             command.addAll(List.of("--client-cert-auth", "--trusted-ca-file", credentials.authority().toString(),
@@ -140,7 +177,7 @@ public final class EtcdMembers implements Closeable {
     }
 
     /** Writes a key as its bytes are. */
-    void put(String key, String value) {
+    public void put(String key, String value) {
         putAll(Map.of(key, value));
     }
 

@@ -21,21 +21,17 @@ import io.grpc.StatusException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** The data of etcd: transactions, ranges, leases that expire, and one snapshot. Times are milliseconds. */
+/** The data of etcd: transactions, ranges, leases that expire, and snapshots. Times are milliseconds. */
 final class EtcdModel {
     private final Timeline time;
     private final TreeMap<String, KeyValue> values = new TreeMap<>();
     private final Map<Long, Lease> leases = new HashMap<>();
     private final Map<Long, Long> keysOnLeases = new HashMap<>();
-    private Map<String, KeyValue> savedValues = Map.of();
-    private Map<Long, Lease> savedLeases = Map.of();
     private long revision = 1;
     private long grants;
     private long shortestKeyLife = Long.MAX_VALUE;
@@ -56,8 +52,9 @@ final class EtcdModel {
     Object execute(Object request, long sentAt) throws StatusException {
         expire();
         if (request instanceof LeaseGrantRequest grant) {
-            startLease(++grants, TimeUnit.SECONDS.toMillis(grant.getTTL()));
-            return LeaseGrantResponse.newBuilder().setID(grants).setTTL(grant.getTTL()).build();
+            long id = (time.now() << Short.SIZE) + ++grants; // as in etcd, a restored copy repeats no id
+            startLease(id, TimeUnit.SECONDS.toMillis(grant.getTTL()));
+            return LeaseGrantResponse.newBuilder().setID(id).setTTL(grant.getTTL()).build();
         }
         if (request instanceof LeaseKeepAliveRequest renewal) {
             return renew(renewal.getID());
@@ -69,7 +66,7 @@ final class EtcdModel {
     }
 
     private LeaseKeepAliveResponse renew(long id) {
-        if (isGone(id)) {
+        if (!leases.containsKey(id)) {
             return LeaseKeepAliveResponse.getDefaultInstance();
         }
         long ttl = leases.get(id).ttl;
@@ -172,31 +169,32 @@ final class EtcdModel {
         return values.containsKey(key) ? values.get(key).getValue().toStringUtf8() : null;
     }
 
-    void saveSnapshot() {
+    /** Returns a snapshot, which stays as it is until it is {@linkplain #restored restored}. */
+    EtcdModel snapshot() {
         expire();
-        savedValues = Map.copyOf(values);
-        savedLeases = Map.copyOf(leases);
+        return restored();
     }
 
-    /** Returns the keys that the restore erases. The leases of the snapshot start anew, as in etcd. */
-    Set<String> restoreSnapshot() {
-        Set<String> erased = new HashSet<>(values.keySet());
-        erased.removeAll(savedValues.keySet());
-        values.clear();
-        values.putAll(savedValues);
-        leases.clear();
-        savedLeases.forEach((id, lease) -> startLease(id, lease.ttl));
-        return erased;
+    /** Returns a copy whose leases start anew, as in etcd. */
+    EtcdModel restored() {
+        EtcdModel copy = new EtcdModel(time);
+        copy.values.putAll(values);
+        copy.revision = revision;
+        leases.forEach((id, lease) -> copy.startLease(id, lease.ttl));
+        return copy;
     }
 
-    /** The total in a slot; 0 if there is none. A restore may bring back a value that announces extra slots. */
-    long total(String key) throws IOException {
-        KeyValue slot = values.get(key);
-        if (slot == null) {
-            return 0;
+    /** Returns the largest total in a main slot and its extra slots; 0 if there is none. */
+    long total(String mainSlot) throws IOException {
+        String extraSlots = mainSlot.replaceFirst("\"$", "/");
+        long total = 0;
+        for (Map.Entry<String, KeyValue> slot : values.entrySet()) {
+            if (slot.getKey().equals(mainSlot) || slot.getKey().startsWith(extraSlots)) {
+                JsonNode value = CanonicalJson.value(slot.getValue().getValue().toByteArray());
+                total = Math.max(total, value.path("total").asLong(value.path("atLeast").longValue()));
+            }
         }
-        JsonNode value = CanonicalJson.value(slot.getValue().toByteArray());
-        return Math.max(value.path("total").longValue(), value.path("atLeast").longValue());
+        return total;
     }
 
     long shortestKeyLife() {

@@ -7,25 +7,23 @@ import gcounter.node.keyed.KeyedAdds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * One random schedule of two daemons on a model of etcd. Each add with a key has an octal digit of the counter to
  * itself, so the stored totals show how often it has counted. Times are milliseconds.
  *
- * <p>The daemons have the real core, leases and transactions, on a fake clock. Etcd expires leases, delays and loses
- * calls, and is restored from snapshots. Daemons are killed, paused, suspended and cut off, also for longer than a key
- * lives. Clients repeat their adds after long quiet times. Each schedule checks four things:
+ * <p>The daemons have the real core, leases and transactions, on a fake clock. Etcd expires leases, and delays and
+ * loses calls. Daemons are killed, paused, suspended and cut off, also for longer than a key lives. Clients repeat
+ * their adds after long quiet times. Each schedule checks four things:
  *
  * <ul>
- * <li>No key counts twice within the retention, unless a restore has erased it.
+ * <li>No key counts twice within the retention.
  * <li>Each key lives for the retention after its add's answer is due, on a lease with at most 200 keys.
- * <li>No acknowledged add is lost, except as "What a restore loses" in the daemon's {@code doc/operating.md} says.
+ * <li>No acknowledged add is lost.
  * <li>Adds succeed again when the faults have ended, and take few calls.
  * </ul>
  */
@@ -44,7 +42,6 @@ final class EtcdSimulation {
     private final Random random;
     private final FaultyEtcd etcd;
     private final int retention;
-    private final boolean hasRestores;
     private final boolean hasKills;
     private long plainSent;
     private long plainAcknowledged;
@@ -53,9 +50,7 @@ final class EtcdSimulation {
     private static final class Add {
         private final String key;
         private final long delta;
-        private final Set<String> askedNodes = new HashSet<>();
         private boolean acknowledged;
-        private int erasures;
 
         Add(int number) {
             key = "add-" + number;
@@ -71,7 +66,6 @@ final class EtcdSimulation {
         random = new Random(seed);
         etcd = new FaultyEtcd(model, time, random, 0);
         retention = any(RETENTIONS);
-        hasRestores = random.nextBoolean();
         hasKills = random.nextInt(3) == 0;
     }
 
@@ -80,7 +74,6 @@ final class EtcdSimulation {
         while (adds.size() < KEYS) {
             step();
             time.pass(random.nextInt(any(List.of(10, 300, 3000))));
-            restartFenced();
         }
         time.pass(retention);
         recover();
@@ -92,24 +85,19 @@ final class EtcdSimulation {
     }
 
     private void step() {
-        switch (random.nextInt(13)) {
+        switch (random.nextInt(11)) {
             case 0, 1 -> etcd.start(any(List.of(FaultyEtcd.Fault.values())), random.nextInt(8000));
             case 2 -> time.pass(random.nextInt(retention / 2, retention + Math.min(2 * retention, 90_000)));
-            case 3 -> model.saveSnapshot();
-            case 4 -> restore();
-            case 5 -> kill();
-            case 6 -> addPlain();
-            case 7 -> fillLeases();
-            case 8 -> holdUp();
+            case 3 -> kill();
+            case 4 -> addPlain();
+            case 5 -> fillLeases();
+            case 6 -> holdUp();
             default -> addAndRepeat();
         }
     }
 
     /** Holds attempts in a daemon's queue, in its sockets or on its way to etcd, while other attempts count. */
     private void holdUp() {
-        if (hasRestores) {
-            return; // a restore can bring a lapsed term back, and it loses keys anyway
-        }
         SimulatedDaemon daemon = daemons.get(any(NODES));
         int duration = random.nextInt(any(List.of(40_000, retention + 300_000)));
         boolean isLink = random.nextInt(3) == 0;
@@ -136,9 +124,7 @@ final class EtcdSimulation {
     }
 
     private void send(Add add) {
-        String node = any(NODES);
-        add.askedNodes.add(node);
-        daemons.get(node).addOnce(add.key, add.delta, onSuccess(() -> add.acknowledged = true));
+        daemons.get(any(NODES)).addOnce(add.key, add.delta, onSuccess(() -> add.acknowledged = true));
     }
 
     /** Enough adds for a node to use several slots. */
@@ -157,20 +143,6 @@ final class EtcdSimulation {
         }
     }
 
-    private void restore() {
-        if (!hasRestores) {
-            return;
-        }
-        etcd.start(FaultyEtcd.Fault.DOWN, random.nextInt(2000, 10_000));
-        time.pass(2000); // calls that wait for a lease have failed by then
-        Set<String> erased = model.restoreSnapshot();
-        for (Add add : adds) {
-            if (erased.contains(SimulatedDaemon.PREFIX + "keys/" + add.key)) {
-                add.erasures++;
-            }
-        }
-    }
-
     private void kill() {
         if (hasKills) {
             String node = any(NODES);
@@ -183,20 +155,7 @@ final class EtcdSimulation {
         daemons.put(node, new SimulatedDaemon(node, NODES, Duration.ofMillis(retention), etcd, time, random));
     }
 
-    /** A process stops if a restore brings back a slot of its predecessor. */
-    private void restartFenced() {
-        for (String node : NODES) {
-            String failure = daemons.get(node).flusher().failure();
-            if (failure != null) {
-                assertThat(hasKills && hasRestores).as("a reason for: %s", failure).isTrue();
-                start(node);
-            }
-        }
-    }
-
-    /** Ends with a restore that only idle nodes can notice. */
     private void recover() {
-        restore();
         time.pass(30_000);
         if (hasKills) {
             daemons.values().forEach(SimulatedDaemon::kill);
@@ -222,25 +181,15 @@ final class EtcdSimulation {
         assertThat(etcd.calls() - calls).as("the calls for these adds").isLessThan(60);
         assertThat(keyedTotal + plainTotal).as("what idle nodes had stored")
                 .isEqualTo(storedTotal(KeyedAdds.SUFFIX) + storedTotal("") - NODES.size());
-        if (!hasRestores) {
-            daemons.values().forEach(daemon -> assertThat(daemon.flusher().store().takeRollback()).isNull());
-        }
     }
 
     private void checkCounts() throws IOException {
-        boolean totalsSurvive = !(hasKills && hasRestores);
         long total = storedTotal(KeyedAdds.SUFFIX);
         for (Add add : adds) {
-            long count = add.countIn(total);
-            assertThat(count).as("how often %s has counted", add.key).isLessThanOrEqualTo(1 + add.erasures);
-            // A node may have acknowledged the repeat of a commit that was erased before its own node knew of it.
-            boolean mayBeLost = add.erasures > 0 && add.askedNodes.size() > 1;
-            if (add.acknowledged && totalsSurvive && !mayBeLost) {
-                assertThat(count).as("how often the acknowledged %s has counted", add.key).isPositive();
-            }
+            assertThat(add.countIn(total)).as("how often %s has counted", add.key)
+                    .isBetween(add.acknowledged ? 1L : 0L, 1L);
         }
-        long least = totalsSurvive ? plainAcknowledged : 0;
-        assertThat(storedTotal("")).as("the adds without keys").isBetween(least, plainSent);
+        assertThat(storedTotal("")).as("the adds without keys").isBetween(plainAcknowledged, plainSent);
     }
 
     private long storedTotal(String suffix) throws IOException {

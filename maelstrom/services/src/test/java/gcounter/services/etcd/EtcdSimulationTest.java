@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Two nodes on a fake clock, against a model of etcd with leases, lost calls and restores. Runs
+ * Two nodes on a fake clock, against a model of etcd with leases and lost calls. Runs
  * {@code -Detcd.schedules} random schedules of each simulation, from {@code -Detcd.seed} on.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS) // for long searches; on a fake clock, nothing waits

@@ -103,7 +103,7 @@ class EtcdStoreTest {
 
     @Test
     void aTransactionIsNeverRepeated() throws Exception {
-        member(found(7, "1"), DONE);
+        member(found(7, "1"), response(8).setSucceeded(true).build());
         ask("seq-kv", READ);
         assertThat(ask("seq-kv", CAS).path("type").asText()).isEqualTo("cas_ok");
         assertThat(asked).hasSize(2);

@@ -44,8 +44,8 @@ final class FakeMember implements Closeable {
     /** No answer, on a connection that stays. */
     static final Object NEVER = "never";
 
-    /** The answer to the client's probes: no slots, and a store id. */
-    private static final TxnResponse PROBED = TxnResponse.newBuilder().addResponses(ResponseOp.getDefaultInstance())
+    /** The answer to the client's probes: a store id. */
+    private static final TxnResponse PROBED = TxnResponse.newBuilder()
             .addResponses(ResponseOp.newBuilder().setResponseRange(RangeResponse.newBuilder()
                     .addKvs(KeyValue.newBuilder().setValue(ByteString.copyFromUtf8("0-1")).setModRevision(1))))
             .build();

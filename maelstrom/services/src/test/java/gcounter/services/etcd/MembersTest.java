@@ -2,6 +2,7 @@ package gcounter.services.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import gcounter.services.etcd.SimulatedMembers.Cluster;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MembersTest {
     private static final int INTERVAL = 100;
     private static final int RECOVERY = 5000;
-    /** For how long a store has to be silent before the client leaves it. */
+    /** Longer than any timer of the client. */
     private static final int SILENCE = 10_000;
     private static final long OUR_CLUSTER = 0xC1;
     private static final long OTHER_CLUSTER = 0xF0;
@@ -203,7 +204,9 @@ class MembersTest {
         start(schedule.fault, servers.get(0));
         if (schedule.hasOneAddress()) {
             load(random.nextInt(1000, 20_000));
-            load(schedule.fault == Fault.IS_REPLACED ? SILENCE : 0);
+            if (schedule.fault == Fault.IS_REPLACED) {
+                servers.get(0).cluster.data().put(ID_KEY, client.store().nextId(Contents.UNKNOWN));
+            }
             heal(servers.get(0), schedule.roundTrip);
         }
         load(RECOVERY);
@@ -246,7 +249,7 @@ class MembersTest {
 
         assertThat(load(10_000)).hasSize(100);
 
-        assertThat(first.data().get(ID_KEY)).matches(before == Data.SLOTS ? "upgraded-\\w+" : "\\w+");
+        assertThat(first.data().get(ID_KEY)).matches("\\w+");
         assertThat(servers).extracting(server -> server.transactions).containsExactly(100, 0, 0);
         assertThat(log).isEmpty();
     }
@@ -269,20 +272,28 @@ class MembersTest {
                 && line.contains("cluster f0, and this node uses the store " + ID + " in etcd's cluster c1"));
     }
 
+    /** Runs the command that the log has offered last. */
+    private void followTheLog(Cluster at) {
+        String command = Iterables.getLast(log.stream().filter(line -> line.contains("etcdctl")).toList());
+        assertThat(command).matches(".*: etcdctl --endpoints http://etcd\\d?:2379 put " + ID_KEY + " \\S+");
+        at.data().put(ID_KEY, command.substring(command.lastIndexOf(' ') + 1));
+    }
+
     @ParameterizedTest
-    @CsvSource({"1, OURS", "2, OURS", "3, OURS", "1, SLOTS", "2, SLOTS", "3, SLOTS", "3, NOTHING", "3, FOREIGN"})
-    void goesOnAfterARestore(int members, Data snapshot) {
+    @CsvSource({"1, OURS", "2, OURS", "3, OURS", "1, SLOTS", "3, SLOTS", "3, NOTHING", "3, FOREIGN"})
+    void goesOnAfterARestoreOnlyByTheCommandInItsLog(int members, Data snapshot) {
         connect(3);
         load(2000);
         killAll();
-
         Cluster restored = cluster(OTHER_CLUSTER, snapshot);
         restart(3 - members, 3, restored);
+        assertThat(load(60_000)).isEmpty();
+
+        followTheLog(restored);
 
         assertServedBy(restored);
-        assertThat(client.store().id().toStringUtf8()).isEqualTo(snapshot == Data.FOREIGN ? FOREIGN_ID : ID);
-        assertThat(log).anyMatch(line -> line.startsWith("This node leaves"))
-                .noneMatch(line -> line.contains("is refused"));
+        assertThat(client.store().id().toStringUtf8()).isEqualTo(ID + ".1");
+        assertThat(client.refusedMembers()).isZero();
     }
 
     @Test
@@ -291,75 +302,141 @@ class MembersTest {
         servers.subList(3, 6).forEach(server -> server.isDead = true);
         load(2000);
         killAll();
-
         Cluster restored = cluster(OTHER_CLUSTER, Data.OURS);
+        restored.data().put(ID_KEY, ID + ".1");
+
         restart(3, 6, restored);
 
         assertServedBy(restored);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"NOTHING", "FOREIGN", "OURS"})
-    void theCommandInTheLogEndsTheWait(Data held) {
-        Cluster other = cluster(OTHER_CLUSTER, held);
-        connect(3);
-        load(2000);
-        restart(2, 3, other);
-        load(2 * RECOVERY);
-        servers.subList(0, 2).forEach(server -> server.isDead = true);
-        assertThat(load(SILENCE + RECOVERY)).isEmpty();
-        assertThat(log).anyMatch(line ->
-                line.endsWith("etcdctl --endpoints http://etcd2:2379 put " + ID_KEY + " " + ID));
-
-        other.data().put(ID_KEY, ID);
-
-        assertServedBy(other);
+        assertThat(log).noneMatch(line -> line.contains("is refused"));
     }
 
     @Test
-    void anAddressThatNeverAnswersDoesNotHoldUpANewStart() {
-        connect(Layout.ONE_NAME, Security.PLAIN, 2, 1, new Random(1));
-        servers.get(0).isDead = true; // as ::1 of localhost
+    void followsAGenerationThatIsWrittenIntoItsOwnStore() {
+        connect(3);
         load(2000);
 
-        Cluster wiped = cluster(OUR_CLUSTER, Data.NOTHING);
-        restart(1, 2, wiped);
-        load(SILENCE);
+        ours.data().put(ID_KEY, ID + ".1798000000");
 
-        assertServedBy(wiped);
+        assertServedBy(ours);
+        assertThat(log).noneMatch(line -> line.contains("is refused"));
+    }
+
+    /** Another node was restarted at the emptied etcd, and the operator has overwritten the id that it created. */
+    @Test
+    void followsAGenerationOfAnotherStemOnlyInItsOwnCluster() {
+        connect(1);
+        load(2000);
+        Cluster foreign = cluster(OTHER_CLUSTER, Data.NOTHING);
+        foreign.data().put(ID_KEY, FOREIGN_ID + ".1");
+        restart(0, 1, foreign);
+        assertThat(load(SILENCE)).isEmpty();
+
+        restart(0, 1, ours);
+        ours.data().put(ID_KEY, FOREIGN_ID + ".1");
+
+        assertServedBy(ours);
+    }
+
+    @Test
+    void aStallDoesNotMoveTheClientToAGenerationThatItsStoreHasOutlived() {
+        Cluster leftOver = cluster(OTHER_CLUSTER, Data.OURS);
+        leftOver.data().put(ID_KEY, ID + ".1");
+        connect(3);
+        restart(2, 3, leftOver);
+        load(RECOVERY);
+
+        servers.subList(0, 2).forEach(server -> server.isPaused = true);
+        assertThat(load(30_000)).isEmpty();
+        followTheLog(leftOver);
+
+        assertServedBy(leftOver);
+        assertThat(client.store().id().toStringUtf8()).isEqualTo(ID + ".2");
     }
 
     @Test
     void staysWithARestoredMemberWhenTheOldMajorityReturns() {
         Cluster restored = cluster(OTHER_CLUSTER, Data.OURS);
         connect(3);
+        load(2000);
         killAll();
         restart(2, 3, restored);
         load(2000);
+        followTheLog(restored);
+        load(2000);
 
         restart(0, 2, ours);
+        servers.forEach(server -> server.transactions = 0);
         assertServedBy(restored);
-        servers.get(2).roundTrip = 500;
-        load(10_000);
         servers.get(2).isPaused = true;
         load(SILENCE + RECOVERY);
         heal(servers.get(2), 1);
 
         assertServedBy(restored);
         assertThat(servers.subList(0, 2)).allMatch(server -> server.transactions == 0);
-        assertThat(log).anyMatch(line -> line.contains("Two copies of the counter"));
+        assertThat(client.refusedMembers()).isEqualTo(2);
     }
 
-    /** A snapshot from before the upgrade has no id, and neither have the old members then. */
+    /** Each letter is a name: our store, an old copy, an empty etcd, or a dead address. */
     @ParameterizedTest
-    @EnumSource(names = {"OURS", "SLOTS"})
-    void startsWithTheFirstOfTwoCopiesAndStaysThere(Data old) {
-        Cluster restored = cluster(OTHER_CLUSTER, Data.OURS);
-        connect(3);
-        restart(0, 1, restored);
-        restart(1, 3, cluster(OUR_CLUSTER, old));
+    @CsvSource({"o, true", "o-, true", "oo-, true", "oo--, true", "coo, true", "eoo, true", "eeoo, true", "e, true",
+        "ee-, true", "o--, false", "oc, false", "oc-, false", "oocc, false", "e-, false", "e--, false", "oe-, false"})
+    void startsOnlyOnTheStoreOfTheMajority(String names, boolean starts) {
+        Cluster copy = cluster(OTHER_CLUSTER, Data.OURS);
+        Cluster empty = cluster(OTHER_CLUSTER + 1, Data.NOTHING);
+        connect(names.length());
+        for (int i = 0; i < names.length(); i++) {
+            servers.get(i).isDead = names.charAt(i) == '-';
+            servers.get(i).cluster = Map.of('c', copy, 'e', empty).getOrDefault(names.charAt(i), ours);
+        }
 
-        assertServedBy(restored);
+        if (starts) {
+            assertServedBy(names.contains("o") ? ours : empty);
+        } else {
+            assertThat(load(30_000)).isEmpty();
+            assertThat(empty.data().get(ID_KEY)).isNull();
+            assertThat(log).anyMatch(line -> line.startsWith("This node waits until more than half of --store"));
+        }
+    }
+
+    /** A clone has the store id and the cluster id. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refusesAMemberThatHasLackedARevisionUntilItIsReplaced(boolean atTheStart) {
+        Cluster clone = new Cluster(OUR_CLUSTER, ours.data().snapshot());
+        raiseRevision(ours, 10);
+        connect(3);
+        load(atTheStart ? 0 : 2000);
+        restart(0, 1, clone);
+        assertServedBy(ours);
+
+        raiseRevision(clone, 1000);
+        servers.subList(1, 3).forEach(server -> server.isPaused = true);
+        assertThat(load(SILENCE)).isEmpty();
+        assertThat(log).anyMatch(line -> line.contains("is refused, because it holds an earlier state of the store"));
+
+        restart(0, 1, ours);
+        servers.get(0).id++;
+        assertServedBy(ours);
+    }
+
+    @Test
+    void aCloneThatIsAheadDoesNotOustOurStore() {
+        connect(3);
+        load(2000);
+        Cluster clone = new Cluster(OUR_CLUSTER, ours.data().snapshot());
+        raiseRevision(clone, 10_000);
+
+        restart(2, 3, clone);
+        load(SILENCE);
+
+        assertServedBy(ours);
+    }
+
+    private static void raiseRevision(Cluster cluster, int writes) {
+        for (int i = 0; i < writes; i++) {
+            cluster.data().put("other", "");
+        }
     }
 
     @ParameterizedTest
@@ -385,20 +462,6 @@ class MembersTest {
         assertThat(load(3000)).hasSize(30);
     }
 
-    @Test
-    void idsThatAnotherNodeWritesAfterALossRaiseNoAlarm() {
-        connect(3);
-        load(2000);
-        Cluster wiped = cluster(OUR_CLUSTER, Data.NOTHING);
-        restart(0, 3, wiped);
-        load(2000);
-
-        wiped.data().put(ID_KEY, ID);
-
-        assertServedBy(wiped);
-        assertThat(log).noneMatch(line -> line.contains("is refused"));
-    }
-
     /** A wiped founder has our cluster id. In an upgrade, our store has no id yet. */
     @ParameterizedTest
     @CsvSource({"0xC1, OURS, false", "0xC1, OURS, true", "0xF0, OURS, false", "0xF0, OURS, true", "0xC1, SLOTS, false",
@@ -409,12 +472,10 @@ class MembersTest {
         servers.forEach(server -> server.isDead = true);
         restart(0, 1, cluster(wipedId, Data.NOTHING));
         if (isUpFirst) {
-            assertThat(load(10_000)).isNotEmpty();
+            assertThat(load(10_000)).isEmpty();
         }
 
         restart(1, 3, real);
-        load(1000);
-        servers.get(0).transactions = 0;
 
         assertServedBy(real);
         assertThat(servers.get(0).transactions).isZero();
@@ -426,44 +487,15 @@ class MembersTest {
         servers.get(1).id = servers.get(0).id;
         servers.forEach(server -> server.isDead = true);
         restart(0, 2, cluster(OTHER_CLUSTER, Data.NOTHING));
-        assertThat(load(5000)).isNotEmpty();
+        assertThat(load(5000)).isEmpty();
 
         restart(2, 4, ours);
 
         assertServedBy(ours);
     }
 
-    @Test
-    void staysWithARestoredMemberWhenAnotherNodeBeginsAtTheWipedOnes() {
-        Cluster wiped = cluster(OTHER_CLUSTER, Data.NOTHING);
-        connect(3);
-        restart(1, 3, wiped);
-        load(3000);
-
-        wiped.data().put(ID_KEY, FOREIGN_ID);
-
-        assertServedBy(ours);
-    }
-
     @ParameterizedTest
-    @ValueSource(ints = {300, 700, 1500, 3000})
-    void aRefusedCopyStaysRefusedWhileOurStoreStallsAgainAndAgain(int uptime) {
-        connect(3);
-        restart(1, 3, cluster(OTHER_CLUSTER, Data.OURS));
-        load(3000);
-
-        for (int stall = 0; stall < 5; stall++) {
-            servers.get(0).isPaused = true;
-            load(SILENCE + 4000);
-            servers.get(0).isPaused = false;
-            load(uptime);
-        }
-
-        assertServedBy(ours);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, 4000", "0, 9900", "8000, 4000", "60000, 9900"})
+    @CsvSource({"0, 4000", "0, 60000", "60000, 60000"})
     void aStallDoesNotMoveTheClientToACopyThatItHasNotSeen(int idleTime, int stall) {
         connect(2);
         servers.get(1).isDead = true;
@@ -477,26 +509,6 @@ class MembersTest {
 
         assertServedBy(ours);
         assertThat(servers.get(1).transactions).isZero();
-    }
-
-    /** A later restore on its machines looks the same, so that needs the command in the log. */
-    @Test
-    void aRefusedCopyStaysRefusedAfterItWasDown() {
-        Cluster old = cluster(OTHER_CLUSTER, Data.OURS);
-        connect(3);
-        restart(1, 3, old);
-        load(3000);
-        servers.subList(1, 3).forEach(server -> server.isDead = true);
-        load(3000);
-        killAll();
-
-        restart(1, 3, old);
-
-        assertThat(load(10_000)).isEmpty();
-        assertThat(log).filteredOn(line -> line.contains("this command")).isNotEmpty()
-                .allMatch(line -> line.contains("was refused before, and may be out of date"));
-        old.data().put(ID_KEY, ID);
-        assertServedBy(old);
     }
 
     @Test

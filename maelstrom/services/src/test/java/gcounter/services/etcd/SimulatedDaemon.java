@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.primitives.Bytes;
+import com.google.protobuf.ByteString;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.Event;
@@ -19,6 +20,7 @@ import gcounter.services.message.Message;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,11 +28,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /** One process of a daemon on a fake clock: the real core and the real adapter to etcd, without threads or sockets. */
 final class SimulatedDaemon implements Outbox {
     static final String PREFIX = "c/";
+
+    private static final Contents ONLY_STORE = new Contents(1, ByteString.copyFromUtf8("a"));
 
     private final String name;
     private final Timeline time;
@@ -39,7 +46,12 @@ final class SimulatedDaemon implements Outbox {
     private final Flusher flusher;
     private final EtcdService store;
     private final Term term;
+    private final Recovery recovery;
+    private final Supplier<Contents> ours;
     private final Random random;
+    /** Gets the receiver and the content of its gossip. Without it, nodes see each other's totals in the store. */
+    private BiConsumer<String, Event.PeerTotals> peers = (dest, gossip) -> { };
+    private String storeId = "";
     /** What is due while the process is paused; null while it runs. */
     private List<Runnable> held;
     private long pausedAt;
@@ -61,7 +73,15 @@ final class SimulatedDaemon implements Outbox {
         }
     }
 
+    /** Starts a process whose store never changes. */
     SimulatedDaemon(String name, List<String> nodes, Duration retention, Etcd etcd, Timeline time, Random random) {
+        this(name, nodes, retention, etcd, () -> ONLY_STORE, time, random);
+    }
+
+    /** @param ours the store that {@code etcd} leads to. Call {@link #followStore} when it may have changed */
+    SimulatedDaemon(String name, List<String> nodes, Duration retention, Etcd etcd, Supplier<Contents> ours,
+            Timeline time, Random random) {
+        this.ours = ours;
         this.name = name;
         this.time = time;
         this.random = random;
@@ -74,15 +94,16 @@ final class SimulatedDaemon implements Outbox {
             }
         };
         KeyLeases leases = new KeyLeases(link, retention, this::nanos, random);
-        term = new Term(link, leases::forgetAll, this::nanos, () -> Instant.ofEpochMilli(time.now()),
+        term = new Term(link, leases::forgetUpTo, this::nanos, () -> Instant.ofEpochMilli(time.now()),
                 (kind, sentence) -> { });
-        store = new EtcdService(link, PREFIX, leases, term, this::onAnswer, (kind, sentence) -> {
+        recovery = new Recovery(link, ours, PREFIX, leases.life(), this::nanos, (kind, sentence) -> { });
+        store = new EtcdService(link, PREFIX, leases, term, recovery, this::onAnswer, (kind, sentence) -> {
             throw new AssertionError(sentence);
         });
         submitter = new Submitter(intake, intake.lane(0), this::nanos, FlusherSettings.MAX_WAITING);
         submitter.identify(name);
-        keepTerm();
         submit(() -> submitter.deliver(new Event.Init(name, nodes, new Client(name), 0)));
+        tick();
     }
 
     /** The key in etcd of an entry's main slot. */
@@ -98,7 +119,8 @@ final class SimulatedDaemon implements Outbox {
     void addOnce(String key, long delta, Caller caller) {
         int termOfConnection = term.number();
         Runnable read = () -> {
-            if (termOfConnection != Term.LAPSED && termOfConnection == term.number()) {
+            boolean isInTerm = termOfConnection != Term.LAPSED && termOfConnection == term.number();
+            if (isInTerm && recovery.closedSeconds() == 0) {
                 submit(() -> submitter.addOnce(new Client("c", caller), 0, delta, key));
             } else {
                 caller.onReply(false);
@@ -109,6 +131,37 @@ final class SimulatedDaemon implements Outbox {
         } else {
             held.add(random.nextBoolean() ? read : () -> time.after(random.nextInt(10_000), () -> whenRunning(read)));
         }
+    }
+
+    /** @param onValue does not run if the read fails */
+    void freshRead(LongConsumer onValue) {
+        whenRunning(() -> {
+            if (!recovery.lacksGeneration()) {
+                submit(() -> submitter.freshRead(new Client("c", onValue), 0));
+            }
+        });
+    }
+
+    void gossipTo(BiConsumer<String, Event.PeerTotals> network) {
+        peers = network;
+    }
+
+    void receive(Event.PeerTotals gossip) {
+        whenRunning(() -> submit(() -> submitter.deliver(gossip)));
+    }
+
+    /** Tells the flusher and the recovery of a new store. */
+    void followStore() {
+        String id = ours.get().id().toStringUtf8();
+        recovery.pollIfDue();
+        if (!id.equals(storeId)) {
+            storeId = id;
+            submit(() -> submitter.deliver(new Event.Task(() -> flusher.useStore(id, claimed -> { }))));
+        }
+    }
+
+    boolean isPaused() {
+        return held != null;
     }
 
     void pause() {
@@ -125,7 +178,7 @@ final class SimulatedDaemon implements Outbox {
         due.forEach(Runnable::run);
     }
 
-    private void whenRunning(Runnable task) {
+    void whenRunning(Runnable task) {
         if (held == null) {
             task.run();
         } else {
@@ -137,10 +190,11 @@ final class SimulatedDaemon implements Outbox {
         return time.nanos() - sleptNanos;
     }
 
-    private void keepTerm() {
+    private void tick() {
         if (isRunning()) {
             term.tick();
-            time.after(1000, () -> whenRunning(this::keepTerm));
+            followStore();
+            time.after(1000, () -> whenRunning(this::tick));
         }
     }
 
@@ -153,6 +207,7 @@ final class SimulatedDaemon implements Outbox {
     }
 
     private void onAnswer(Message message) {
+        followStore();
         try {
             JsonNode body = CanonicalJson.value(message.body());
             submit(() -> submitter.deliver(Event.Answer.of(SeqKv.SERVICE, body)));
@@ -170,7 +225,8 @@ final class SimulatedDaemon implements Outbox {
         }
     }
 
-    private boolean isRunning() {
+    /** Whether it has not ended. It may be paused. */
+    boolean isRunning() {
         return !killed && flusher.failure() == null;
     }
 
@@ -204,13 +260,23 @@ final class SimulatedDaemon implements Outbox {
 
     @Override
     public void error(Client client, long inReplyTo, int code, String text) {
-        assertThat(code).as(text).isIn(ErrorCode.TIMED_OUT, ErrorCode.TEMPORARILY_UNAVAILABLE);
-        ((Caller) client.origin()).onReply(false);
+        if (!text.contains("restored")) {
+            assertThat(code).as(text).isIn(ErrorCode.TIMED_OUT, ErrorCode.TEMPORARILY_UNAVAILABLE);
+        }
+        if (client.origin() instanceof Caller caller) {
+            caller.onReply(false);
+        }
     }
 
-    /** Drops gossip: the nodes see each other's totals in the store. */
     @Override
-    public void send(String dest, String body) {}
+    public void send(String dest, String body) {
+        try {
+            JsonNode totals = CanonicalJson.value(body.getBytes(StandardCharsets.UTF_8)).get("totals");
+            peers.accept(dest, new Event.PeerTotals(name, totals, storeId));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     @Override
     public void identify(String nodeId) {}
@@ -219,7 +285,9 @@ final class SimulatedDaemon implements Outbox {
     public void initOk(Client client, long inReplyTo) {}
 
     @Override
-    public void readOk(Client client, long inReplyTo, long value) {}
+    public void readOk(Client client, long inReplyTo, long value) {
+        ((LongConsumer) client.origin()).accept(value);
+    }
 
     @Override
     public void flush() {}

@@ -1,10 +1,10 @@
 package gcounter.services.etcd;
 
 import com.google.common.net.InetAddresses;
+import com.google.protobuf.Message;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
@@ -70,7 +70,7 @@ final class SimulatedMembers implements EtcdNetwork {
         boolean isCutOff;
         /** Grows with each start, which ends all connections and tokens. */
         int life;
-        /** How many of the test's transactions it has carried out. They have one operation, and probes have more. */
+        /** How many of the test's transactions it has carried out. They have one operation and a guard. */
         int transactions;
         int probes;
         int connections;
@@ -236,10 +236,7 @@ final class SimulatedMembers implements EtcdNetwork {
             } else if (request instanceof AuthenticateRequest) {
                 A login = (A) AuthenticateResponse.newBuilder().setToken(server.token()).build();
                 time.after(HASH_MILLIS + back, () -> call.end(login, Status.OK));
-            } else if (request instanceof LeaseKeepAliveRequest) { // it needs no token
-                A renewal = (A) LeaseKeepAliveResponse.newBuilder().setTTL(30).build();
-                time.after(back, () -> call.end(renewal, Status.OK));
-            } else if (server.needsLogin && !server.token().equals(headers.get(TOKEN))) {
+            } else if (lacksToken(server, request, headers)) {
                 if (server.holdsOldTokensBack && headers.containsKey(TOKEN)) {
                     return;
                 }
@@ -247,26 +244,33 @@ final class SimulatedMembers implements EtcdNetwork {
                 String text = headers.containsKey(TOKEN) ? "invalid auth token" : "user name is empty";
                 time.after(back, () -> call.end(null, status.withDescription("etcdserver: " + text)));
             } else {
-                A answer = (A) execute(server, (TxnRequest) request);
-                time.after(back, () -> call.end(answer, Status.OK));
+                try {
+                    A answer = (A) execute(server, request);
+                    time.after(back, () -> call.end(answer, Status.OK));
+                } catch (StatusException e) {
+                    time.after(back, () -> call.end(null, e.getStatus()));
+                }
             }
         }
 
-        private TxnResponse execute(Server server, TxnRequest request) {
+        private static boolean lacksToken(Server server, Object request, Metadata headers) {
+            boolean needsToken = server.needsLogin && !(request instanceof LeaseKeepAliveRequest);
+            return needsToken && !server.token().equals(headers.get(TOKEN));
+        }
+
+        private Message execute(Server server, Object request) throws StatusException {
             EtcdModel data = server.cluster.data();
-            TxnResponse response;
-            try {
-                response = (TxnResponse) data.execute(request, time.now());
-            } catch (StatusException e) {
-                throw new AssertionError("these tests use no lease", e);
-            }
-            if (request.getSuccessCount() > 1) {
+            Message response = (Message) data.execute(request, time.now());
+            if (request instanceof TxnRequest transaction && transaction.getCompareCount() == 0) {
                 server.probes++;
-            } else if (response.getSucceeded()) {
+            } else if (request instanceof TxnRequest transaction && transaction.getSuccessCount() == 1
+                    && ((TxnResponse) response).getSucceeded()) {
                 server.transactions++;
             }
-            return response.toBuilder().setHeader(ResponseHeader.newBuilder().setClusterId(server.cluster.id())
-                    .setMemberId(server.id)).build();
+            ResponseHeader header = ResponseHeader.newBuilder().setClusterId(server.cluster.id())
+                    .setMemberId(server.id).setRevision(data.revision()).build();
+            return response.toBuilder().setField(response.getDescriptorForType().findFieldByName("header"), header)
+                    .build();
         }
 
         /** As in gRPC, calls that wait for the handshake start another. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,7 +15,8 @@ class TermTest {
     private final Timeline time = new Timeline();
     private final FaultyEtcd etcd = new FaultyEtcd(new EtcdModel(time), time, new Random(1), 0);
     private final List<String> events = new ArrayList<>();
-    private final Term term = new Term(etcd, () -> events.add("lapse"), time::nanos,
+    private final List<Long> breaks = new ArrayList<>();
+    private final Term term = new Term(etcd, breaks::add, time::nanos,
             () -> Instant.ofEpochMilli(time.now()), (kind, sentence) -> events.add(kind));
 
     private void run(int seconds) {
@@ -42,11 +44,27 @@ class TermTest {
         run(5);
         assertThat(term.number()).isEqualTo(Term.LAPSED);
         assertThat(term.lease()).isEqualTo(KeyLeases.NONE);
-        assertThat(events).containsExactly("lapse", "etcd term");
+        assertThat(events).containsExactly("etcd term");
+        assertThat(breaks).isNotEmpty();
 
         run(2);
         assertThat(term.number()).isEqualTo(2);
         assertThat(term.lease()).isNotEqualTo(KeyLeases.NONE);
+    }
+
+    @Test
+    void aPauseAndAFailedRenewalAreBreaks() {
+        run(10);
+        assertThat(breaks).isEmpty();
+
+        time.pass(3_000);
+        term.noticePause();
+        run(2);
+        etcd.start(FaultyEtcd.Fault.DOWN, 500);
+        run(5);
+
+        assertThat(breaks).extracting(TimeUnit.NANOSECONDS::toSeconds).containsExactly(13L, 15L);
+        assertThat(term.number()).isEqualTo(1);
     }
 
     /** No lease can show a pause before the first one, and connections may be that old. */

@@ -36,6 +36,10 @@ class ClusterPageIT {
     private static final String CHECK = "Checking the cluster";
     private static final String REPLACE = "Replacing a member of etcd";
     private static final String RESTORE = "Backup and restore";
+    private static final String PAUSE = "The pause for keys";
+    private static final String STOP_DAEMON = "stop \"$COUNTER\"\n";
+    private static final String START_DAEMON = "start_counter\n" + repeated("ask https://$HERE:8080/readyz");
+    private static final String FRESH_READ = "ask \"https://$HERE:8080/v1/counter?read=fresh\"";
     private static final Pattern CURL_EXAMPLE = Pattern.compile("\\$ (curl .*)\n(.*)");
     private static final String ADD = "ask https://$HERE:8080/v1/counter/add -H Content-Type:application/json";
     private static final String LIST_DATA = "echo etcd-*/";
@@ -93,7 +97,7 @@ class ClusterPageIT {
         freeAFullQuota();
         restoreUnderRunningDaemons();
         replaceAMember();
-        restoreAfterARestart();
+        restoreWhileAllDaemonsAreDown();
 
         assertThat(pages.untaken()).as("commands that no test runs").isEmpty();
     }
@@ -143,12 +147,18 @@ class ClusterPageIT {
 
     private void restoreUnderRunningDaemons() {
         onOne(pages.take(RESTORE, "snapshot save"));
-        machines.forEach(machine -> addWithoutKey(machine, 100));
-        assertCountsExactly();
+        onOne(STOP_DAEMON + START_DAEMON);
+        machines.forEach(machine -> addWithKey(machine, 7000));
 
         restore("first");
-        onEach(pages.take(RESTORE, "read=fresh"));
-        restartDaemons(); // so that the value comes from etcd alone
+        for (OperatorShell machine : machines) {
+            assertThat(machine.run(repeated(FRESH_READ))).endsWith("{\"value\":" + acknowledged + "}");
+            assertThat(machine.run(failing(ADD + " -H Idempotency-Key:early -d '{\"delta\":1}'"))).contains("503");
+            machine.run(repeated("ask https://$HERE:8080/readyz"));
+        }
+        onOne(pages.take(PAUSE, "keys-complete"));
+        onEach(STOP_DAEMON); // so that the value comes from etcd alone
+        onEach(START_DAEMON);
         deleteOldData();
 
         assertCountsExactly();
@@ -166,23 +176,13 @@ class ClusterPageIT {
         killAndRestartEtcd(machines.get(0)); // the majority then needs the new member
     }
 
-    private void restoreAfterARestart() {
-        OperatorShell restarted = machines.get(0);
+    private void restoreWhileAllDaemonsAreDown() {
         onOne(pages.take(RESTORE, "snapshot save"));
-        restarted.run(pages.take(RESTORE, "stop \"$COUNTER\"") + pages.take(RESTORE, "start_counter"));
-        for (OperatorShell machine : machines) {
-            addWithoutKey(machine, 100);
-            addWithKey(machine, 7000);
-        }
+        onEach(STOP_DAEMON);
 
         restore("second");
-        String awaitRead = pages.take(RESTORE, "read=fresh");
-        machines.forEach(machine -> machine.begin(machine.equals(restarted) ? failing(awaitRead) : awaitRead));
-        machines.forEach(OperatorShell::finish);
-        assertThat(restarted.run("wait $COUNTER || echo status $?")).isEqualTo("status 1");
-        assertThat(restarted.run(pages.take(RESTORE, "grep"))).endsWith("without_keys=100 with_keys=7000 sum=7100");
-        restartDaemons();
-        restarted.run("SUM=7100\n" + pages.take(RESTORE, "SUM"));
+        onEach(START_DAEMON);
+        onOne(pages.take(PAUSE, "keys-complete"));
         deleteOldData();
 
         assertCountsExactly();
@@ -198,11 +198,7 @@ class ClusterPageIT {
         onEach(pages.take(RESTORE, "stop \"$ETCD\""));
         onEach(restore);
         assertThat(onOne(repeated(printClusterId))).doesNotContain(oldId);
-    }
-
-    private void restartDaemons() {
-        onEach(pages.take(RESTORE, "stop \"$COUNTER\""));
-        onEach(pages.take(RESTORE, "start_counter"));
+        onOne(pages.take(RESTORE, "put gcounter/store-id"));
     }
 
     private void deleteOldData() {
@@ -228,20 +224,13 @@ class ClusterPageIT {
     private void assertCountsExactly() {
         machines.forEach(machine -> addWithKey(machine, 1));
         for (OperatorShell machine : machines) {
-            String read = machine.run(repeated("ask \"https://$HERE:8080/v1/counter?read=fresh\""));
+            String read = machine.run(repeated(FRESH_READ));
             assertThat(read).endsWith("{\"value\":" + acknowledged + "}");
         }
     }
 
     private void addWithKey(OperatorShell machine, long delta) {
         machine.run(repeated(ADD + " -H Idempotency-Key:after-" + acknowledged + " -d '{\"delta\":" + delta + "}'"));
-        acknowledged += delta;
-    }
-
-    /** An add that times out still counts, and the add of 0 waits for that. */
-    private void addWithoutKey(OperatorShell machine, long delta) {
-        String add = "tell '{\"type\":\"add\",\"msg_id\":1,\"delta\":%s}' | grep add_ok";
-        machine.run(add.formatted(delta) + " || " + repeated(add.formatted(0)));
         acknowledged += delta;
     }
 

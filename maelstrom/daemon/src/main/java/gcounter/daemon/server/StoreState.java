@@ -1,0 +1,25 @@
+package gcounter.daemon.server;
+
+import gcounter.services.etcd.EtcdStore;
+import gcounter.services.etcd.StoreSize;
+
+/** What is known of the store just now, for the handlers and the metrics. Any thread. */
+public interface StoreState {
+    /** Whether the store can take more keys of adds. Etcd enforces its own quota. */
+    boolean hasRoomForKeys();
+
+    /** See {@link EtcdStore#term}. A store in memory has only one term. */
+    int term();
+
+    /** For how long a restored store still refuses adds with keys; 0 if it takes them. */
+    long closedSeconds();
+
+    /** Whether the store was restored, and the operator has not written its next generation yet. */
+    boolean lacksGeneration();
+
+    /** How full the store is. */
+    StoreSize size();
+
+    /** See {@link EtcdStore#refusedMembers}. */
+    long refusedMembers();
+}
