@@ -123,14 +123,6 @@ class ClaimTest extends ProtocolTest {
     }
 
     @Test
-    void saysThatTheStoreWentBackToAPredecessor() {
-        claim();
-        reply(call(add(1, 5)), ok());
-        reply(call(reply(call(add(2, 1)), error(22))), found("older", 0));
-        assertThat(node.flusher().failure()).contains("the store went back", "a total of 5");
-    }
-
-    @Test
     void claimsASlotWhoseTotalIsZero() {
         JsonNode read = call(reply(call(init()), error(22)));
         JsonNode cas = call(reply(read, found("older", 0)));

@@ -74,6 +74,11 @@ public final class StoreLink implements StoreState {
         return backend instanceof EtcdStore etcd && etcd.lacksGeneration();
     }
 
+    @Override
+    public boolean awaitsOtherNodes() {
+        return backend instanceof EtcdStore etcd && etcd.awaitsOtherNodes();
+    }
+
     /** Asks the store; see {@link gcounter.node.wire.Outbox#call}. Any thread. */
     void call(byte[] bodyStart, long messageId) {
         byte[] body = Bytes.concat(bodyStart, ByteBuilder.utf8(",\"msg_id\":" + messageId + '}'));

@@ -17,6 +17,9 @@ public interface StoreState {
     /** Whether the store was restored, and the operator has not written its next generation yet. */
     boolean lacksGeneration();
 
+    /** Whether a restored store leaves calls unanswered on purpose, while other nodes write their totals. */
+    boolean awaitsOtherNodes();
+
     /** How full the store is. */
     StoreSize size();
 

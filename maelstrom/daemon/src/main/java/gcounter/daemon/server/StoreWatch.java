@@ -28,11 +28,13 @@ public final class StoreWatch implements Runnable {
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(2);
 
     private final SeqKv store;
+    private final StoreState state;
     private final RecentAdds recentAdds;
     private final Log log;
 
-    public StoreWatch(SeqKv store, RecentAdds recentAdds, Log log) {
+    public StoreWatch(SeqKv store, StoreState state, RecentAdds recentAdds, Log log) {
         this.store = store;
+        this.state = state;
         this.recentAdds = recentAdds;
         this.log = log;
     }
@@ -53,7 +55,7 @@ public final class StoreWatch implements Runnable {
     public void run() {
         recentAdds.tick();
         String problem = problem(store, recentAdds);
-        if (problem != null) {
+        if (problem != null && !state.awaitsOtherNodes()) {
             log.limited("progress", "The node retries without progress, and is not ready.", "reason", problem);
         }
     }

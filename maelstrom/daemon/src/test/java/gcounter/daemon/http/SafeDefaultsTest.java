@@ -91,11 +91,12 @@ class SafeDefaultsTest {
     }
 
     @Test
-    void refusesFreshReadsUntilARestoredStoreHasItsGeneration() throws IOException {
+    void refusesFreshReadsAndKeysUntilARestoredStoreHasItsGeneration() throws IOException {
         server.daemon.restore(700, false);
 
         assertRefused(get("/v1/counter?read=fresh"), 503, "until the operator writes the next generation");
         assertThat(ask(get("/v1/counter?read=fresh")).retryAfter()).isEqualTo("1");
+        assertRefused(add("{\"delta\":1}", KEY), 503, "until the operator writes the next generation");
     }
 
     @Test

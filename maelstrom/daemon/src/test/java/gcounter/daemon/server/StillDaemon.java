@@ -66,7 +66,7 @@ public final class StillDaemon {
         limits = new ClientLimits(options, 512 << 20, 1);
         handler = new LoopHandler(loop, submitter, () -> { }, options, limits, state);
         watchdog = new Watchdog(List.of(handler), failures::add);
-        storeWatch = new StoreWatch(flusher.store(), outbox.recentAdds(), new Log(logged::add, "n0"));
+        storeWatch = new StoreWatch(flusher.store(), state, outbox.recentAdds(), new Log(logged::add, "n0"));
     }
 
     /** Lets the watchdog probe, and wait for so many seconds, in which the flusher takes no turn. */
@@ -194,6 +194,11 @@ public final class StillDaemon {
         @Override
         public boolean lacksGeneration() {
             return lacksGeneration;
+        }
+
+        @Override
+        public boolean awaitsOtherNodes() {
+            return false;
         }
 
         @Override

@@ -74,6 +74,11 @@ public final class EtcdStore implements Backend {
         return recovery.closedSeconds();
     }
 
+    /** See {@link Recovery#awaitsOtherNodes}. Any thread. */
+    public boolean awaitsOtherNodes() {
+        return recovery.awaitsOtherNodes();
+    }
+
     /** See {@link Recovery#lacksGeneration}. Any thread. */
     public boolean lacksGeneration() {
         return recovery.lacksGeneration();

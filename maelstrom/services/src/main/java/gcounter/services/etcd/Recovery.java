@@ -3,10 +3,12 @@ package gcounter.services.etcd;
 import com.google.protobuf.ByteString;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.services.shell.CommandText;
+import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.TxnRequest;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -16,35 +18,44 @@ import java.util.function.Supplier;
  * Holds back what a restored store can't answer correctly yet. For the client's thread, except where noted.
  *
  * <p><b>The keys of adds</b> since the snapshot are lost, so their repeats would count again. A store therefore takes
- * keys only while {@code CLUSTER/keys-complete} names its store id and etcd's cluster id. A restore changes both, so it
- * <em>closes</em> the store by itself. Any node that has used the store for the life of a key <em>opens</em> it. A
- * store that has neither this key nor a generation is new or upgraded, and opens at once.
+ * keys only while {@code CLUSTER/keys-complete} names its store id and etcd's cluster id, as {@code ID@CLUSTER}. A
+ * restore changes both, so it <em>closes</em> the store by itself. Any node that has used the new generation for the
+ * life of a key <em>opens</em> it. A store that has neither this key nor a generation is new or upgraded, and opens at
+ * once. Until a store opens, the key holds its name and the word "closed", so that a further restore shows too.
  *
  * <p><b>The totals</b> since the snapshot return as the nodes move to the new generation. So listings wait for that.
  */
 final class Recovery {
     /**
-     * A running node probes each second, and then needs a few round trips for its claims. The time also outlasts the
-     * fresh reads that a starting node has accepted before it knew of the restore.
+     * A node without a store probes each second, and then needs a few round trips for its claims. The time also
+     * outlasts the fresh reads that a starting node has accepted before it knew of the restore.
      */
-    private static final Duration MOVING_TIME = Duration.ofSeconds(5);
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final long MOVING_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The node repeats a listing within this time. */
+    private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private enum State {
+        /** The node has just started. */
+        UNKNOWN,
+        /** The store is a restored one, but other nodes may still wait for its generation with their totals. */
+        LACKS_GENERATION,
+        CLOSED,
+        OPEN
+    }
 
     private final Etcd client;
     private final Supplier<Contents> ours;
-    private final String key;
+    private final ByteString key;
     private final Duration keyLife;
     private final LongSupplier clock;
     private final BiConsumer<String, String> log;
     /** The store that the other fields describe. */
     private Contents store = Contents.UNKNOWN;
     private long nextPoll;
-    private boolean isOpen;
-    /** Whether this node has moved to the store or has found it closed, and since when. */
-    private boolean isRestored;
-    private volatile long restoredAt;
-    private volatile boolean isClosed;
-    private volatile boolean lacksGeneration;
+    private volatile State state = State.UNKNOWN;
+    private volatile long opensAt;
+    private volatile long listsAt;
 
     /**
      * @param ours   the store that the client uses
@@ -55,34 +66,43 @@ final class Recovery {
             BiConsumer<String, String> log) {
         this.client = client;
         this.ours = ours;
-        this.key = prefix + "keys-complete";
+        this.key = ByteString.copyFromUtf8(prefix + "keys-complete");
         this.keyLife = keyLife;
         this.clock = clock;
         this.log = log;
+        this.listsAt = clock.getAsLong() - RESEND_NANOS;
     }
 
     boolean takesKeys() {
-        return isOpen && store.equals(ours.get());
+        return state == State.OPEN && store.equals(ours.get());
     }
 
     @Safeguard("listings wait for the other nodes")
     boolean allowsListings() {
-        boolean isSettled = isRestored ? age().compareTo(MOVING_TIME) >= 0 : isOpen;
-        return isSettled && store.equals(ours.get());
+        return state != State.UNKNOWN && hasCome(listsAt) && store.equals(ours.get());
     }
 
-    /** Returns the seconds for which the store stays closed at most; 0 unless it is known to be closed. Any thread. */
+    /** Whether a listing may be unanswered because it was held back. Any thread. */
+    boolean awaitsOtherNodes() {
+        return !hasCome(listsAt + RESEND_NANOS);
+    }
+
+    /** Returns the seconds until the store opens, as far as they are known; 0 unless it is closed. Any thread. */
     long closedSeconds() {
-        return isClosed ? Math.max(1, keyLife.toSeconds() - age().toSeconds()) : 0;
+        return switch (state) {
+            case UNKNOWN, OPEN -> 0;
+            case LACKS_GENERATION -> keyLife.toSeconds();
+            case CLOSED -> Math.max(1, TimeUnit.NANOSECONDS.toSeconds(opensAt - clock.getAsLong()));
+        };
     }
 
-    /** Whether the store is closed, and other nodes may still wait for its generation with their totals. Any thread. */
+    /** Any thread. */
     boolean lacksGeneration() {
-        return lacksGeneration;
+        return state == State.LACKS_GENERATION;
     }
 
-    private Duration age() {
-        return Duration.ofNanos(clock.getAsLong() - restoredAt);
+    private boolean hasCome(long time) {
+        return clock.getAsLong() - time >= 0;
     }
 
     /** Call this as soon as the client has a new store, and at least once a second. */
@@ -90,9 +110,9 @@ final class Recovery {
         if (!store.equals(ours.get())) {
             watch(ours.get());
         }
-        if (store.hasId() && !isOpen && clock.getAsLong() - nextPoll >= 0) {
-            nextPoll = clock.getAsLong() + POLL_INTERVAL.toNanos();
-            ask(EtcdCall.range(ByteString.copyFromUtf8(key)), this::onPolled);
+        if (store.hasId() && state != State.OPEN && hasCome(nextPoll)) {
+            nextPoll = clock.getAsLong() + POLL_NANOS;
+            ask(TxnRequest.newBuilder().addSuccess(EtcdCall.range(key)), this::onPolled);
         }
     }
 
@@ -100,60 +120,80 @@ final class Recovery {
         boolean hasMoved = store.hasId();
         store = next;
         nextPoll = clock.getAsLong();
-        isOpen = false;
-        lacksGeneration = false;
         if (hasMoved) {
-            close();
+            close(State.CLOSED);
         }
     }
 
-    private void onPolled(String found) {
+    private void onPolled(KeyValue entry) {
+        String found = entry.getValue().toStringUtf8();
         String idPart = store.name().id() + "@";
         String name = idPart + store.name().etcd();
         boolean isNew = found.isEmpty() && store.generation() == 0;
         @Safeguard("a restored store stays closed for the life of a key")
-        boolean mayOpen = isNew || (isClosed && age().compareTo(keyLife) >= 0);
+        boolean mayOpen = isNew || (state == State.CLOSED && hasCome(opensAt));
         if (found.equals(name)) {
             open();
+        } else if (found.startsWith(idPart) && !found.equals(closed(name))) {
+            awaitGeneration();
         } else if (mayOpen) {
-            RequestOp put = EtcdCall.put(ByteString.copyFromUtf8(key), ByteString.copyFromUtf8(name), KeyLeases.NONE);
-            ask(put, nothing -> open());
+            ask(put(name), nothing -> open());
         } else {
-            lacksGeneration = found.startsWith(idPart);
-            stayClosed(name);
+            stayClosed(name, entry);
         }
     }
 
-    private void stayClosed(String name) {
-        if (!isClosed) {
-            close();
+    private static String closed(String name) {
+        return name + " closed";
+    }
+
+    private void awaitGeneration() {
+        if (state != State.LACKS_GENERATION) {
+            close(State.LACKS_GENERATION);
+        }
+        log.accept("etcd generation", "Etcd was restored. Adds with keys and fresh reads are refused until you take "
+                + "the last step of the restore, and write the next generation of the store id.");
+    }
+
+    private void stayClosed(String name, KeyValue entry) {
+        if (state != State.CLOSED) {
+            close(State.CLOSED);
+        }
+        if (!entry.getValue().toStringUtf8().equals(closed(name))) {
+            Compare isUnchanged = entry.getModRevision() == 0
+                    ? EtcdCall.absent(key)
+                    : EtcdCall.holds(key, entry.getValue());
+            ask(put(closed(name)).addCompare(isUnchanged), nothing -> { });
         }
         log.accept("etcd keys", "A restore may have erased keys, so adds with keys are refused for up to "
-                + closedSeconds() + " s. If no client repeats an add from before the restore, you can end that with: "
-                + "etcdctl put " + key + " " + CommandText.quoted(name));
+                + closedSeconds() + " s. If no client repeats an add from before the restore, you can end that. With "
+                + "your flags for etcd, run: etcdctl put " + key.toStringUtf8() + " " + CommandText.quoted(name));
     }
 
-    private void close() {
-        restoredAt = clock.getAsLong();
-        isRestored = true;
-        isClosed = true;
+    private void close(State closed) {
+        opensAt = clock.getAsLong() + keyLife.toNanos();
+        listsAt = clock.getAsLong() + MOVING_NANOS;
+        state = closed;
+        log.accept("etcd restored", "This node waits 5 s for the totals of the other nodes before it answers.");
     }
 
     private void open() {
-        if (isClosed) {
+        if (state != State.UNKNOWN) {
             log.accept("etcd open", "This node takes adds with keys again.");
         }
-        isOpen = true;
-        isClosed = false;
-        lacksGeneration = false;
+        state = State.OPEN;
     }
 
-    /** @param to gets the value that was read, if any. It does not run after a failure, or if it is too late */
-    private void ask(RequestOp operation, Consumer<String> to) {
+    private TxnRequest.Builder put(String value) {
+        return TxnRequest.newBuilder().addSuccess(EtcdCall.put(key, ByteString.copyFromUtf8(value), KeyLeases.NONE));
+    }
+
+    /** @param to gets what was read, if anything. It does not run after a failure, or if it is too late */
+    private void ask(TxnRequest.Builder transaction, Consumer<KeyValue> to) {
         Contents asked = store;
-        client.call(KVGrpc.getTxnMethod(), TxnRequest.newBuilder().addSuccess(operation).build(), result -> {
-            if (result.answer() != null && asked.equals(ours.get()) && !isOpen) {
-                to.accept(StoreKey.lastRead(result.answer()).getValue().toStringUtf8());
+        client.call(KVGrpc.getTxnMethod(), transaction.build(), result -> {
+            if (result.answer() != null && asked.equals(ours.get()) && state != State.OPEN) {
+                to.accept(StoreKey.lastRead(result.answer()));
             }
         });
     }

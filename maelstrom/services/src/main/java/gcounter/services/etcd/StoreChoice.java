@@ -152,12 +152,20 @@ final class StoreChoice {
 
     private void reportRefusal(Member member, boolean isServed) {
         Contents found = member.contents();
-        String held = found.equals(ours()) ? "an earlier state of " + found : found.toString();
-        String advice = isServed
-                ? "Wipe that member, and let it join its cluster again or take it off --store."
-                : "If that store is gone for good, and this member has what the counter is to go on with, run: "
-                        + member.etcdctl() + " put " + key + " " + CommandText.quoted(ours().nextId(found));
-        log.accept("etcd refused " + member + isServed, "etcd at " + member + " is refused, because it holds " + held
-                + ", and this node uses " + ours() + ". " + advice);
+        String reason = found.equals(ours()) ? "it has shown an earlier state of " + found : "it holds " + found;
+        log.accept("etcd refused " + member + isServed, "etcd at " + member + " is refused, because " + reason
+                + ", and this node uses " + ours() + ". " + (isServed ? adviceBesideOurs(found) : offerToGoOn(member)));
+    }
+
+    private String adviceBesideOurs(Contents found) {
+        return found.succeeds(ours())
+                ? "To go on with that generation, stop the old store, and write a later one. Otherwise wipe the member."
+                : "Wipe that member, and let it join its cluster again or take it off --store.";
+    }
+
+    private String offerToGoOn(Member member) {
+        return "Leave this node running, because it may have totals that the member lacks. If the node's store is gone "
+                + "for good, and the counter is to go on with this member's data, run: " + member.etcdctl() + " put "
+                + key + " " + CommandText.quoted(ours().nextId(member.contents()));
     }
 }

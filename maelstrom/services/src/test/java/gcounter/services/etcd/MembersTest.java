@@ -345,6 +345,7 @@ class MembersTest {
         connect(3);
         restart(2, 3, leftOver);
         load(RECOVERY);
+        assertThat(log).isNotEmpty().allMatch(line -> line.contains("stop the old store, and write a later one"));
 
         servers.subList(0, 2).forEach(server -> server.isPaused = true);
         assertThat(load(30_000)).isEmpty();
@@ -413,7 +414,7 @@ class MembersTest {
         raiseRevision(clone, 1000);
         servers.subList(1, 3).forEach(server -> server.isPaused = true);
         assertThat(load(SILENCE)).isEmpty();
-        assertThat(log).anyMatch(line -> line.contains("is refused, because it holds an earlier state of the store"));
+        assertThat(log).anyMatch(line -> line.contains("is refused, because it has shown an earlier state"));
 
         restart(0, 1, ours);
         servers.get(0).id++;

@@ -38,6 +38,7 @@ class RecoveryTest {
     @Test
     void aNewOrUpgradedStoreOpensAtOnceAndInSilence() {
         use("a", 0xC1);
+        assertThat(recovery.awaitsOtherNodes()).isFalse();
         long calls = etcd.calls();
         run(60);
 
@@ -49,38 +50,55 @@ class RecoveryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a, a@c1, true", "a.1, a@c1, false", "a.1, , false", "a.2, a.1@c2, false"})
-    void aStartingNodeOpensARestoredStoreAfterTheLifeOfAKey(String id, String complete, boolean lacksGeneration) {
+    @CsvSource({"a.1, a@c1", "a.1, ", "a.2, a.1@c1 closed", "a.2, a.2@c2 closed"})
+    void aStartingNodeOpensANewGenerationAfterTheLifeOfAKey(String id, String complete) {
         if (complete != null) {
             model.put(KEY, complete);
         }
 
         use(id, 0xC2);
-        run(LIFE_SECONDS - 10);
+        run(LIFE_SECONDS - 11);
         assertThat(recovery.takesKeys()).isFalse();
         assertThat(recovery.closedSeconds()).isEqualTo(10);
-        assertThat(recovery.lacksGeneration()).isEqualTo(lacksGeneration);
+        assertThat(recovery.lacksGeneration()).isFalse();
+        assertThat(model.get(KEY)).isEqualTo(id + "@c2 closed");
 
         run(12);
         assertThat(recovery.takesKeys()).isTrue();
         assertThat(recovery.closedSeconds()).isZero();
-        assertThat(recovery.lacksGeneration()).isFalse();
         assertThat(model.get(KEY)).isEqualTo(id + "@c2");
+    }
+
+    /** The second snapshot is from the pause after an earlier restore. */
+    @ParameterizedTest
+    @CsvSource({"a, a@c1", "a.1, a.1@c1 closed"})
+    void aRestoredStoreNeverOpensWithoutItsGeneration(String id, String complete) {
+        model.put(KEY, complete);
+
+        use(id, 0xC2);
+        run(2 * LIFE_SECONDS);
+
+        assertThat(recovery.lacksGeneration()).isTrue();
+        assertThat(recovery.takesKeys()).isFalse();
+        assertThat(model.get(KEY)).isEqualTo(complete);
+        assertThat(log).anyMatch(line -> line.contains("next generation")).noneMatch(line -> line.contains("etcdctl"));
     }
 
     @Test
     void theCommandInTheLogOpensTheStoreButListingsStillWaitForTheOtherNodes() {
         use("a", 0xC1);
         use("a.1", 0xC2);
-        assertThat(log).singleElement().asString().endsWith("etcdctl put " + KEY + " a.1@c2");
+        assertThat(log).last().asString().endsWith("etcdctl put " + KEY + " a.1@c2");
 
         model.put(KEY, "a.1@c2");
         run(2);
         assertThat(recovery.takesKeys()).isTrue();
         assertThat(recovery.allowsListings()).isFalse();
+        assertThat(recovery.awaitsOtherNodes()).isTrue();
 
-        run(2);
+        run(3);
         assertThat(recovery.allowsListings()).isTrue();
+        assertThat(recovery.awaitsOtherNodes()).isFalse();
     }
 
     @Test

@@ -61,8 +61,6 @@ final class RestoreSimulation {
     private long acknowledged;
     /** The adds that a restore was allowed to lose. */
     private long forfeited;
-    /** Whether a daemon that starts can't tell that etcd was restored. */
-    private boolean isRestoreHidden;
 
     /** A process of a node, with its client of etcd. */
     private final class Process {
@@ -190,8 +188,8 @@ final class RestoreSimulation {
     }
 
     private void read() {
-        long floor = isRestoreHidden ? 0 : acknowledged;
-        anyProcess().daemon.freshRead(value -> check("a fresh read", value, isRestoreHidden ? 0 : floor));
+        long floor = acknowledged;
+        anyProcess().daemon.freshRead(value -> check("a fresh read", value, floor));
     }
 
     private void check(String what, long value, long floor) {
@@ -260,13 +258,11 @@ final class RestoreSimulation {
         exposed.forEach(this::forfeit);
 
         String id = snapshot.get(ID_KEY);
-        isRestoreHidden = !snapshot.get(PREFIX + "keys-complete").startsWith(id + "@");
         real = new Cluster(real.id() + 1, snapshot.restored());
         servers.forEach(server -> restart(server, real));
         loadWhileExposed(exposed, random.nextInt(any(List.of(10, 10_000))));
         real.data().put(ID_KEY, id.replaceFirst("\\..*", "") + "." + real.id());
         loadWhileExposed(exposed, random.nextInt(5_000, 10_000));
-        isRestoreHidden = false;
 
         settle();
         exposed.forEach(this::forfeit);
