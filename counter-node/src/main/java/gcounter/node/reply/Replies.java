@@ -77,13 +77,19 @@ public final class Replies {
         return expired;
     }
 
-    /**
-     * Answers all waiting requests with an error, which is a definite one if their expiry would have been. Their
-     * backlogs must not be used again.
-     */
+    /** Answers all waiting requests with an error, because the node ends. */
     public void abandon(String reason) {
+        abandon(ErrorCode.CRASHED, reason);
+    }
+
+    /**
+     * Answers all waiting requests with an error. Their backlogs must not be used again.
+     *
+     * @param inDoubt the code for the requests whose expiry would not have been a definite error
+     */
+    public void abandon(int inDoubt, String reason) {
         for (Backlog backlog : backlogs) {
-            int code = backlog.expiryCode == ErrorCode.TIMED_OUT ? ErrorCode.CRASHED : backlog.expiryCode;
+            int code = backlog.expiryCode == ErrorCode.TIMED_OUT ? inDoubt : backlog.expiryCode;
             while (backlog.size() > 0) {
                 backlog.failOldest(code, reason);
             }

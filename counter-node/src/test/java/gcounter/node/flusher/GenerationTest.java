@@ -10,6 +10,7 @@ import gcounter.node.intake.Event;
 import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.store.Claimed;
 import gcounter.node.wire.Client;
+import gcounter.node.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,7 +111,7 @@ class GenerationTest extends ProtocolTest {
 
         List<JsonNode> output = useStore("a.1");
 
-        assertThat(code(answer(output))).isEqualTo(13);
+        assertThat(code(answer(output))).isEqualTo(ErrorCode.TIMED_OUT);
         assertThat(reply(commit, ok())).isEmpty();
         assertThat(total(call(output))).isEqualTo(25);
     }

@@ -135,7 +135,7 @@ final class Recovery {
         if (found.equals(name)) {
             open();
         } else if (found.startsWith(idPart) && !found.equals(closed(name))) {
-            awaitGeneration();
+            awaitGeneration(name, found);
         } else if (mayOpen) {
             ask(put(name), nothing -> open());
         } else {
@@ -147,12 +147,13 @@ final class Recovery {
         return name + " closed";
     }
 
-    private void awaitGeneration() {
+    private void awaitGeneration(String name, String found) {
         if (state != State.LACKS_GENERATION) {
             close(State.LACKS_GENERATION);
         }
-        log.accept("etcd generation", "Etcd was restored. Adds with keys and fresh reads are refused until you take "
-                + "the last step of the restore, and write the next generation of the store id.");
+        log.accept("etcd generation", "Etcd was restored, because " + key.toStringUtf8() + " holds " + found
+                + " and not " + name + ". Adds with keys and fresh reads are refused until you take the last step of "
+                + "the restore, and write the next generation into the key store-id beside it.");
     }
 
     private void stayClosed(String name, KeyValue entry) {

@@ -260,9 +260,7 @@ final class SimulatedDaemon implements Outbox {
 
     @Override
     public void error(Client client, long inReplyTo, int code, String text) {
-        if (!text.contains("restored")) {
-            assertThat(code).as(text).isIn(ErrorCode.TIMED_OUT, ErrorCode.TEMPORARILY_UNAVAILABLE);
-        }
+        assertThat(code).as(text).isIn(ErrorCode.TIMED_OUT, ErrorCode.TEMPORARILY_UNAVAILABLE);
         if (client.origin() instanceof Caller caller) {
             caller.onReply(false);
         }
