@@ -139,6 +139,7 @@ class EtcdIT {
                 EtcdMembers other = new EtcdMembers(1, Files.createDirectory(directory.resolve("other")));
                 EtcdStore store = new EtcdStore(new EtcdOptions(List.of(ours.uris().get(0), other.uris().get(0)), "a/",
                         Duration.ofSeconds(30), false), asker.waker(), (kind, sentence) -> log.add(sentence))) {
+            ours.put("a/store-id", "ours"); // between two empty ones, the client would not choose
             asker.ask(store, "n0", "seq-kv", write);
             ours.kill(0);
 
