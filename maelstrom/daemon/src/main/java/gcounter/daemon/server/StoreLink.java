@@ -28,9 +28,9 @@ public final class StoreLink implements StoreState {
     private final Consumer<Event> intake;
     private final Runnable serve;
     private final Consumer<String> useStore;
-    /** The store that the flusher has been told to use. */
+    /** The latest store that this link has announced to the flusher. */
     private StoreName announced = StoreName.UNKNOWN;
-    /** The store that it uses. */
+    /** The store that the flusher uses. */
     private volatile StoreName name = StoreName.UNKNOWN;
 
     /**

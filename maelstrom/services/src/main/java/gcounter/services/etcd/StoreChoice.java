@@ -66,10 +66,13 @@ final class StoreChoice {
         }
     }
 
-    /** Returns the later generations that members serve. */
+    /** Returns the later generations that members serve, and that the node may go to. */
     List<Contents> successors(Collection<Member> members) {
-        return members.stream().filter(Member::serves).map(Member::contents)
-                .filter(contents -> ours().hasId() && contents.succeeds(ours())).toList();
+        return members.stream().filter(Member::serves).map(Member::contents).filter(this::isSuccessor).toList();
+    }
+
+    private boolean isSuccessor(Contents contents) {
+        return ours().hasId() && contents.succeeds(ours()) && !outlived.contains(contents);
     }
 
     /** Our store has answered a probe that was sent after these {@link #successors} were found. */
@@ -113,8 +116,7 @@ final class StoreChoice {
         if (members.stream().anyMatch(this::isServedBy)) {
             return Optional.empty();
         }
-        return successors(members).stream().filter(contents -> !outlived.contains(contents))
-                .max(Comparator.comparingLong(Contents::generation));
+        return successors(members).stream().max(Comparator.comparingLong(Contents::generation));
     }
 
     private void move(Contents next, Collection<Member> members) {
@@ -146,8 +148,7 @@ final class StoreChoice {
 
     /** A probe from before this store was ours proves nothing, and a successor is not refused yet. */
     private boolean isRefused(Member member) {
-        boolean isSuccessor = member.contents().succeeds(ours()) && !outlived.contains(member.contents());
-        return member.serves() && member.wasProbedFor(ours()) && !isServedBy(member) && !isSuccessor;
+        return member.serves() && member.wasProbedFor(ours()) && !isServedBy(member) && !isSuccessor(member.contents());
     }
 
     private void reportRefusal(Member member, boolean isServed) {

@@ -169,23 +169,17 @@ class MembersTest {
             case DIES -> server.isDead = true;
             case IS_CUT_OFF -> server.isCutOff = true;
             case SLOWS_DOWN -> server.roundTrip = 800; // within the deadline, so no call fails
-            case IS_REPLACED -> restart(server, cluster(OTHER_CLUSTER, Data.NOTHING));
+            case IS_REPLACED -> server.restart(cluster(OTHER_CLUSTER, Data.NOTHING));
         }
     }
 
     private void restart(int from, int to, Cluster cluster) {
-        servers.subList(from, to).forEach(server -> restart(server, cluster));
-    }
-
-    private static void restart(Server server, Cluster cluster) {
-        server.isDead = false;
-        server.life++;
-        server.cluster = cluster;
+        servers.subList(from, to).forEach(server -> server.restart(cluster));
     }
 
     private static void heal(Server server, int roundTrip) {
         if (server.isDead) {
-            restart(server, server.cluster);
+            server.restart(server.cluster);
         }
         server.isPaused = false;
         server.isCutOff = false;
@@ -259,7 +253,7 @@ class MembersTest {
     void anotherStoreNeverStandsInForOneThatHangs(Data held) {
         connect(2);
         assertServedBy(ours);
-        restart(servers.get(1), cluster(OTHER_CLUSTER, held));
+        servers.get(1).restart(cluster(OTHER_CLUSTER, held));
         load(2 * RECOVERY);
 
         servers.get(0).isPaused = true;
@@ -545,7 +539,7 @@ class MembersTest {
         failInTurn(failing, errors);
         assertThat(log).hasSize(8);
 
-        restart(failing, ours);
+        failing.restart(ours);
         load(RECOVERY);
         failInTurn(failing, errors);
         assertThat(log).hasSize(16);

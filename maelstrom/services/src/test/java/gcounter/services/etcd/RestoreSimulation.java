@@ -259,7 +259,7 @@ final class RestoreSimulation {
 
         String id = snapshot.get(ID_KEY);
         real = new Cluster(real.id() + 1, snapshot.restored());
-        servers.forEach(server -> restart(server, real));
+        servers.forEach(server -> server.restart(real));
         loadWhileExposed(exposed, random.nextInt(any(List.of(10, 10_000))));
         real.data().put(ID_KEY, id.replaceFirst("\\..*", "") + "." + real.id());
         loadWhileExposed(exposed, random.nextInt(5_000, 10_000));
@@ -291,7 +291,7 @@ final class RestoreSimulation {
             case 1 -> new Cluster(-real.id(), snapshot.restored());
             default -> cloneThatFallsBehind();
         };
-        restart(servers.get(0), impostor);
+        servers.get(0).restart(impostor);
         load(random.nextInt(3000));
         List<Server> others = servers.subList(1, 3);
         others.forEach(server -> server.isPaused = true);
@@ -305,7 +305,7 @@ final class RestoreSimulation {
         }
         others.forEach(server -> server.isPaused = false);
         load(SETTLE);
-        restart(servers.get(0), real);
+        servers.get(0).restart(real);
         servers.get(0).id++; // the operator has replaced it
     }
 
@@ -316,12 +316,6 @@ final class RestoreSimulation {
         }
         time.pass(SETTLE);
         return clone;
-    }
-
-    private static void restart(Server server, Cluster cluster) {
-        server.isDead = false;
-        server.life++;
-        server.cluster = cluster;
     }
 
     /** Call this when all processes have settled. */

@@ -82,6 +82,13 @@ final class SimulatedMembers implements EtcdNetwork {
             this.roundTrip = roundTrip;
         }
 
+        /** Starts it anew, as a member of this cluster. */
+        void restart(Cluster next) {
+            isDead = false;
+            life++;
+            cluster = next;
+        }
+
         /** Returns the member that gets a new connection. */
         private Server accept() {
             connections++;
