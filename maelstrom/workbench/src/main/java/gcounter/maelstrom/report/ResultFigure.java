@@ -14,22 +14,28 @@ import java.util.function.Function;
 public enum ResultFigure {
     ASKED_RATE("requested rate", "asked", "/s", Better.NEITHER, TestResults::rate, RateResult::asked),
     THROUGHPUT("throughput", "throughput", "/s", Better.MORE, TestResults::rate, RateResult::achieved),
-    P50("median latency", "p50", "ms", Better.LESS, TestResults::latency, latency -> latency.all().orNaN().p50()),
-    P99("99th percentile latency", "p99", "ms", Better.LESS,
+    P50("median latency of adds and reads", "all p50", "ms", Better.LESS,
+            TestResults::latency, latency -> latency.all().orNaN().p50()),
+    P99("99th percentile latency of adds and reads", "all p99", "ms", Better.LESS,
             TestResults::latency, latency -> latency.all().orNaN().p99()),
     ADD_P50("median latency of adds", "add p50", "ms", Better.LESS,
             TestResults::latency, latency -> latency.add().orNaN().p50()),
     ADD_P99("99th percentile latency of adds", "add p99", "ms", Better.LESS,
             TestResults::latency, latency -> latency.add().orNaN().p99()),
+    READ_P50("median latency of reads", "read p50", "ms", Better.LESS,
+            TestResults::latency, latency -> latency.read().orNaN().p50()),
     READ_P99("99th percentile latency of reads", "read p99", "ms", Better.LESS,
             TestResults::latency, latency -> latency.read().orNaN().p99()),
+    CORES("cores per node", "cores/node", "", Better.LESS, TestResults::nodeCpu, CpuResult::coresPerNode),
     NODE_CPU("node CPU per operation", "node CPU/op", "µs", Better.LESS, TestResults::nodeCpu, CpuResult::usPerOp),
     COLD_CPU("cold node CPU per operation", "cold CPU/op", "µs", Better.LESS,
             TestResults::nodeCpu, CpuResult::coldUsPerOp),
     WARM_CPU("warm node CPU per operation", "warm CPU/op", "µs", Better.LESS,
             TestResults::nodeCpu, CpuResult::warmUsPerOp),
     MESSAGES("messages per operation", "messages/op", "", Better.LESS,
-            TestResults::net, net -> net.servers() == null ? null : net.servers().msgsPerOp());
+            TestResults::net, net -> net.servers() == null ? null : net.servers().msgsPerOp()),
+    MESSAGE_RATE("messages per second", "messages", "/s", Better.LESS,
+            TestResults::net, net -> net.servers() == null ? null : net.servers().msgsPerSecond());
 
     /** The direction in which a figure improves. */
     public enum Better { MORE, LESS, NEITHER }

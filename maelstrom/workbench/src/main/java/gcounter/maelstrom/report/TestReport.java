@@ -94,9 +94,11 @@ public record TestReport(Page page, TestResults results, History history, OwnDel
             addFigure(rows, ResultFigure.NODE_CPU,
                     Numbers.format(results.nodeCpu().seconds()) + " s from the nodes' start to the final reads");
         }
+        addFigure(rows, ResultFigure.CORES, "after the warm-up");
         addFigure(rows, ResultFigure.COLD_CPU, "while the nodes were new");
         addFigure(rows, ResultFigure.WARM_CPU, "once their code was compiled");
         addFigure(rows, ResultFigure.MESSAGES, "between nodes and services");
+        addFigure(rows, ResultFigure.MESSAGE_RATE, "the same, after the warm-up");
         rows.add(List.of("sum of the acknowledged adds", Numbers.format(acknowledged), ""));
         page.section("Figures").table(List.of("figure", "#value", ""), rows);
     }

@@ -20,12 +20,13 @@ public record NetResult(@JsonProperty("valid?") Verdict valid, Count all, Count 
     /**
      * A number of messages. A duplicate is sent once and received twice.
      *
-     * @param sendCount the messages that were sent
-     * @param recvCount the messages that were delivered
-     * @param msgCount  the same as {@code sendCount}, as in Maelstrom
-     * @param msgsPerOp sent messages per operation; null for clients, and if there were no operations
+     * @param sendCount     the messages that were sent
+     * @param recvCount     the messages that were delivered
+     * @param msgCount      the same as {@code sendCount}, as in Maelstrom
+     * @param msgsPerOp     sent messages per operation; null for clients, and if there were no operations
+     * @param msgsPerSecond sent messages per second, from the end of the warm-up to the time limit; only for servers
      */
-    public record Count(long sendCount, long recvCount, long msgCount, Double msgsPerOp) {
+    public record Count(long sendCount, long recvCount, long msgCount, Double msgsPerOp, Double msgsPerSecond) {
     }
 
     /** The sent messages of one type on one link, such as "node to service". */

@@ -42,6 +42,7 @@ final class Conductor implements AutoCloseable {
     private final StallMeter stalls;
     private final Saturation saturation;
     private final CpuPhases cpuPhases;
+    private final SteadyState steadyState;
     private final ProgressMeter progress;
     private final Supplier<ProgressSnapshot> snapshots = this::snapshot;
     private String phase = "starting";
@@ -62,6 +63,8 @@ final class Conductor implements AutoCloseable {
         stalls = new StallMeter(processorWait::nanos, clients.ownDelay()::onStall);
         saturation = new Saturation(options.nodes().names().size(), cluster::hasBacklog);
         cpuPhases = new CpuPhases(options.nodes().names().size(), cluster::readCpuClocks);
+        steadyState = new SteadyState(options.nodes().names().size(), System::nanoTime, bed.counts::sentBetweenServers,
+                cluster::readCpuClocks);
         progress = new ProgressMeter(options.nodes().names().size());
     }
 
@@ -116,6 +119,9 @@ final class Conductor implements AutoCloseable {
         try {
             while (clock.now() < end) {
                 long now = clock.now();
+                if (now >= start + warmUp) {
+                    steadyState.start();
+                }
                 int work = bed.doWork() + clients.issue(schedule, now) + bed.nemesis.doWork(now);
                 boolean free = clients.anyFree();
                 boolean starving = !free && schedule.next() <= now;
@@ -130,6 +136,7 @@ final class Conductor implements AutoCloseable {
             asked = last - start;
             behind = Math.max(0, last - schedule.next());
             cpuPhases.stop();
+            steadyState.stop();
             cpuWindows.stop(clock.now());
         }
     }
@@ -206,7 +213,7 @@ final class Conductor implements AutoCloseable {
                 new TestRecord.Workload(bed.history, bed.unsolicited, errors, clients.ownDelay().delays()),
                 new TestRecord.Nodes(crash, bed.router.protocolErrors(), bed.router.output()),
                 new TestRecord.Network(bed.counts, bed.messages, bed.nemesis.faults()),
-                new TestRecord.Resources(saturation, cluster.cpuUse(), cluster.cpuSeconds(), cpuPhases));
+                new TestRecord.Resources(saturation, cluster.cpuUse(), cluster.cpuSeconds(), cpuPhases, steadyState));
     }
 
     /** A node that keeps sending is often in the middle of a line. Only a silent node has left a line unfinished. */

@@ -111,7 +111,7 @@ final class Evaluation {
     private CpuResult nodeCpu() {
         TestRecord.Resources resources = recorded.resources();
         return NodeCpu.results(options.nodes().names(), resources.nodeSeconds(), resources.cpuPhases(),
-                recorded.history());
+                resources.steadyState().coresPerNode(), recorded.history());
     }
 
     /** The number of operations, without the final reads. */
@@ -133,14 +133,15 @@ final class Evaluation {
         Long duplicated = nemesis.contains(FaultKind.DUPLICATE) ? counts.duplicates() : null;
         List<NetResult.TypeCount> types = counts.types().stream()
                 .map(count -> new NetResult.TypeCount(count.link().label(), count.type(), count.messages())).toList();
-        return new NetResult(Verdict.VALID, count(counts.all(), operations), count(counts.clients(), 0),
-                count(counts.servers(), operations), lost, duplicated, types);
+        Double perSecond = recorded.resources().steadyState().messagesPerSecond();
+        return new NetResult(Verdict.VALID, count(counts.all(), operations, null), count(counts.clients(), 0, null),
+                count(counts.servers(), operations, perSecond), lost, duplicated, types);
     }
 
     /** @param operations the number of operations, or 0 to leave out the messages per operation */
-    private static NetResult.Count count(MessageCounts.Count count, int operations) {
+    private static NetResult.Count count(MessageCounts.Count count, int operations, Double perSecond) {
         Double perOperation = operations == 0 ? null : (double) count.sent() / operations;
-        return new NetResult.Count(count.sent(), count.received(), count.sent(), perOperation);
+        return new NetResult.Count(count.sent(), count.received(), count.sent(), perOperation, perSecond);
     }
 
     private List<FaultResult> faults() {

@@ -19,10 +19,12 @@ final class NodeCpu {
     /**
      * The figures for the whole cluster and for each node.
      *
-     * @param seconds each node's CPU time, or NaN if it is unknown
+     * @param seconds      each node's CPU time, or NaN if it is unknown
+     * @param coresPerNode after the warm-up; may be null
      * @return null if any node's time is unknown
      */
-    static CpuResult results(List<String> nodes, List<Double> seconds, CpuPhases phases, History history) {
+    static CpuResult results(List<String> nodes, List<Double> seconds, CpuPhases phases, Double coresPerNode,
+                             History history) {
         double all = seconds.stream().mapToDouble(Double::doubleValue).sum();
         if (Double.isNaN(all)) {
             return null;
@@ -36,7 +38,8 @@ final class NodeCpu {
             each.put(nodes.get(node), figures(seconds.get(node), operations[node]));
         }
         CpuResult.Node total = figures(all, history.size());
-        return new CpuResult(total.seconds(), total.usPerOp(), each, phases.coldMicros(), phases.warmMicros());
+        return new CpuResult(total.seconds(), total.usPerOp(), each, phases.coldMicros(), phases.warmMicros(),
+                coresPerNode);
     }
 
     private static CpuResult.Node figures(double seconds, long operations) {

@@ -64,7 +64,8 @@ record TestRecord(Timing timing, Workload workload, Nodes nodes, Network network
      * @param cpu         the CPU use while clients sent operations
      * @param nodeSeconds the processor time that each node has had from its start on, in seconds; NaN where unknown
      */
-    record Resources(Saturation saturation, CpuUse cpu, List<Double> nodeSeconds, CpuPhases cpuPhases) {
+    record Resources(Saturation saturation, CpuUse cpu, List<Double> nodeSeconds, CpuPhases cpuPhases,
+                     SteadyState steadyState) {
     }
 
     History history() {

@@ -163,7 +163,7 @@ final class Simulation implements NodeControl {
     }
 
     private static NetResult.Count count(MessageCounts.Count count) {
-        return new NetResult.Count(count.sent(), count.received(), count.sent(), null);
+        return new NetResult.Count(count.sent(), count.received(), count.sent(), null, null);
     }
 
     private static FaultResult result(Fault fault) {

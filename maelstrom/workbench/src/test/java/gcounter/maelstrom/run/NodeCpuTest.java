@@ -19,13 +19,14 @@ class NodeCpuTest {
         for (int i = 0; i < first + second; i++) {
             history.begin(Operation.READ, i, i < first ? 0 : 1, i, i, 0);
         }
-        return NodeCpu.results(NODES, Arrays.asList(seconds), new CpuPhases(2, clock -> { }), history);
+        return NodeCpu.results(NODES, Arrays.asList(seconds), new CpuPhases(2, clock -> { }), 0.25, history);
     }
 
     @Test
     void isDividedByTheOperationsOfEachNodeAndOfAll() {
         assertThat(results(100, 300, 0.01, 0.06)).isEqualTo(new CpuResult(0.07, 175.0,
-                Map.of("n0", new CpuResult.Node(0.01, 100.0), "n1", new CpuResult.Node(0.06, 200.0)), null, null));
+                Map.of("n0", new CpuResult.Node(0.01, 100.0), "n1", new CpuResult.Node(0.06, 200.0)), null, null,
+                0.25));
     }
 
     @Test

@@ -17,6 +17,7 @@ public final class MessageCounts {
     /** Each count is an array of one element, so that it can be incremented in place. */
     private final Map<Link, Map<String, long[]>> sent = new EnumMap<>(Link.class);
     private final long[] received = new long[Link.values().length];
+    private long sentBetweenServers;
     private long lost;
     private long doubled;
 
@@ -28,6 +29,9 @@ public final class MessageCounts {
             count = types.computeIfAbsent(types.size() < MOST_TYPES ? type : OTHERS, added -> new long[1]);
         }
         count[0]++;
+        if (!link.hasClient()) {
+            sentBetweenServers++;
+        }
     }
 
     void received(Link link) {
@@ -50,6 +54,11 @@ public final class MessageCounts {
     /** The number of messages that the duplicate fault delivered twice. */
     public long duplicates() {
         return doubled;
+    }
+
+    /** Unlike {@link #servers}, this is quick enough to be read while latencies are measured. */
+    public long sentBetweenServers() {
+        return sentBetweenServers;
     }
 
     /** The messages with a client at either end. */
