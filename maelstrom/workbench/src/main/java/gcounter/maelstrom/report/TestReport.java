@@ -36,9 +36,10 @@ import java.util.stream.Stream;
  * Writes {@code report.html}: a test's figures, violations, charts, faults and options on one page.
  *
  * @param page     a page that already has the verdict
+ * @param seconds  how long clients sent operations. A signal or a crash makes that less than the time limit
  * @param messages the messages that were kept
  */
-public record TestReport(Page page, TestResults results, History history, OwnDelays ownDelays,
+public record TestReport(Page page, TestResults results, double seconds, History history, OwnDelays ownDelays,
                          List<TimedMessage> messages) {
     private static final double LITTLE = 0.001;
     private static final long NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -46,7 +47,7 @@ public record TestReport(Page page, TestResults results, History history, OwnDel
     /** Writes the report to the directory of the test. */
     public void write(Path directory) throws IOException {
         List<String> nodes = results.test().nodes();
-        Analysis analysis = Analysis.of(history, nodes.size(), results.test().timeLimit().longValue() * NANOS);
+        Analysis analysis = Analysis.of(history, nodes.size(), (long) (seconds * NANOS));
         cause();
         figures(analysis.lags().acknowledged());
         new ViolationSection(page, results, messages).write();
@@ -86,7 +87,7 @@ public record TestReport(Page page, TestResults results, History history, OwnDel
         rows.add(List.of("ok", Numbers.format(stats.okCount()), ""));
         rows.add(List.of("fail", Numbers.format(stats.failCount()), "certainly did not happen"));
         rows.add(List.of("info", Numbers.format(stats.infoCount()), "in doubt: may have happened"));
-        addFigure(rows, ResultFigure.THROUGHPUT, "operations over " + results.test().timeLimit() + " s");
+        addFigure(rows, ResultFigure.THROUGHPUT, "operations over " + Numbers.format(seconds) + " s");
         rows.add(latency("add", results.latency().add()));
         rows.add(latency("read", results.latency().read()));
         addOwnDelay(rows, results.latency().workbench());

@@ -31,8 +31,8 @@ final class ReportWriter {
             evaluation.beyondMaelstrom().ifPresent(page::paragraph);
             evaluation.remarks().forEach(page::paragraph);
             page.listing(options.command());
-            new TestReport(page, results, recorded.history(), recorded.workload().ownDelays(), messages)
-                    .write(store.directory());
+            new TestReport(page, results, recorded.timing().asked(), recorded.history(),
+                    recorded.workload().ownDelays(), messages).write(store.directory());
         } catch (IOException | RuntimeException | Error e) {
             // Errors too: the verdict is already printed, and the exit status has to match it.
             String reason = e instanceof IOException failure ? FileErrors.describe(failure) : e.toString();

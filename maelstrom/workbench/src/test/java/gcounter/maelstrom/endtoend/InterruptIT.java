@@ -67,7 +67,8 @@ class InterruptIT extends WorkbenchTest {
         assertThat(temporary).isEmptyDirectory();
         assertThat(workbench.results().path("partial").booleanValue()).isTrue();
         assertThat(workbench.results().path("rate").path("achieved").doubleValue()).isPositive();
-        assertThat(workbench.store().resolve("report.html")).content().contains("partial report");
+        assertThat(workbench.store().resolve("report.html")).content().contains("partial report", "operations over ")
+                .doesNotContain("over 500 s");
     }
 
     /** The live file is written just before the rehearsal, which takes a second. */

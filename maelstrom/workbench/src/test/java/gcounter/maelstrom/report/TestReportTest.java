@@ -49,7 +49,7 @@ class TestReportTest {
                 Map.of("fault", "partition", "kind", "majority", "begin", 0.3)));
         JsonNode tree = new ObjectMapper().valueToTree(all);
         Page page = new Page("A <test>").paragraph("A <read> went down.");
-        new TestReport(page, ResultsJson.read(tree, TestResults.class), history, new OwnDelays(), messages)
+        new TestReport(page, ResultsJson.read(tree, TestResults.class), 1, history, new OwnDelays(), messages)
                 .write(directory);
         return Files.readString(directory.resolve("report.html"));
     }
