@@ -128,7 +128,7 @@ public final class BenchReport {
 
     /** Returns the line that a terminal shows before the answer, if the machine was busy. */
     public Optional<String> warning() {
-        return method.busyMachine().map(warning -> TextRenderer.render(List.of(warning)));
+        return method.busyMachine().map(Block.Warning::line);
     }
 
     /** Returns the answer for a terminal. If nothing was compared, it is the scores. */

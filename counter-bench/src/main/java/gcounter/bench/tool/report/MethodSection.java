@@ -140,7 +140,7 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
         return environment().map(Environment::variantDescriptions).orElse(List.of());
     }
 
-    Optional<Block> busyMachine() {
+    Optional<Block.Warning> busyMachine() {
         return environment().flatMap(Block.Warning::ofBusyMachine);
     }
 

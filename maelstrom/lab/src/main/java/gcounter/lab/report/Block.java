@@ -24,9 +24,19 @@ public sealed interface Block {
     /** A reason to doubt the figures of a subject. */
     record Warning(String subject, String text) implements Block {
         /** Returns a warning if other programs, or a quota, took much of the machine during a run. */
-        public static Optional<Block> ofBusyMachine(Environment run) {
-            String reasons = String.join(" ", run.disturbances());
-            return reasons.isEmpty() ? Optional.empty() : Optional.of(new Warning("A busy machine", reasons));
+        public static Optional<Warning> ofBusyMachine(Environment run) {
+            return ofBusyMachine(run.disturbances());
+        }
+
+        /** @param reasons sentences; none if the machine was quiet */
+        public static Optional<Warning> ofBusyMachine(List<String> reasons) {
+            Warning warning = new Warning("A busy machine", String.join(" ", reasons));
+            return reasons.isEmpty() ? Optional.empty() : Optional.of(warning);
+        }
+
+        /** Returns the form for a terminal. */
+        public String line() {
+            return subject + ": " + text;
         }
     }
 

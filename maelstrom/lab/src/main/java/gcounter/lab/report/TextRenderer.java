@@ -23,7 +23,7 @@ public final class TextRenderer {
         } else if (block instanceof Block.Footnote footnote) {
             lines.add(footnote.text());
         } else if (block instanceof Block.Warning warning) {
-            lines.add(warning.subject() + ": " + warning.text());
+            lines.add(warning.line());
         } else if (block instanceof Block.ShellCommand command) {
             lines.add("$ " + command.text());
         } else if (block instanceof Block.Link link) {

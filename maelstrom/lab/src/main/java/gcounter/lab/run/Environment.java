@@ -121,10 +121,8 @@ public record Environment(String command, String commit, String date, long secon
 
     /** A sentence for each sign that the machine was busy. */
     public List<String> disturbances() {
-        List<String> reasons = new ArrayList<>();
-        if (othersShare > BUSY_SHARE) {
-            reasons.add(percent(othersShare) + " of the machine was used by other programs.");
-        } else if (othersShare < 0 && loadBefore > BUSY_LOAD) {
+        List<String> reasons = new ArrayList<>(disturbancesByOthers(othersShare));
+        if (othersShare < 0 && loadBefore > BUSY_LOAD) {
             reasons.add(String.format(Locale.ROOT, "The load average was %.2f before the run began.", loadBefore));
         }
         if (stealShare > BUSY_SHARE) {
@@ -135,6 +133,11 @@ public record Environment(String command, String commit, String date, long secon
                     "A quota of CPU time stopped the run for %.1f s.", throttledSeconds));
         }
         return reasons;
+    }
+
+    /** Returns one sentence if other programs have used enough of the machine to matter, and otherwise none. */
+    public static List<String> disturbancesByOthers(double share) {
+        return share > BUSY_SHARE ? List.of(percent(share) + " of the machine was used by other programs.") : List.of();
     }
 
     /** Returns the conditions that apply to all measurements of the run. */

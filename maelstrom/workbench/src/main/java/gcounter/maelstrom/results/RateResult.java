@@ -85,6 +85,11 @@ public record RateResult(double asked, Double achieved, Double missing, Limit li
             return areNodesMeasured() ? ofNodes() : others;
         }
 
+        /** The share of the available cores that other programs used; NaN if it may include the nodes. */
+        public double shareOfOthers() {
+            return areNodesMeasured() ? others / available() : Double.NaN;
+        }
+
         public double busy() {
             return workbench + ofNodes() + others;
         }

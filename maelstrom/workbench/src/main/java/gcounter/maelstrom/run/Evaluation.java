@@ -189,6 +189,7 @@ final class Evaluation {
         String doubt = WorkloadCheck.warning(results.workload(), options.load().largeDeltas());
         String ownDelay = DelayRemark.of(results.valid(), results.stats(), results.latency()).orElse("");
         String uncut = results.partitionAdvice().orElse("");
-        return Stream.of(partial, uncut, shortfall, ownDelay, doubt).filter(remark -> !remark.isEmpty()).toList();
+        return Stream.of(partial, uncut, shortfall, ownDelay, rate.busyMachine(), doubt)
+                .filter(remark -> !remark.isEmpty()).toList();
     }
 }

@@ -2,6 +2,9 @@ package gcounter.maelstrom.run;
 
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.program.CpuQuota;
+import gcounter.lab.report.Block;
+import gcounter.lab.run.Environment;
+import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.process.CpuUse;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.results.RateResult.Limit;
@@ -104,6 +107,13 @@ final class RateReport {
 
     RateResult results() {
         return results;
+    }
+
+    /** Warns if other programs used the machine. Not with kills, because a killed node's time counts as theirs. */
+    String busyMachine() {
+        boolean hasKills = options.network().nemesis().contains(FaultKind.KILL);
+        double share = hasKills || results.cores() == null ? Double.NaN : cores.shareOfOthers();
+        return Block.Warning.ofBusyMachine(Environment.disturbancesByOthers(share)).map(Block.Warning::line).orElse("");
     }
 
     /** Explains why the rate was not reached. Empty if it was. */

@@ -48,8 +48,7 @@ record TestFigures(TestResults results) {
 
     /** Returns the share of the available processors that other programs used. */
     double others() {
-        return rate().map(RateResult::cores).filter(RateResult.Cores::areNodesMeasured)
-                .map(cores -> cores.others() / cores.available()).orElse(Double.NaN);
+        return rate().map(RateResult::cores).map(RateResult.Cores::shareOfOthers).orElse(Double.NaN);
     }
 
     private Optional<RateResult> rate() {

@@ -62,6 +62,20 @@ class RateReportTest {
     }
 
     @Test
+    void warnsOfABusyMachineEvenIfTheRateWasReached() {
+        assertThat(report(0, saturation(0, 0), RESTING).busyMachine()).isEmpty();
+        assertThat(report(0, saturation(0, 0), cpu(0.5, 0.2, List.of(0.3, 0.3), 1)).busyMachine())
+                .isEqualTo("A busy machine: 25 % of the machine was used by other programs.");
+    }
+
+    @Test
+    void doesNotTakeTheNodesForOtherPrograms() {
+        assertThat(report(0, saturation(0, 0), cpu(0.5, 0.2, List.of(), 1)).busyMachine()).isEmpty();
+        assertThat(new RateReport(options("--nemesis", "kill"), new Pace(10_000, 10, 0), saturation(0, 0), CROWDED,
+                CORES, QUICK).busyMachine()).isEmpty();
+    }
+
+    @Test
     void aRateThatWasReachedDidNotFallShortThoughTheTestEndedBehind() {
         assertThat(new RateReport(options(), new Pace(10_000, 10, 0.11),
                 saturation(1, 0), RESTING, CORES, QUICK).remark()).isEmpty();
