@@ -9,7 +9,8 @@ import java.util.stream.IntStream;
 
 /**
  * Finds the knee of a series: the highest rate that it carries. At that rate, the tests are valid, 99 % of the
- * scheduled operations begin, and the 99th percentile latency is within ten times the best of the series.
+ * scheduled operations begin, and the 99th percentile latency of adds and reads together is within ten times the best
+ * of the series.
  *
  * <p>Unlike a fitted curve, this rule means the same for three rates and for thirty, and a reader of the table can
  * check it. Stateless.
@@ -34,7 +35,7 @@ final class Knee {
 
     /** Returns the index of the knee among steps in rising order of their rates, or {@link #NONE}. */
     static int of(List<RateStep> steps) {
-        double best = steps.stream().filter(step -> step.keptUp() && step.hasLatencies()).mapToDouble(RateStep::p99)
+        double best = steps.stream().filter(RateStep::keptUp).mapToDouble(RateStep::p99).filter(Double::isFinite)
                 .min().orElse(Double.NaN);
         return IntStream.range(0, steps.size()).filter(i -> carried(steps.get(i), SLOWER * best)).max().orElse(NONE);
     }

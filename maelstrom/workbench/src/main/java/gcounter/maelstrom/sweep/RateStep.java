@@ -2,8 +2,9 @@ package gcounter.maelstrom.sweep;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.google.common.math.Quantiles;
+import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.check.Verdict;
-import gcounter.maelstrom.results.LatencyResult;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +12,13 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/** The tests of one series at one rate, summarised by medians. A figure that no test measured is NaN. Immutable. */
+/**
+ * The tests of one series at one rate, summarised by medians. A figure that no test measured is NaN. A test that was
+ * too slow to have latencies counts as the slowest, so a median or a maximum may be infinite. Immutable.
+ */
 record RateStep(double rate, List<TestFigures> tests) {
     double median(SweepFigure figure) {
-        return median(test -> test.get(figure));
+        return median(test -> test.ranked(figure));
     }
 
     private double median(ToDoubleFunction<TestFigures> figure) {
@@ -23,35 +27,29 @@ record RateStep(double rate, List<TestFigures> tests) {
     }
 
     private DoubleStream measured(ToDoubleFunction<TestFigures> figure) {
-        return tests.stream().mapToDouble(figure).filter(Double::isFinite);
+        return tests.stream().mapToDouble(figure).filter(value -> !Double.isNaN(value));
+    }
+
+    double least(SweepFigure figure) {
+        return measured(test -> test.ranked(figure)).min().orElse(Double.NaN);
+    }
+
+    double most(SweepFigure figure) {
+        return measured(test -> test.ranked(figure)).max().orElse(Double.NaN);
     }
 
     double achieved() {
         return median(SweepFigure.THROUGHPUT);
     }
 
-    double p50() {
-        return median(SweepFigure.P50);
-    }
-
+    /** Returns the 99th percentile of adds and reads together, which decides the knee. */
     double p99() {
         return median(SweepFigure.P99);
     }
 
-    double ofAdds(ToDoubleFunction<LatencyResult.Percentiles> percentile) {
-        return median(test -> percentile.applyAsDouble(test.adds()));
-    }
-
-    double p99Least() {
-        return measured(test -> test.get(SweepFigure.P99)).min().orElse(Double.NaN);
-    }
-
-    double p99Most() {
-        return measured(test -> test.get(SweepFigure.P99)).max().orElse(Double.NaN);
-    }
-
-    boolean hasLatencies() {
-        return !Double.isNaN(p99());
+    /** Returns whether some tests have latencies of adds, while others were too slow for that. */
+    boolean hasSomeTestsWithoutLatencies() {
+        return Double.isFinite(least(SweepFigure.ADD_P99)) && Double.isInfinite(most(SweepFigure.ADD_P99));
     }
 
     /** Returns whether most tests kept up with the rate. */
@@ -69,8 +67,24 @@ record RateStep(double rate, List<TestFigures> tests) {
         return tests.stream().map(TestFigures::valid).reduce(Verdict.VALID, Verdict::and);
     }
 
+    /** Returns the worst verdict, followed by the {@link #flaws}. */
     String verdict() {
-        return valid().remark() + (hasLatencies() ? "" : ", " + TestFigures.NO_LATENCIES);
+        return String.join(", ", Stream.concat(Stream.of(valid().remark()), flaws().stream()).toList());
+    }
+
+    /** Returns a phrase for each thing that the figures leave out. */
+    List<String> flaws() {
+        long unsuccessful = tests.stream().mapToLong(TestFigures::unsuccessful).sum();
+        long withoutLatencies = tests.stream().filter(test -> Double.isNaN(test.get(SweepFigure.ADD_P99))).count();
+        List<String> flaws = new ArrayList<>();
+        if (unsuccessful > 0) {
+            flaws.add(Numbers.format(unsuccessful) + " failed or timed out");
+        }
+        if (withoutLatencies > 0) {
+            String share = withoutLatencies == tests.size() ? "" : " in " + withoutLatencies + " of " + tests.size();
+            flaws.add(TestFigures.NO_LATENCIES + share);
+        }
+        return flaws;
     }
 
     @JsonValue
@@ -78,8 +92,8 @@ record RateStep(double rate, List<TestFigures> tests) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("rate", rate);
         Stream.of(SweepFigure.values()).forEach(figure -> json.put(figure.key(), median(figure)));
-        json.put("p99-least", p99Least());
-        json.put("p99-most", p99Most());
+        json.put("p99-least", least(SweepFigure.P99));
+        json.put("p99-most", most(SweepFigure.P99));
         json.put("kept-up", keptUp());
         json.put("limit", limit());
         json.put("valid", valid());

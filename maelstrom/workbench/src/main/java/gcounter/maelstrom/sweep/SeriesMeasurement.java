@@ -30,7 +30,7 @@ record SeriesMeasurement(String label, RateStep step) implements Measurement {
     public Map<String, Figure> figures() {
         Map<String, Figure> figures = new LinkedHashMap<>();
         for (SweepFigure figure : SweepFigure.values()) {
-            double[] values = step.tests().stream().mapToDouble(test -> test.get(figure)).toArray();
+            double[] values = step.tests().stream().mapToDouble(test -> test.ranked(figure)).toArray();
             figures.put(figure.name(), new Figure(figure.figure().unit(), new ForkValues(values)));
         }
         figures.values().removeIf(figure -> !figure.isMeasured());
@@ -43,9 +43,15 @@ record SeriesMeasurement(String label, RateStep step) implements Measurement {
         return List.of(SweepFigure.THROUGHPUT.name());
     }
 
+    /** Leaves out the cores, because they are not comparable between two rates. */
     @Override
     public List<String> shown() {
-        return List.copyOf(figures().keySet());
+        return withVerdict().stream().filter(figure -> !figure.equals(SweepFigure.CORES.name())).toList();
+    }
+
+    /** Returns the figures that get a verdict if both sides have kept up with the rate. */
+    List<String> withVerdict() {
+        return figures().keySet().stream().filter(figure -> SweepFigure.valueOf(figure).getsVerdict()).toList();
     }
 
     @Override

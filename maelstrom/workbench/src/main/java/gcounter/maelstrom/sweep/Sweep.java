@@ -12,6 +12,7 @@ import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.CpuQuota;
+import gcounter.lab.report.Block;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.stats.StoppingRule;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -54,6 +56,8 @@ public final class Sweep {
     private final Stopwatch measuring = Stopwatch.createUnstarted();
     private final Rounds rounds;
     private final RunProgress progress;
+    private boolean isComplete;
+    private boolean hasWarned;
 
     /**
      * @param budget      the time in which rounds are added to those of the grid; null for none
@@ -90,8 +94,13 @@ public final class Sweep {
             search();
             CpuQuota.current().ifPresent(quota -> console.accept("A CPU quota of " + quota + " applies. The kernel "
                     + "pauses a test that has used it up, so consider a higher --most-p99."));
-            return;
+        } else {
+            measureGrid();
         }
+        isComplete = true;
+    }
+
+    private void measureGrid() throws IOException, InterruptedException {
         if (!finished.isEmpty()) {
             console.accept(finished.size() + " of " + Math.max(finished.size(), grid.points().size())
                     + " tests have been run before.");
@@ -160,7 +169,7 @@ public final class Sweep {
         // Earlier tests had the same variables, or the sweep would have refused them.
         Stream<String> variables = InheritedVariables.ofNodes().remark().stream();
         List<String> warnings = Streams.concat(variables, ignored, duplicates).toList();
-        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, warnings);
+        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, warnings, !isComplete);
     }
 
     /** All series at one rate. */
@@ -192,6 +201,7 @@ public final class Sweep {
                 Point point = grid.point(series, rate, round);
                 finished.put(point, measureAndRecord(point));
                 progress.advance(List.of(describe(point)), finished.size()).forEach(console);
+                warnOfBusyMachine();
             }
         }
 
@@ -219,6 +229,7 @@ public final class Sweep {
                     same.add(undisturbed(point));
                     finished.put(point, same.get(same.size() - 1));
                     console.accept("[" + finished.size() + "] " + describe(point));
+                    warnOfBusyMachine();
                 }
             }
         }
@@ -248,13 +259,29 @@ public final class Sweep {
         return figures;
     }
 
+    /** Warns once, as early as possible, so that the user need not wait for figures that mean little. */
+    private void warnOfBusyMachine() {
+        Optional<Block.Warning> busy = tests.store().run().earlier().flatMap(Block.Warning::ofBusyMachine);
+        if (busy.isPresent() && !hasWarned) {
+            hasWarned = true;
+            console.accept(busy.get().line());
+        }
+    }
+
     private String describe(Point point) {
         TestFigures test = finished.get(point);
-        String valid = test.valid() == Verdict.VALID ? "" : ", " + test.valid().remark();
-        String limit = test.limit().isEmpty() ? "" : ", limit: " + test.limit();
-        String latency = test.hasLatencies() ? "p50 " + Numbers.format(test.get(SweepFigure.P50)) + " ms, p99 "
-                + Numbers.format(test.get(SweepFigure.P99)) + " ms" : TestFigures.NO_LATENCIES;
-        return point.title() + ": " + Numbers.format(test.get(SweepFigure.THROUGHPUT)) + "/s, " + latency + limit
-                + valid;
+        List<String> parts = new ArrayList<>(List.of(Numbers.format(test.get(SweepFigure.THROUGHPUT)) + "/s"));
+        if (!Double.isNaN(test.get(SweepFigure.ADD_P99))) {
+            parts.add("add p50 " + Numbers.format(test.get(SweepFigure.ADD_P50)) + " ms");
+            parts.add("add p99 " + Numbers.format(test.get(SweepFigure.ADD_P99)) + " ms");
+        }
+        parts.addAll(new RateStep(point.rate(), List.of(test)).flaws());
+        if (!test.limit().isEmpty()) {
+            parts.add("limit: " + test.limit());
+        }
+        if (test.valid() != Verdict.VALID) {
+            parts.add(test.valid().remark());
+        }
+        return point.title() + ": " + String.join(", ", parts);
     }
 }

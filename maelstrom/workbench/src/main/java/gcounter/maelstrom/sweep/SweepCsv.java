@@ -17,7 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * Renders {@code sweep.csv}. Main thread.
@@ -25,8 +25,8 @@ import java.util.function.ToDoubleFunction;
  * @param measured the figures that some test measured
  */
 record SweepCsv(Map<Point, TestFigures> tests, List<SweepFigure> measured) {
-    private static final String ADD_P50 = "add-p50";
-    private static final String ADD_P99 = "add-p99";
+    /** Every line ends with these, even if no test measured them. */
+    private static final List<SweepFigure> LAST = List.of(SweepFigure.ADD_P50, SweepFigure.ADD_P99);
     private static final ObjectWriter CSV = new CsvMapper().writer()
             .with(CsvGenerator.Feature.STRICT_CHECK_FOR_QUOTING)
             .with(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN);
@@ -46,21 +46,19 @@ record SweepCsv(Map<Point, TestFigures> tests, List<SweepFigure> measured) {
         // Only some series have the columns of a variant.
         Set<String> head = new LinkedHashSet<>();
         rows.forEach(row -> head.addAll(row.keySet()));
-        for (SweepFigure figure : measured) {
+        Stream<SweepFigure> others = measured.stream().filter(figure -> !LAST.contains(figure));
+        for (SweepFigure figure : Stream.concat(others, LAST.stream()).toList()) {
             head.add(figure.key());
-            fill(rows, figure.key(), test -> test.get(figure));
+            fill(rows, figure);
         }
-        head.addAll(List.of(ADD_P50, ADD_P99));
-        fill(rows, ADD_P50, test -> test.adds().p50());
-        fill(rows, ADD_P99, test -> test.adds().p99());
         rows.forEach(row -> row.replaceAll((column, value) -> cell(value)));
         CsvSchema schema = CsvSchema.builder().addColumns(head, CsvSchema.ColumnType.STRING).build().withHeader();
         return CSV.with(schema).writeValueAsString(rows);
     }
 
-    private void fill(List<Map<String, Object>> rows, String column, ToDoubleFunction<TestFigures> figure) {
+    private void fill(List<Map<String, Object>> rows, SweepFigure figure) {
         Iterator<Map<String, Object>> row = rows.iterator();
-        tests.values().forEach(test -> row.next().putAll(columns(Map.of(column, figure.applyAsDouble(test)))));
+        tests.values().forEach(test -> row.next().putAll(columns(Map.of(figure.key(), test.get(figure)))));
     }
 
     private static Map<String, Object> columns(Object value) {

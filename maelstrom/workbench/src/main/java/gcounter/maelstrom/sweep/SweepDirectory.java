@@ -33,7 +33,7 @@ public record SweepDirectory(Path directory) {
     private static final Pattern TEST = Pattern.compile("\\d{3,}-.+-\\d+");
     /** The other files of a sweep, apart from its grid. */
     private static final Set<String> RESULTS = Set.of(RunDirectory.FLAME_GRAPHS, "sweep.environment.json", "sweep.json",
-            "sweep.csv", "table.txt", "report.html");
+            "sweep.csv", "table.txt", "report.md", "report.html");
 
     /** Returns what the directory has in common with that of benchmarks. */
     public RunDirectory run() {

@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 
-/** The JSON mapper for a sweep's files. It writes a missing figure as null. Stateless; for any thread. */
+/** The JSON mapper for a sweep's files. It writes a figure that is not finite as null. Stateless. */
 final class SweepJson {
     private static final JsonSerializer<Double> FIGURES = new JsonSerializer<>() {
         @Override
         public void serialize(Double value, JsonGenerator out, SerializerProvider provider) throws IOException {
-            if (value.isNaN()) {
+            if (!Double.isFinite(value)) {
                 out.writeNull();
             } else {
                 out.writeNumber(value);

@@ -1,18 +1,15 @@
 package gcounter.maelstrom.sweep;
 
-import gcounter.lab.document.DataTable;
 import gcounter.lab.document.Page;
 import gcounter.lab.document.plot.Chart;
 import gcounter.lab.document.plot.Chart.Axis;
 import gcounter.lab.document.plot.Chart.Scale;
 import gcounter.lab.document.plot.ScatterPlot;
-import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.report.Block;
 import gcounter.lab.report.HtmlRenderer;
 import gcounter.lab.run.Environment;
 import gcounter.maelstrom.check.Verdict;
-import gcounter.maelstrom.results.LatencyResult.Percentiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,18 +24,17 @@ import java.util.stream.Collectors;
  * @param curves those of the report
  */
 record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks links) {
-    private static final String CAPTION = "Lines are the 99th percentile, dashes the median. Each dot is one rate. "
-            + "Where tests were repeated, dots are medians, and upright lines reach from the best repetition to the "
-            + "worst. A ring marks the knee: the highest rate at which 99 % of the operations that were due began, the "
-            + "99th percentile was within ten times the variant's best, or within the bound of a search, and every "
-            + "test was valid. A red cross marks a rate at which a test was not valid or came to no verdict. Latency "
-            + "counts from when an operation was due, so it includes the wait for a free client.";
+    private static final String CAPTION = "Lines are the 99th percentile of the adds, dashes their median. Each dot is "
+            + "one rate. Where tests were repeated, dots are medians, and upright lines reach from the best repetition "
+            + "to the worst. A ring marks the knee: the highest rate at which 99 % of the operations that were due "
+            + "began, the 99th percentile of adds and reads together was within ten times the variant's best, or "
+            + "within the bound of a search, and every test was valid. A red cross marks a rate at which a test was "
+            + "not valid or came to no verdict.";
     private static final String RATIOS =
             "The variants are compared round by round. In parentheses is the 95 % confidence interval.";
     private static final String TRADE = "A dot is the median latency of a variant's adds, and a ring is "
-            + "their 99th percentile. Lower and further left is better. Repeated tests are summarised by medians. "
-            + "The other latencies on this page include the reads.";
-    private static final Axis LATENCY = new Axis("latency (ms)", Scale.LOG);
+            + "their 99th percentile. Lower and further left is better. Repeated tests are summarised by medians.";
+    private static final Axis LATENCY = new Axis("latency of an add (ms)", Scale.LOG);
 
     /**
      * Writes {@code report.html}.
@@ -46,31 +42,31 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
      * @param command the sweep's command line
      */
     void write(String command) throws IOException {
-        Page page = new Page(grid.hasOneRate() ? "At " + Numbers.format(grid.rates().get(0)) + " operations per second"
-                : "Throughput against latency");
+        Page page = new Page(report.title());
         HtmlRenderer.append(page, report.notes(links.directory()));
         report.warnings().forEach(page::paragraph);
-        curves.stream().filter(curve -> curve.says() != null)
-                .forEach(curve -> page.paragraph(curve.label() + " " + curve.says() + "."));
+        report.table().knees().forEach(page::paragraph);
         Optional<Environment> environment = new SweepDirectory(links.directory()).run().earlier();
         differences(page, environment.map(Environment::variantDescriptions).orElse(List.of()));
         if (grid.hasOneRate()) {
             latencyOverMessages(page);
         } else {
-            page.table(List.of("variant", "#knee, operations/s", "#p50 ms there", "#p99 ms there"), knees())
+            page.table(List.of("variant", "#knee, operations/s", "#add p50 ms there", "#add p99 ms there"), knees())
                     .chart(latency(), CAPTION + withoutLatencies())
                     .chart(throughput(), "The achieved rate against the requested one. On the dashed line they are "
                             + "equal.");
         }
         int repetitions = report.table().repetitions();
-        List<String> head = new ArrayList<>(report.table().head());
-        head.add(1, "tests");
+        StepTable.Column tests = new StepTable.Column("tests", row -> links.of(row.curve().label(), row.step().rate()));
         page.section("Figures")
                 .paragraph(grid.isSearch() ? "One test for each line, and medians of " + repetitions
                         + " next to the knee." : repetitions == 1 ? "One test for each line."
                         : "Medians of up to " + repetitions + " tests for each line.")
-                .table(new DataTable(head, figures()).withoutEmptyColumns())
-                .paragraph("Under \"tests\", a number links to a test, and a name to a flame graph.")
+                .table(report.table().main(List.of(tests)))
+                .paragraph("Under \"tests\", a number links to a test, and a name to a flame graph. Messages are those "
+                        + "between servers. Latency counts from when an operation was due, so it includes the wait for a "
+                        + "free client. Below, \"all\" means adds and reads together.")
+                .table(report.table().details())
                 .section("How it was measured")
                 .listing(command)
                 .paragraph("Nodes and workbench shared the machine. Each test has a JVM of its own. sweep.csv has "
@@ -101,8 +97,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
         for (Curve curve : curves) {
             RateStep step = curve.steps().get(0);
             double messages = step.median(SweepFigure.MESSAGES);
-            double p50 = step.ofAdds(Percentiles::p50);
-            double p99 = step.ofAdds(Percentiles::p99);
+            double p50 = step.median(SweepFigure.ADD_P50);
+            double p99 = step.median(SweepFigure.ADD_P99);
             String verdict = step.valid() == Verdict.VALID ? "" : ", " + step.verdict();
             String details = Numbers.format(messages) + " messages, add p50 " + Numbers.format(p50) + " ms, p99 "
                     + Numbers.format(p99) + " ms" + verdict;
@@ -114,63 +110,53 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
     }
 
     private List<List<String>> knees() {
-        List<List<String>> rows = new ArrayList<>();
-        for (Curve curve : curves) {
-            RateStep knee = curve.kneeStep();
-            rows.add(List.of(curve.label(), curve.kneeText(), knee == null ? "" : Numbers.format(knee.p50()),
-                    knee == null ? "" : Numbers.format(knee.p99())));
-        }
-        return rows;
+        return curves.stream().map(curve -> List.of(curve.label(), curve.kneeText(),
+                atKnee(curve, SweepFigure.ADD_P50), atKnee(curve, SweepFigure.ADD_P99))).toList();
     }
 
-    /** The report's rows, with links to their tests, and with invalid verdicts highlighted. */
-    private List<List<Object>> figures() throws IOException {
-        List<List<Object>> rows = new ArrayList<>();
-        for (Curve curve : curves) {
-            for (RateStep step : curve.steps()) {
-                List<Object> row = new ArrayList<>(report.table().rows().get(rows.size()));
-                row.add(1, links.of(curve.label(), step.rate()));
-                if (step.valid() != Verdict.VALID) {
-                    row.set(report.table().head().indexOf("verdict") + 1,
-                            Html.of("<strong class=\"mark invalid\">%s</strong>", step.verdict()));
-                }
-                rows.add(row);
-            }
-        }
-        return rows;
+    private static String atKnee(Curve curve, SweepFigure figure) {
+        RateStep knee = curve.kneeStep();
+        return knee == null ? "" : Numbers.format(knee.median(figure));
     }
 
     private Chart latency() {
-        Chart chart = new Chart("Latency against throughput", new Axis("operations per second", Scale.LOG), LATENCY);
+        Axis rate = new Axis("operations per second", Scale.LOG);
+        Chart chart = new Chart("Latency of adds against throughput", rate, LATENCY);
         for (int i = 0; i < curves.size(); i++) {
             Curve curve = curves.get(i);
             String color = Chart.color(i);
             double[] achieved = column(curve, RateStep::achieved);
-            chart.dottedLine(curve.label() + ", p99", color, achieved, column(curve, RateStep::p99))
-                    .dashes(curve.label() + ", p50", color, achieved, column(curve, RateStep::p50));
+            double[] medians = column(curve, step -> step.median(SweepFigure.ADD_P50));
+            chart.dottedLine(curve.label() + ", add p99", color, achieved, column(curve, SweepPage::addP99))
+                    .dashes(curve.label() + ", add p50", color, achieved, medians);
             if (report.table().repetitions() > 1) {
-                chart.ranges(curve.label() + ", p99 range", color, achieved, column(curve, RateStep::p99Least),
-                        column(curve, RateStep::p99Most));
+                chart.ranges(curve.label() + ", add p99 range", color, achieved,
+                        column(curve, step -> step.least(SweepFigure.ADD_P99)),
+                        column(curve, step -> step.most(SweepFigure.ADD_P99)));
             }
             RateStep knee = curve.kneeStep();
             if (knee != null) {
-                chart.ring(curve.label() + ", knee", color, knee.achieved(), knee.p99());
+                chart.ring(curve.label() + ", knee", color, knee.achieved(), addP99(knee));
             }
             if (curve.steps().stream().anyMatch(step -> step.valid() != Verdict.VALID)) {
                 chart.crosses(curve.label() + ", not valid", "red", achieved,
-                        column(curve, step -> step.valid() == Verdict.VALID ? Double.NaN : step.p99()));
+                        column(curve, step -> step.valid() == Verdict.VALID ? Double.NaN : addP99(step)));
             }
         }
         return chart;
     }
 
-    /** The rates of each series at which there is nothing to draw. */
+    private static double addP99(RateStep step) {
+        return step.median(SweepFigure.ADD_P99);
+    }
+
+    /** Names the series and rates at which there is nothing to draw. */
     private String withoutLatencies() {
-        String all = curves.stream().filter(curve -> !curve.steps().stream().allMatch(RateStep::hasLatencies))
-                .map(curve -> curve.label() + " at " + curve.steps().stream().filter(step -> !step.hasLatencies())
-                        .map(step -> Numbers.format(step.rate())).collect(Collectors.joining(", ")) + "/s")
+        String all = curves.stream()
+                .flatMap(curve -> curve.steps().stream().filter(step -> !Double.isFinite(addP99(step)))
+                        .map(step -> curve.label() + " at " + Numbers.format(step.rate()) + "/s"))
                 .collect(Collectors.joining("; "));
-        return all.isEmpty() ? "" : " Here there are " + TestFigures.NO_LATENCIES + ": " + all + ". Nothing that was "
+        return all.isEmpty() ? "" : " Here there are " + TestFigures.NO_LATENCIES + ": " + all + ". No add that was "
                 + "due after the warm-up was answered.";
     }
 

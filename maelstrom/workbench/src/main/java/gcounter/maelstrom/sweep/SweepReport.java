@@ -9,9 +9,11 @@ import gcounter.lab.measurement.Phase;
 import gcounter.lab.program.CpuClock;
 import gcounter.lab.report.Block;
 import gcounter.lab.report.ComparisonReport;
+import gcounter.lab.report.MarkdownRenderer;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.TextRenderer;
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.console.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Puts the tables and answers of a sweep together, for the terminal and for its files. Main thread. */
@@ -36,9 +39,15 @@ public final class SweepReport {
     private final List<SweepFigure> columns;
     private final StepTable table;
     private final List<String> warnings;
+    private final boolean isPartial;
 
-    /** @param warnings sentences on inherited variables, ignored options, and series that are the same program */
-    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<String> warnings) {
+    /**
+     * @param warnings  sentences on inherited variables, ignored options, and series that are the same program
+     * @param isPartial whether a signal or an error has ended the sweep before its last test
+     */
+    SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<String> warnings,
+                boolean isPartial) {
+        this.isPartial = isPartial;
         this.warnings = warnings;
         this.grid = grid;
         this.tests = tests;
@@ -57,7 +66,7 @@ public final class SweepReport {
     }
 
     /**
-     * Writes {@code table.txt}, {@code sweep.csv}, {@code sweep.json} and {@code report.html}.
+     * Writes {@code table.txt}, {@code sweep.csv}, {@code sweep.json}, {@code report.md} and {@code report.html}.
      *
      * @param command the sweep's command line
      */
@@ -66,6 +75,9 @@ public final class SweepReport {
         Files.writeString(directory.resolve("sweep.csv"), csv());
         Map<String, Object> results = new LinkedHashMap<>();
         results.put("command", command);
+        if (isPartial) {
+            results.put("partial", true);
+        }
         results.put("cores", Runtime.getRuntime().availableProcessors());
         results.put("grid", grid.results());
         results.put("curves", curves);
@@ -75,7 +87,30 @@ public final class SweepReport {
         }
         Files.writeString(directory.resolve("sweep.json"),
                 SweepJson.MAPPER.valueToTree(results).toPrettyString() + "\n");
+        Files.writeString(directory.resolve("report.md"), MarkdownRenderer.render(brief(directory, command)));
         new SweepPage(this, grid, curves, new TestLinks(directory, tests.keySet())).write(command);
+    }
+
+    String title() {
+        return grid.hasOneRate() ? "At " + Numbers.format(grid.rates().get(0)) + " operations per second"
+                : "Throughput against latency";
+    }
+
+    /** Returns the report for a design document: the main table, the verdicts, and how they came about. */
+    private List<Block> brief(Path directory, String command) {
+        List<Block> blocks = new ArrayList<>(List.of(new Block.Heading(title()), new Block.Table(table.main())));
+        table.knees().forEach(knee -> blocks.add(new Block.Lead(knee)));
+        if (!comparisons.isEmpty()) {
+            blocks.add(new Block.Table(ratioTable()));
+        }
+        blocks.addAll(notes(directory));
+        Stream.of(warnings, answers.findings().remarks()).flatMap(List::stream).map(Block.Paragraph::new)
+                .forEach(blocks::add);
+        answers.sentences().forEach(sentence -> blocks.add(new Block.Lead(sentence)));
+        new SweepDirectory(directory).run().earlier()
+                .ifPresent(run -> run.description().forEach(line -> blocks.add(new Block.Footnote(line))));
+        blocks.add(new Block.ShellCommand(command));
+        return blocks;
     }
 
     StepTable table() {
@@ -98,21 +133,39 @@ public final class SweepReport {
         return comparisons.isEmpty() ? "" : "\n" + ratioTable().text();
     }
 
-    /** Returns both tables, and the notes on them. */
+    /** Returns all tables, and the notes on them. */
     public String figures(Path directory) {
-        return table.text() + ratios() + "\n" + TextRenderer.render(notes(directory)) + "\n";
+        String knees = table.knees().stream().map(knee -> "\n" + knee + "\n").collect(Collectors.joining());
+        return table.main().text() + "\n" + table.details().text() + knees + ratios() + "\n"
+                + TextRenderer.render(notes(directory)) + "\n";
     }
 
-    /** Returns what the figures rest on: the seconds that the latencies cover, missing CPU times, a busy machine. */
+    /** Returns what the figures rest on: which tests, which of their seconds, and how quiet a machine. */
     List<Block> notes(Path directory) {
         TestFigures any = tests.values().iterator().next();
-        Optional<Block> busy = new SweepDirectory(directory).run().earlier().flatMap(Block.Warning::ofBusyMachine);
-        List<Block> notes = new ArrayList<>(List.of(any.latencySpan()));
+        Optional<Block.Warning> busy =
+                new SweepDirectory(directory).run().earlier().flatMap(Block.Warning::ofBusyMachine);
+        List<Block> notes = new ArrayList<>();
+        if (isPartial) {
+            notes.add(new Block.Warning("A partial report", "The sweep ended after " + progress()
+                    + ". To go on, add --resume to its command."));
+        }
+        notes.add(any.latencySpan());
+        if (curves.stream().flatMap(curve -> curve.steps().stream()).anyMatch(RateStep::hasSomeTestsWithoutLatencies)) {
+            notes.add(new Block.Paragraph("A test that fell too far behind to have latencies counts as the slowest in "
+                    + "a median. Ratios leave out its round, so they can show a loss, but no gain."));
+        }
         if (!columns.contains(SweepFigure.CPU) && !CpuClock.readsOtherProcesses()) {
             notes.add(new Block.Paragraph("The nodes' CPU time is not measured on this system."));
         }
         busy.ifPresent(notes::add);
         return notes;
+    }
+
+    private String progress() {
+        int planned = grid.points().size();
+        return grid.isSearch() || tests.size() >= planned ? Text.count(tests.size(), "test")
+                : tests.size() + " of " + planned + " tests";
     }
 
     /** Returns the warnings, the sentences and the explanations, or an empty string if there are none. */

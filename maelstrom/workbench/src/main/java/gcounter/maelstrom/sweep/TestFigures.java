@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The figures of one finished test of a sweep. A figure that the test did not measure is NaN. Immutable. */
 record TestFigures(TestResults results) {
-    /** The remark on a test in which no operation after the warm-up got a reply. */
+    /** The remark on a test in which nothing that was due after the warm-up got a reply. */
     static final String NO_LATENCIES = "no latencies";
 
     /** With less than half of the machine, a test shows how busy the machine is, and not what the cluster carries. */
@@ -22,10 +22,20 @@ record TestFigures(TestResults results) {
         return column.figure().of(results);
     }
 
-    /** Returns the latencies of the adds alone. The median of all operations is a read's, because most are reads. */
-    LatencyResult.Percentiles adds() {
-        LatencyResult latency = results.latency();
-        return latency == null ? LatencyResult.Percentiles.UNMEASURED : latency.add().orNaN();
+    /**
+     * Returns a figure for medians and ratios. A latency is infinite if the test has none because it fell behind or got
+     * no answers. Otherwise the worst test of a series would make the series look better.
+     */
+    double ranked(SweepFigure column) {
+        double value = get(column);
+        boolean wasTooSlow = column.isLatency() && Double.isNaN(value) && (!keptUp() || unsuccessful() > 0);
+        return wasTooSlow ? Double.POSITIVE_INFINITY : value;
+    }
+
+    /** Returns the number of operations that failed, or stayed in doubt. */
+    long unsuccessful() {
+        StatsResult stats = results.stats();
+        return stats == null ? 0 : stats.failCount() + stats.infoCount();
     }
 
     Verdict valid() {
@@ -69,10 +79,6 @@ record TestFigures(TestResults results) {
         return !results.conditions().isEmpty();
     }
 
-    boolean hasLatencies() {
-        return !Double.isNaN(get(SweepFigure.P99));
-    }
-
     /** Says which seconds its latencies cover, and warns if that is under half of the test. */
     Block latencySpan() {
         double start = results.test().warmUp();
@@ -95,9 +101,10 @@ record TestFigures(TestResults results) {
     FixedColumns fixedColumns() {
         LatencyResult.Percentiles latency = results.latency().all().orNaN();
         StatsResult stats = results.stats();
+        String remark = latency.count() > 0 ? "" : NO_LATENCIES;
         return new FixedColumns(get(SweepFigure.THROUGHPUT), missing(), limit(),
                 latency.p50(), latency.p95(), latency.p99(), latency.p999(), latency.max(),
                 stats.okCount(), stats.failCount(), stats.infoCount(),
-                get(SweepFigure.MESSAGES), get(SweepFigure.CPU), valid(), hasLatencies() ? "" : NO_LATENCIES);
+                get(SweepFigure.MESSAGES), get(SweepFigure.CPU), valid(), remark);
     }
 }

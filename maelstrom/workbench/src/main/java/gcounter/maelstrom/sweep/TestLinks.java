@@ -3,7 +3,6 @@ package gcounter.maelstrom.sweep;
 import gcounter.lab.document.text.Html;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.run.RunDirectory;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
  */
 record TestLinks(Path directory, Collection<Point> points) {
     /** Links to all tests of a series at a rate, and to the flame graphs of the last one. */
-    Html of(String label, double rate) throws IOException {
+    Html of(String label, double rate) {
         List<Html> links = new ArrayList<>();
         String last = "";
         for (Point point : points) {
@@ -35,13 +34,9 @@ record TestLinks(Path directory, Collection<Point> points) {
                     .filter(graph -> Files.exists(directory.resolve(graph)))
                     .forEach(graph -> links.add(link(graph, profile.name())));
         }
-        Path profiles = directory.resolve(last + "profile");
-        if (Files.isDirectory(profiles)) {
-            try (Stream<Path> files = Files.list(profiles)) {
-                for (String name : files.map(file -> file.getFileName().toString()).sorted().toList()) {
-                    links.add(link(last + "profile/" + name, name.replace(".html", "")));
-                }
-            }
+        String[] graphs = directory.resolve(last + "profile").toFile().list();
+        for (String name : graphs == null ? List.<String>of() : Stream.of(graphs).sorted().toList()) {
+            links.add(link(last + "profile/" + name, name.replace(".html", "")));
         }
         return Html.of("<span class=\"links\">%s</span>", links);
     }

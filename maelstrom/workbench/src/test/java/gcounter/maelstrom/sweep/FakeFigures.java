@@ -13,11 +13,26 @@ import java.util.Map;
 final class FakeFigures {
     private FakeFigures() {}
 
+    /** The report on a sweep that has run to its end. */
+    static SweepReport report(Grid grid, Map<Point, TestFigures> tests) {
+        return new SweepReport(grid, tests, List.of(), List.of(), false);
+    }
+
     static TestFigures of(Verdict valid, double missing, double latency, Map<String, Double> cpu) {
+        return of(valid, missing, latency, latency, cpu);
+    }
+
+    /** @param all the latency of adds and reads together */
+    static TestFigures of(Verdict valid, double missing, double add, double all, Map<String, Double> cpu) {
         return read(Map.of("valid?", valid, "node-cpu", cpu,
                 "rate", Map.of("achieved", 1000 * (1 - missing), "missing", missing),
-                "latency", Map.of("all", Map.of("count", 1, "p50", latency, "p99", latency)),
+                "latency", Map.of("add", percentiles(add), "all", percentiles(all)),
                 "net", Map.of("servers", Map.of("msgs-per-op", 0.5))));
+    }
+
+    /** @param millis NaN if no operation has a latency */
+    private static Map<String, Number> percentiles(double millis) {
+        return Map.of("count", Double.isNaN(millis) ? 0 : 1, "p50", millis, "p99", millis);
     }
 
     /** A valid test on two cores with a p99 of 50 ms, of which the workbench caused the given share. */

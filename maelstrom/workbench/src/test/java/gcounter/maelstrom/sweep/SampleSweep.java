@@ -25,12 +25,15 @@ final class SampleSweep {
             Files.writeString(test.resolve("results.json"), """
                     {"valid?": true, "rate": {"asked": 20000, "achieved": 20000, "missing": 0},
                      "latency": {"all": {"count": 9, "p50": %1$s, "p99": %2$s},
-                                 "add": {"count": 3, "p50": 7, "p99": %2$s}}, "stats": {"ok-count": 9},
-                     "net": {"servers": {"msgs-per-op": 0.5}}, "test": {"warm-up": 4, "time-limit": 5},
-                     "node-cpu": {"us-per-op": %1$s, "cold-us-per-op": %2$s, "warm-us-per-op": %1$s}}
+                                 "add": {"count": 3, "p50": 7, "p99": %2$s},
+                                 "read": {"count": 6, "p50": 0.25, "p99": 1.5}}, "stats": {"ok-count": 9},
+                     "net": {"servers": {"msgs-per-op": 0.5, "msgs-per-second": 10000}},
+                     "test": {"warm-up": 4, "time-limit": 5},
+                     "node-cpu": {"us-per-op": %1$s, "cold-us-per-op": %2$s, "warm-us-per-op": %1$s,
+                                  "cores-per-node": 0.125}}
                     """.formatted(isFirst ? 1 : 2.69, isFirst ? 10 : 61 + point.repetition()));
             tests.put(point, store.end(point));
         }
-        new SweepReport(grid, tests, List.of(), List.of()).write(directory, "maelstrom/maelstrom sweep");
+        FakeFigures.report(grid, tests).write(directory, "maelstrom/maelstrom sweep");
     }
 }

@@ -44,7 +44,7 @@ class SeriesComparisonTest {
     }
 
     private List<String> answer() {
-        SweepReport report = new SweepReport(grid(), tests, List.of(), List.of());
+        SweepReport report = FakeFigures.report(grid(), tests);
         return (report.ratios() + report.answer()).replaceAll(" {2,}", " | ").strip().lines().toList();
     }
 
@@ -57,8 +57,8 @@ class SeriesComparisonTest {
                 "rate | variant | quantity | ratio | rounds",
                 "At 1,000/s | now against before | CPU per operation | 1.20× (1.20 to 1.20), worse | 3",
                 "At 1,000/s | now against before | throughput | 1.00× (1.00 to 1.00), equal | 3",
-                "At 1,000/s | now against before | median latency | 1.00× (1.00 to 1.00), equal | 3",
-                "At 1,000/s | now against before | 99th percentile latency | 1.00× (1.00 to 1.00), equal | 3",
+                "At 1,000/s | now against before | median latency of adds | 1.00× (1.00 to 1.00), equal | 3",
+                "At 1,000/s | now against before | 99th percentile latency of adds | 1.00× (1.00 to 1.00), equal | 3",
                 "At 1,000/s | now against before | messages per operation | 1.00× (1.00 to 1.00), equal | 3",
                 "", "now against before: CPU per operation 1.20× (1.20 to 1.20), worse");
     }
@@ -68,6 +68,50 @@ class SeriesComparisonTest {
         round(1, 0.3);
         round(1, 0.3);
         assertThat(answer()).last().asString().startsWith("now against before: throughput 0.70×");
+    }
+
+    /** Slow adds leave the processors to the reads, so the median of all operations falls. */
+    @Test
+    void theLatencyOfAddsDecidesWithoutACpuTime() {
+        for (int i = 0; i < 2; i++) {
+            round(FakeFigures.of(Verdict.VALID, 0, 8, 0.8, Map.of()),
+                    FakeFigures.of(Verdict.VALID, 0, 16, 0.2, Map.of()));
+        }
+        assertThat(answer()).noneMatch(line -> line.contains("better")).last()
+                .isEqualTo("now against before: median latency of adds 2.00× (2.00 to 2.00), worse");
+    }
+
+    @Test
+    void aTestWithoutLatenciesCountsAsTheSlowest() {
+        TestFigures before = FakeFigures.of(Verdict.VALID, 0, 10, Map.of());
+        round(before, FakeFigures.of(Verdict.VALID, 0, 2, Map.of()));
+        round(before, FakeFigures.of(Verdict.VALID, 0.9, Double.NaN, Map.of()));
+        round(before, FakeFigures.of(Verdict.VALID, 0, 2.1, Map.of()));
+
+        assertThat(FakeFigures.report(grid(), tests).figures(Path.of("none")).replaceAll(" {2,}", " | "))
+                .contains("now | 1,000 | 1,000 | 2.1 | 2.1 | 2 – ∞ | valid, no latencies in 1 of 3",
+                        "counts as the slowest");
+        assertThat(answer()).noneMatch(line -> line.contains("better")).last().asString().endsWith("can't tell");
+    }
+
+    /** At a low rate, no add may be due after the warm-up. */
+    @Test
+    void aTestWithoutAddsIsNotSlow() {
+        RateStep step = new RateStep(1, List.of(FakeFigures.of(Verdict.VALID, 0, 2, Map.of()),
+                FakeFigures.of(Verdict.VALID, 0, Double.NaN, Map.of())));
+
+        assertThat(step.median(SweepFigure.ADD_P50)).isEqualTo(2);
+    }
+
+    @Test
+    void comparesCoresOnlyAtTheSameRate() {
+        Map<String, Double> cpu = Map.of("cores-per-node", 0.2);
+        round(FakeFigures.of(Verdict.VALID, 0, 1, cpu), FakeFigures.of(Verdict.VALID, 0, 1, cpu));
+        assertThat(answer()).anyMatch(line -> line.contains("cores per node"));
+
+        tests.clear();
+        round(FakeFigures.of(Verdict.VALID, 0, 1, cpu), FakeFigures.of(Verdict.VALID, 0.5, 1, cpu));
+        assertThat(answer()).noneMatch(line -> line.contains("cores per node"));
     }
 
     @Test
@@ -87,8 +131,8 @@ class SeriesComparisonTest {
     void theLastLinesNameEachQuantityThatDiffers() {
         roundWithLatency(2);
         roundWithLatency(2);
-        assertThat(answer()).endsWith("now against before: median latency 2.00× (2.00 to 2.00), worse",
-                "now against before: 99th percentile latency 2.00× (2.00 to 2.00), worse",
+        assertThat(answer()).endsWith("now against before: median latency of adds 2.00× (2.00 to 2.00), worse",
+                "now against before: 99th percentile latency of adds 2.00× (2.00 to 2.00), worse",
                 "now against before: CPU per operation 1.00× (1.00 to 1.00), equal");
     }
 
@@ -96,8 +140,8 @@ class SeriesComparisonTest {
     @Test
     void holmsCorrectionCountsEveryVerdictOfTheTable() {
         DoubleStream.of(1.1, 1.3, 1.5, 1.4).forEach(this::roundWithLatency);
-        assertThat(answer()).anyMatch(line -> line.contains("median latency | 1.32× (1.06 to 1.63), can't tell"))
-                .anyMatch(line -> line.endsWith("the number of comparisons: At 1,000/s p50, At 1,000/s p99."));
+        assertThat(answer()).anyMatch(line -> line.contains("of adds | 1.32× (1.06 to 1.63), can't tell"))
+                .anyMatch(line -> line.endsWith("of comparisons: At 1,000/s add p50, At 1,000/s add p99."));
     }
 
     /** The same ratios as above. Otherwise the latencies could change the status of {@code --bisect}. */
@@ -137,7 +181,7 @@ class SeriesComparisonTest {
     void allComparisonsOfOneRoundShareASentence() {
         Grid grid = new Grid(SERIES, List.of(100.0, 200.0, 400.0), 1, Double.NaN, List.of());
         grid.points().forEach(point -> tests.put(point, cpu(100, 1)));
-        assertThat(new SweepReport(grid, tests, List.of(), List.of()).answers().sentences()).hasSize(1);
+        assertThat(FakeFigures.report(grid, tests).answers().sentences()).hasSize(1);
     }
 
     @Test
@@ -147,7 +191,7 @@ class SeriesComparisonTest {
         Random noise = new Random(1);
         grid.points().forEach(point -> tests.put(point,
                 FakeFigures.of(Verdict.VALID, 0, 1, Map.of("us-per-op", 100 * Math.exp(0.2 * noise.nextGaussian())))));
-        SweepReport report = new SweepReport(grid, tests, List.of(), List.of());
+        SweepReport report = FakeFigures.report(grid, tests);
         assertThat(report.comparisons()).as("each judged alone")
                 .anyMatch(comparison -> comparison.cpu().verdict() != RatioVerdict.UNDECIDED);
         assertThat(report.answers().sentences()).hasSameSizeAs(rates).allMatch(line -> line.endsWith("can't tell"));

@@ -133,7 +133,7 @@ class SweepDirectoryTest {
         Grid grid = new Grid(List.of(odd), List.of(0.0000001), 1, Double.NaN, List.of());
         finish(grid.points().get(0), "true", 1, 4);
 
-        assertThat(new SweepReport(grid, finished(grid), List.of(), List.of()).csv())
+        assertThat(FakeFigures.report(grid, finished(grid)).csv())
                 .contains("\n'@a,/bin/one,\"'=1+1 \"\"b\"\"\",1,0,2000,'0123,\"c\rd\",1,0.0000001,1.0,-9999999.0,");
     }
 
@@ -171,15 +171,22 @@ class SweepDirectoryTest {
             boolean tooMuch = point.series().equals(TWO) && point.rate() == 2000;
             finish(point, "true", tooMuch ? 1500 : point.rate(), latencies[point.place()]);
         }
-        SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
+        SweepReport report = FakeFigures.report(grid, finished(grid));
         assertThat(report.valid()).isEqualTo(Verdict.VALID);
-        assertThat(report.table().text().replaceAll(" {2,}", " | ")).isEqualTo("""
-            variant | asked/s | achieved/s | p50 ms | p99 ms | p99 range | node CPU µs/op | messages/op \
-            | limit | verdict | remark
-            one, 1 node, 0 ms latency | 1,000 | 1,000 | 1.5 | 3 | 2 – 4 | 150 | 0.5 | valid
-            one, 1 node, 0 ms latency | 2,000 | 2,000 | 1.5 | 30 | 20 – 40 | 150 | 0.5 | valid | knee or more
-            two, quick, 3 nodes, 10 ms latency | 1,000 | 1,000 | 1.5 | 4 | 3 – 5 | 150 | 0.5 | valid | knee
-            two, quick, 3 nodes, 10 ms latency | 2,000 | 1,500 | 1.5 | 400 | 300 – 500 | 150 | 0.5 | node | valid
+        assertThat(report.table().main().text().replaceAll(" {2,}", " | ").replace("6 failed or timed out", "…"))
+                .isEqualTo("""
+            variant | asked/s | achieved/s | add p50 ms | add p99 ms | add p99 range | limit | verdict | remark
+            one, 1 node, 0 ms latency | 1,000 | 1,000 | 2.5 | 7 | 7 – 7 | valid, …
+            one, 1 node, 0 ms latency | 2,000 | 2,000 | 2.5 | 7 | 7 – 7 | valid, … | knee or more
+            two, quick, 3 nodes, 10 ms latency | 1,000 | 1,000 | 2.5 | 7 | 7 – 7 | valid, … | knee
+            two, quick, 3 nodes, 10 ms latency | 2,000 | 1,500 | 2.5 | 7 | 7 – 7 | node | valid, …
+            """);
+        assertThat(report.table().details().text().replaceAll(" {2,}", " | ")).isEqualTo("""
+            variant | asked/s | all p50 ms | all p99 ms | node CPU µs/op | messages/op
+            one, 1 node, 0 ms latency | 1,000 | 1.5 | 3 | 150 | 0.5
+            one, 1 node, 0 ms latency | 2,000 | 1.5 | 30 | 150 | 0.5
+            two, quick, 3 nodes, 10 ms latency | 1,000 | 1.5 | 4 | 150 | 0.5
+            two, quick, 3 nodes, 10 ms latency | 2,000 | 1.5 | 400 | 150 | 0.5
             """);
         assertThat(report.csv().lines()).hasSize(9).element(1).isEqualTo(
                 "\"one, 1 node, 0 ms latency\",/bin/one,'--ack local,1,0,4n,1,1000,1000.0,0.0,,1.5,2.0,2.0,8.0,9.0,"
@@ -195,9 +202,9 @@ class SweepDirectoryTest {
         store.store(grid);
         finish(grid.points().get(0), "true", 1000, 4);
         finish(grid.points().get(1), "\"unknown\"", 2000, 0, 0);
-        SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
-        assertThat(report.table().text().lines().toList().get(2)).startsWith("one ").contains("–")
-                .endsWith("no verdict, no latencies");
+        SweepReport report = FakeFigures.report(grid, finished(grid));
+        assertThat(report.table().main().text().lines().toList().get(2)).startsWith("one ").contains("–")
+                .endsWith("no verdict, 3 failed or timed out, no latencies");
         assertThat(report.csv().lines().toList().get(0)).endsWith(",valid,remark,add-p50,add-p99");
         assertThat(report.csv().lines().toList().get(2)).contains(",,,,,").endsWith(",0.5,,unknown,no latencies,,");
         report.write(directory.resolve("s"), "maelstrom sweep");
@@ -209,20 +216,32 @@ class SweepDirectoryTest {
     }
 
     @Test
+    void eachReportSaysThatASweepHasEndedEarly() throws Exception {
+        Grid grid = grid(1000, 2000);
+        finish(grid.points().get(0), "true", 1000, 4);
+
+        new SweepReport(grid, finished(grid), List.of(), List.of(), true).write(store.directory(), "maelstrom sweep");
+
+        assertThat(List.of("report.html", "report.md", "table.txt")).allSatisfy(file ->
+                assertThat(store.directory().resolve(file)).content().contains("A partial report", "1 of 8 tests"));
+        assertThat(store.directory().resolve("sweep.json")).content().contains("\"partial\" : true");
+    }
+
+    @Test
     void theWorstVerdictOfTheRepetitionsCounts() throws Exception {
         Grid grid = new Grid(List.of(ONE), List.of(1000.0), 3, Double.NaN, List.of());
         store.store(grid);
         finish(grid.points().get(0), "true", 1000, 1);
         finish(grid.points().get(1), "\"unknown\"", 1000, 1);
-        SweepReport report = new SweepReport(grid, finished(grid), List.of(), List.of());
+        SweepReport report = FakeFigures.report(grid, finished(grid));
         assertThat(report.valid()).isEqualTo(Verdict.UNKNOWN);
         report.write(directory.resolve("s"), "maelstrom sweep");
         assertThat(directory.resolve("s/table.txt")).content().contains("no verdict");
         assertThat(directory.resolve("s/report.html")).content().contains("no verdict");
         assertThat(directory.resolve("s/sweep.json")).content().contains("\"valid\" : \"unknown\"");
         finish(grid.points().get(2), "false", 1000, 1);
-        report = new SweepReport(grid, finished(grid), List.of(), List.of());
+        report = FakeFigures.report(grid, finished(grid));
         assertThat(report.valid()).isEqualTo(Verdict.INVALID);
-        assertThat(report.table().text()).contains("not valid");
+        assertThat(report.table().main().text()).contains("not valid");
     }
 }

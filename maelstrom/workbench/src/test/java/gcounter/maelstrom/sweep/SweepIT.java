@@ -70,7 +70,8 @@ class SweepIT {
         Path sweep = directory.resolve("store/sweep/mine");
         assertThat(sweep("--name", "mine", "--rate", "100,50", "--", "correct")).isZero();
         assertThat(err.toString()).contains("[1/2] good at 50/s", "[2/2] good at 100/s");
-        assertThat(out.toString()).contains("asked/s", "Latencies cover seconds 0 to 1 of each test.")
+        assertThat(out.toString()).contains("add p50 ms", "messages/s", "Latencies cover seconds 0 to 1 of each test.")
+                .doesNotContain("partial")
                 .endsWith(sweep.resolve("report.html") + "\n");
         assertThat(Files.readAllLines(sweep.resolve("sweep.csv"))).hasSize(3);
         Files.delete(sweep.resolve("002-good-100-1/results.json"));

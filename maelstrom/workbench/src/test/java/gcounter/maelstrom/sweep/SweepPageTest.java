@@ -20,6 +20,18 @@ class SweepPageTest {
     }
 
     @Test
+    void theMarkdownHasTheTableAndTheVerdicts(@TempDir Path directory) throws IOException {
+        SampleSweep.write(directory);
+
+        assertThat(directory.resolve("report.md")).content().contains("""
+                | variant | asked/s | achieved/s | add p50 ms | add p99 ms | add p99 range | read p50 ms | read p99 ms \
+                | messages/s | cores/node | verdict |
+                """, "| counter | 20,000 | 20,000 | 7 | 10 | 10 – 10 | 0.25 | 1.5 | 10,000 | 0.125 | valid |\n",
+                "**cas-per-add-node against counter: 99th percentile latency of adds 6.30× (")
+                .doesNotContain("partial");
+    }
+
+    @Test
     void warnsIfTheLatenciesCoverUnderHalfOfATest(@TempDir Path directory) throws IOException {
         SampleSweep.write(directory);
 
