@@ -59,18 +59,19 @@ public final class OptionRules {
     }
 
     /** The program's canonical path. */
-    public static Path program(Path bin) {
-        require(!bin.toString().isEmpty(), "--bin is empty, but has to be a program");
-        require(Files.exists(bin), "--bin is '" + bin + "', and there is no such file");
-        require(!Files.isDirectory(bin), "--bin is '" + bin + "', which is a directory, not a program");
-        require(Files.isExecutable(bin), "--bin is '" + bin + "', which is not executable: try chmod +x");
-        String interpreter = interpreter(bin);
-        require(Files.exists(Path.of(interpreter)), "--bin is '" + bin + "', whose #! line asks for '"
+    public static Path program(String flag, Path file) {
+        String given = flag + " is '" + file + "'";
+        require(!file.toString().isEmpty(), flag + " is empty, but has to be a program");
+        require(Files.exists(file), given + ", and there is no such file");
+        require(!Files.isDirectory(file), given + ", which is a directory, not a program");
+        require(Files.isExecutable(file), given + ", which is not executable: try chmod +x");
+        String interpreter = interpreter(file);
+        require(Files.exists(Path.of(interpreter)), given + ", whose #! line asks for '"
                 + interpreter.replace("\r", "\\r") + "', and there is no such file");
         try {
-            return bin.toRealPath();
+            return file.toRealPath();
         } catch (IOException e) {
-            throw new InvalidOptionException("--bin is '" + bin + "', which leads to no file: " + e.getMessage() + ".");
+            throw new InvalidOptionException(given + ", which leads to no file: " + e.getMessage() + ".");
         }
     }
 

@@ -26,6 +26,10 @@ public final class LatencySummary {
     private final Histogram all = histogram(null);
     private long end;
 
+    /** Makes an empty summary, for operations that have no {@link History}. */
+    public LatencySummary() {
+    }
+
     /** @param warmUp how long the nodes warmed up, in nanoseconds since the test's start */
     public LatencySummary(History history, long warmUp) {
         for (int row = 0; row < history.size(); row++) {
@@ -33,13 +37,17 @@ public final class LatencySummary {
             if (operation != Operation.FINAL_READ && history.outcome(row) == Outcome.OK
                     && history.intended(row) >= warmUp) {
                 long completed = history.completed(row);
-                (operation == Operation.ADD ? adds : reads)
-                        .recordValue(Math.min(completed - history.intended(row), LONGEST));
+                record(operation == Operation.ADD, completed - history.intended(row));
                 end = Math.max(end, completed);
             }
         }
-        all.add(adds);
-        all.add(reads);
+    }
+
+    /** Adds the latency of an add or a read. */
+    public void record(boolean isAdd, long nanos) {
+        long bounded = Math.min(nanos, LONGEST);
+        (isAdd ? adds : reads).recordValue(bounded);
+        all.recordValue(bounded);
     }
 
     private static Histogram histogram(String tag) {

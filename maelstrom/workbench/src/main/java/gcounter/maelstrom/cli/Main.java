@@ -3,6 +3,7 @@ package gcounter.maelstrom.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 
 import gcounter.maelstrom.run.TestException;
+import gcounter.maelstrom.run.TestOptions;
 import gcounter.services.flags.CommandLines;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.shell.Launcher;
@@ -13,6 +14,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** The workbench's entry point: parses the command line, runs the command, and exits with its status. Main thread. */
@@ -66,8 +68,7 @@ public final class Main implements Runnable {
     /** Checks the command line of a test or a sweep, and returns the error message; empty if it is valid. */
     public static String complaint(Path directory, List<String> arguments) {
         try {
-            Object command = commandLine(directory).parseArgs(arguments.toArray(String[]::new)).subcommand()
-                    .commandSpec().userObject();
+            Object command = parse(directory, arguments).commandSpec().userObject();
             if (command instanceof TestCommand test) {
                 test.options();
             } else {
@@ -77,6 +78,16 @@ public final class Main implements Runnable {
         } catch (ParameterException | OptionRules.InvalidOptionException e) {
             return e.getMessage();
         }
+    }
+
+    /** Parses the command line of a test that has no {@link #complaint}. */
+    static TestOptions testOptions(Path directory, List<String> arguments) {
+        return ((TestCommand) parse(directory, arguments).commandSpec().userObject()).options();
+    }
+
+    /** Parses a command line, and returns the part of its command. */
+    static ParseResult parse(Path directory, List<String> arguments) {
+        return commandLine(directory).parseArgs(arguments.toArray(String[]::new)).subcommand();
     }
 
     @Override

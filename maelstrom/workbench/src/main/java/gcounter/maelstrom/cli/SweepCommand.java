@@ -54,8 +54,9 @@ import picocli.CommandLine.Spec;
             + "combination of the values given, and draws latency against throughput.", ""},
         footer = {"",
             "Each test runs in a process of its own. Each sweep gets a new directory below",
-            "store/sweep/, with table.txt, sweep.csv, sweep.json, report.html and the tests.",
-            "After an interruption, finished tests are reported, and --resume goes on.", "",
+            "store/sweep/, with report.html, report.md, table.txt, sweep.csv, sweep.json",
+            "and the tests. After an interruption, finished tests are reported, and",
+            "--resume goes on.", "",
             "To find out whether a change matters, compare with the revision before it. The",
             "variants take turns, and the answer is a ratio with its confidence interval:",
             "  maelstrom sweep --bin maelstrom/counter --rev HEAD~1 --budget 5m",
@@ -144,6 +145,9 @@ final class SweepCommand implements Callable<Integer> {
             description = "More flags for every test, quoted as one word: --with '--nemesis partition --report'. "
                 + "Without --report, the tests of a sweep have no report of their own. Default: none")
     private String more = "";
+
+    @Mixin
+    private final JepsenFlags jepsen = new JepsenFlags();
 
     @Option(names = "--name", paramLabel = "NAME",
             description = "The sweep's directory below store/sweep. If it exists, --resume or --again is needed. "
@@ -249,13 +253,14 @@ final class SweepCommand implements Callable<Integer> {
             throws IOException, InterruptedException, Revision.BuildException {
         Grid grid = stored.grid;
         SweepDirectory store = stored.store;
-        TestProcess process = new TestProcess(Main.class.getName());
-        Sweep sweep = new Sweep(new SweepTests(grid.built(builds), store, process), budget,
-                environment(grid.provenance(builds), store.run().elapsed()), console::line);
+        SweepTests tests = new SweepTests(grid.built(builds), store, new TestProcess(Main.class.getName()),
+                test -> Main.testOptions(directory, test));
+        Sweep sweep =
+                new Sweep(tests, budget, environment(grid.provenance(builds), store.run().elapsed()), console::line);
         sweep.readEarlierTests();
         store.store(grid);
         String goOn = Launcher.WORKBENCH.command(typed().resuming(store));
-        Interruption interruption = new Interruption(process::close,
+        Interruption interruption = new Interruption(tests::close,
                 () -> console.line("Interrupted. To go on: " + goOn));
         try (interruption) {
             try {
@@ -264,7 +269,7 @@ final class SweepCommand implements Callable<Integer> {
                     sweep.explain(profile);
                 }
             } finally {
-                process.close();
+                tests.close();
                 show(sweep.report(), store, console);
             }
         }
@@ -300,7 +305,7 @@ final class SweepCommand implements Callable<Integer> {
         out.println("Report: " + sweep.resolve("report.html"));
         out.print(report.answer());
         out.flush();
-        if (profile == null) {
+        if (profile == null && !jepsen.isGiven()) {
             Explanation.hint(report.answers().findings(), Launcher.WORKBENCH, typed().resuming(store))
                     .ifPresent(console::line);
         }
@@ -319,7 +324,7 @@ final class SweepCommand implements Callable<Integer> {
     private Grid grid(boolean profilesEachTest, String warmUpSeconds) {
         Grid grid = new Grid(clusters.series(arguments), rates.stream().distinct().sorted().toList(),
                 findKnee ? Math.max(FEWEST_AT_KNEE, repetitions) : repetitions, findKnee ? mostP99 : Double.NaN,
-                flags(profilesEachTest, warmUpSeconds));
+                flags(profilesEachTest, warmUpSeconds), jepsen.launcher());
         OptionRules.requireRange("--repeat", repetitions, 1, MOST);
         OptionRules.requireRange("--most-p99", mostP99, 0.001, MOST_RATE);
         OptionRules.require(!findKnee || rates.size() == 1, "--rate has " + rates.size()
@@ -337,6 +342,11 @@ final class SweepCommand implements Callable<Integer> {
             String complaint = Main.complaint(directory, point.arguments(grid.flags()));
             OptionRules.require(complaint.isEmpty(), complaint.replaceFirst("\\.$", ""));
         }
+        if (jepsen.isGiven()) {
+            List<String> test = new ArrayList<>(List.of("test", "--bin", "any"));
+            test.addAll(SweepArguments.testFlags(more));
+            JepsenFlags.check(spec.commandLine().getParseResult(), Main.parse(directory, test));
+        }
         return grid;
     }
 
@@ -347,6 +357,9 @@ final class SweepCommand implements Callable<Integer> {
     private List<String> flags(boolean profilesEachTest, String warmUpSeconds) {
         List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit),
                 "--warm-up", warmUpSeconds, "--recovery-time", recoveryTime, "--no-report"));
+        if (jepsen.isGiven()) {
+            flags.addAll(JepsenFlags.FIXED);
+        }
         if (profile != null && profilesEachTest) {
             flags.add("--profile=" + profile);
         }

@@ -237,8 +237,8 @@ final class TestFlags {
         faults.addAll(nemesis);
         RuleSet all = checkFresh ? RuleSet.ALL_AND_FRESH : RuleSet.ALL;
         return new TestOptions(
-                new Nodes(OptionRules.program(bin), List.copyOf(arguments), names, jvms.jvm(), jvms.profile(),
-                        initTimeout),
+                new Nodes(OptionRules.program("--bin", bin), List.copyOf(arguments), names, jvms.jvm(),
+                        jvms.profile(), initTimeout),
                 new Load(rate, OptionRules.clients(concurrency, names.size()), timeLimit, deltas == DeltaSize.large,
                         warmUp, recoveryTime),
                 new Network(new Latency(latencyDist, latency), faults, nemesisInterval,

@@ -13,7 +13,7 @@ import org.HdrHistogram.Histogram;
  * @param add       the latencies of adds
  * @param read      the latencies of reads
  * @param all       the latencies of adds and reads together
- * @param workbench the part that is the workbench's own delay; null in results from before version 1.2.0
+ * @param workbench the part that is the workbench's own delay; null under Maelstrom, and before version 1.2.0
  */
 public record LatencyResult(String unit, Percentiles add, Percentiles read, Percentiles all, DelayResult workbench) {
     private static final double NANOS_PER_MICRO = 1000;

@@ -24,7 +24,8 @@ public record NetResult(@JsonProperty("valid?") Verdict valid, Count all, Count 
      * @param recvCount     the messages that were delivered
      * @param msgCount      the same as {@code sendCount}, as in Maelstrom
      * @param msgsPerOp     sent messages per operation; null for clients, and if there were no operations
-     * @param msgsPerSecond sent messages per second, from the end of the warm-up to the time limit; only for servers
+     * @param msgsPerSecond sent messages per second, from the end of the warm-up to the time limit; only for servers.
+     *                      Under Jepsen's Maelstrom, it is all messages divided by the time limit
      */
     public record Count(long sendCount, long recvCount, long msgCount, Double msgsPerOp, Double msgsPerSecond) {
     }

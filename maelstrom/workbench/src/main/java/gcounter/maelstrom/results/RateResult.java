@@ -10,7 +10,8 @@ import java.util.Locale;
  *
  * @param asked             operations per second
  * @param achieved          operations that began per second
- * @param missing           the fraction of the scheduled operations that never began
+ * @param missing           the fraction of the scheduled operations that never began. Jepsen's Maelstrom has no
+ *                          schedule, so there it is the shortfall of the rate, or 0 if the test kept up
  * @param limit             the {@code Bottleneck}: {@code node}, {@code workbench},
  *                          {@code machine} or {@code concurrency}. Null unless {@code missing} is above 0.01
  * @param clientsAllWaiting the fraction of the time in which an operation was due and no client was free

@@ -30,22 +30,31 @@ import java.util.stream.Collectors;
  * {@code results.edn}. Immutable.
  *
  * @param results the results without {@code workload}, which may list millions of acceptable sums
+ * @param reason  why the test is not valid, or has no verdict; empty if it is valid
  * @param options the options that the file has, by name, as text
  * @param figures the measured numbers that the file has, by their keys, such as "latency add p50"
  */
-public record StoredResults(TestResults results, Map<String, String> options, Map<String, Double> figures) {
+public record StoredResults(TestResults results, String reason, Map<String, String> options,
+                            Map<String, Double> figures) {
     /** What is known of a test whose results can't be read. */
-    public static final StoredResults NONE = new StoredResults(TestResults.NONE, Map.of(), Map.of());
+    public static final StoredResults NONE = new StoredResults(TestResults.NONE, "", Map.of(), Map.of());
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String VERDICT = "valid?";
     private static final String WORKLOAD = "workload";
     private static final String OPTIONS = "test";
     private static final List<String> MEASURED = List.of("rate", "node-cpu", "latency", "stats", "availability", "net");
-    private static final TokenFilter WITHOUT_WORKLOAD = new TokenFilter() {
+    private static final String REASON = "reason";
+    private static final TokenFilter ONLY_VERDICT = new TokenFilter() {
         @Override
         public TokenFilter includeProperty(String name) {
-            return name.equals(WORKLOAD) ? null : INCLUDE_ALL;
+            return name.equals(VERDICT) || name.equals(REASON) ? INCLUDE_ALL : null;
+        }
+    };
+    private static final TokenFilter SHORT_WORKLOAD = new TokenFilter() {
+        @Override
+        public TokenFilter includeProperty(String name) {
+            return name.equals(WORKLOAD) ? ONLY_VERDICT : INCLUDE_ALL;
         }
     };
 
@@ -64,7 +73,7 @@ public record StoredResults(TestResults results, Map<String, String> options, Ma
      */
     public static StoredResults read(Path file, String name) throws NotATestException {
         boolean isEdn = file.endsWith(MaelstromResults.NAME);
-        return of(isEdn ? parseEdn(file, name) : parseJson(file, name, WITHOUT_WORKLOAD), name);
+        return of(isEdn ? parseEdn(file, name) : parseJson(file, name, SHORT_WORKLOAD), name);
     }
 
     /** Reads a {@code results.json} with its {@code workload}. Otherwise like {@link #read}. */
@@ -76,20 +85,20 @@ public record StoredResults(TestResults results, Map<String, String> options, Ma
     public static StoredResults ofUnfinished(Path directory) {
         List<JsonNode> lines = LiveLog.all(directory);
         try {
-            return lines.isEmpty() || !lines.get(0).isObject() ? NONE : of(lines.get(0), LiveFile.NAME);
+            return !lines.isEmpty() && lines.get(0) instanceof ObjectNode head ? of(head, LiveFile.NAME) : NONE;
         } catch (NotATestException e) {
             return NONE;
         }
     }
 
-    private static JsonNode parseJson(Path file, String name, TokenFilter filter) throws NotATestException {
+    private static ObjectNode parseJson(Path file, String name, TokenFilter filter) throws NotATestException {
         try (JsonParser parser = new FilteringParserDelegate(JSON.createParser(file.toFile()), filter,
                 TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true)) {
-            JsonNode tree = JSON.readTree(parser);
-            if (tree == null || !tree.has(VERDICT) || !tree.path(OPTIONS).isObject()) {
-                throw new NotATestException(name + " does not hold a test's results");
+            JsonNode value = JSON.readTree(parser);
+            if (value instanceof ObjectNode tree && tree.has(VERDICT) && tree.path(OPTIONS).isObject()) {
+                return tree;
             }
-            return tree;
+            throw new NotATestException(name + " does not hold a test's results");
         } catch (StreamConstraintsException e) {
             throw new NotATestException(name + " has a value that is too long or too deeply nested");
         } catch (JsonProcessingException e) {
@@ -100,11 +109,11 @@ public record StoredResults(TestResults results, Map<String, String> options, Ma
         }
     }
 
-    private static JsonNode parseEdn(Path file, String name) throws NotATestException {
+    static ObjectNode parseEdn(Path file, String name) throws NotATestException {
         try {
             if (EdnReader.read(Files.readString(file)) instanceof ObjectNode tree && tree.has(VERDICT)
                     && tree.has(WORKLOAD)) {
-                return tree.without(WORKLOAD);
+                return tree;
             }
             throw new NotATestException(name + " does not hold a test's results");
         } catch (CharacterCodingException e) {
@@ -133,15 +142,31 @@ public record StoredResults(TestResults results, Map<String, String> options, Ma
     }
 
     /** Takes options and figures from the tree, so that a key which an older release lacks stays absent. */
-    private static StoredResults of(JsonNode tree, String name) throws NotATestException {
-        TestResults results = bind(tree, name);
+    private static StoredResults of(ObjectNode tree, String name) throws NotATestException {
+        String reason = reason(tree);
+        TestResults results = bind(tree.without(WORKLOAD), name);
         Map<String, String> options = new TreeMap<>(asText(tree.path(OPTIONS)));
         if (results.test() != null && results.test().nodes() != null) {
             options.put("nodes", Integer.toString(results.test().nodes().size()));
         }
         Map<String, Double> figures = new LinkedHashMap<>();
         MEASURED.forEach(key -> collect(key, tree.path(key), figures));
-        return new StoredResults(results, options, figures);
+        return new StoredResults(results, reason, options, figures);
+    }
+
+    /** The first check with the test's verdict has the reason. Maelstrom's checks give none. */
+    private static String reason(JsonNode tree) {
+        JsonNode verdict = tree.path(VERDICT);
+        if (verdict.booleanValue()) {
+            return "";
+        }
+        if (tree.path("partial").booleanValue() && !verdict.isBoolean()) {
+            return "It was interrupted.";
+        }
+        return tree.propertyStream().filter(check -> verdict.equals(check.getValue().get(VERDICT))).findFirst()
+                .map(check -> check.getValue().path(REASON)
+                        .asText("The check '" + check.getKey() + "' did not pass. The results have its details."))
+                .orElse("");
     }
 
     private static void collect(String name, JsonNode node, Map<String, Double> figures) {

@@ -13,11 +13,13 @@ import java.util.TreeMap;
 /**
  * The results of one series at all tested rates, with its knee. Immutable.
  *
- * @param steps in rising order of their rates
- * @param knee  the index of the knee among them, or {@link Knee#NONE}
- * @param says  the result of a search, as a sentence without its subject; null without a search
+ * @param steps        in rising order of their rates
+ * @param knee         the index of the knee among them, or {@link Knee#NONE}
+ * @param isLowerBound whether the nodes may carry more: no higher rate was tried, or they were not its limit
+ * @param says         the result of a search, as a sentence without its subject; null without a search
  */
 record Curve(@JsonProperty("series") String label, List<RateStep> steps, @JsonIgnore int knee,
+             @JsonIgnore boolean isLowerBound,
              @JsonInclude(JsonInclude.Include.NON_NULL) String says) {
     /** Returns a curve for each series that has a finished test. */
     static List<Curve> of(Grid grid, Map<Point, TestFigures> tests) {
@@ -32,7 +34,10 @@ record Curve(@JsonProperty("series") String label, List<RateStep> steps, @JsonIg
             byRate.forEach((rate, repetitions) -> steps.add(new RateStep(rate, repetitions)));
             int knee = grid.isSearch() ? Knee.of(steps, grid.mostP99()) : Knee.of(steps);
             String says = grid.isSearch() ? new KneeInterval(steps, grid.mostP99()).sentence() : null;
-            curves.add(new Curve(label, steps, knee, says));
+            // Jepsen's Maelstrom does not show whether it was the limit itself.
+            boolean isLowerBound = grid.isUnderJepsen() || knee == steps.size() - 1
+                    || Knee.outsideLimit(steps.get(knee + 1).tests()).isPresent();
+            curves.add(new Curve(label, steps, knee, isLowerBound, says));
         });
         return curves;
     }
@@ -48,12 +53,7 @@ record Curve(@JsonProperty("series") String label, List<RateStep> steps, @JsonIg
         if (step == null) {
             return "less than " + Numbers.format(steps.get(0).rate());
         }
-        return (isLowerBound() ? "at least " : "") + Numbers.format(step.achieved());
-    }
-
-    /** Whether the nodes may carry more than the knee: no higher rate was tried, or they were not its limit. */
-    boolean isLowerBound() {
-        return knee == steps.size() - 1 || Knee.outsideLimit(steps.get(knee + 1).tests()).isPresent();
+        return (isLowerBound ? "at least " : "") + Numbers.format(step.achieved());
     }
 
     @JsonProperty("knee")

@@ -13,10 +13,12 @@ import java.util.TreeMap;
  * because that can't be pooled with new ones. Main thread.
  */
 final class EarlierTests {
+    private final Grid grid;
     private final SweepDirectory store;
     private final Map<Series, Conditions> conditions = new HashMap<>();
 
-    EarlierTests(SweepDirectory store) {
+    EarlierTests(Grid grid, SweepDirectory store) {
+        this.grid = grid;
         this.store = store;
     }
 
@@ -30,18 +32,18 @@ final class EarlierTests {
         return test;
     }
 
-    /** Returns all finished tests of a grid, including rounds that a budget added. */
-    Map<Point, TestFigures> findAll(Grid grid) throws ExperimentException, InterruptedException {
+    /** Returns all finished tests, including rounds that a budget added. */
+    Map<Point, TestFigures> findAll() throws ExperimentException, InterruptedException {
         Map<Point, TestFigures> found = new TreeMap<>(Comparator.comparingInt(Point::place));
         for (double rate : grid.rates()) {
             for (Series series : grid.series()) {
-                read(grid, series, rate, found);
+                read(series, rate, found);
             }
         }
         return found;
     }
 
-    private void read(Grid grid, Series series, double rate, Map<Point, TestFigures> found)
+    private void read(Series series, double rate, Map<Point, TestFigures> found)
             throws ExperimentException, InterruptedException {
         for (int round = 0; ; round++) {
             Point point = grid.point(series, rate, round);
@@ -66,7 +68,7 @@ final class EarlierTests {
     private Conditions now(Series series) throws InterruptedException {
         Conditions now = conditions.get(series);
         if (now == null) {
-            now = Conditions.of(series.bin(), series.variant().jvm(), System.getenv()).withoutDescriptions();
+            now = grid.conditions(series).withoutDescriptions();
             conditions.put(series, now);
         }
         return now;

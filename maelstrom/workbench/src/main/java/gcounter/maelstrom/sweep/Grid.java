@@ -4,9 +4,12 @@ import gcounter.lab.comparison.Axis;
 import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.RevisionPair;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.program.Conditions;
+import gcounter.lab.program.ProgramFiles;
 import gcounter.lab.program.Revision;
 import gcounter.lab.run.Provenance;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,8 +29,14 @@ import java.util.stream.Stream;
  * @param repetitions the number of rounds; in a search, how often the rates next to the knee are tested
  * @param mostP99     a search's bound on the 99th percentile latency, in milliseconds; NaN without a search
  * @param flags       the flags that all tests share
+ * @param maelstrom   the launcher of Jepsen's Maelstrom; null if the workbench runs the tests
  */
-public record Grid(List<Series> series, List<Double> rates, int repetitions, double mostP99, List<String> flags) {
+public record Grid(List<Series> series, List<Double> rates, int repetitions, double mostP99, List<String> flags,
+                   Path maelstrom) {
+    boolean isUnderJepsen() {
+        return maelstrom != null;
+    }
+
     boolean isSearch() {
         return !Double.isNaN(mostP99);
     }
@@ -91,6 +100,17 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
                 .takeWhile(Objects::nonNull).toList();
     }
 
+    /** Returns the programs that have to stay the same while the sweep runs. */
+    List<Path> programs() {
+        return Stream.concat(series.stream().map(Series::bin), Stream.ofNullable(maelstrom)).toList();
+    }
+
+    /** Returns the conditions under which a test of a series would run now. */
+    Conditions conditions(Series one) throws InterruptedException {
+        return Conditions.of(one.bin(), one.variant().jvm(), System.getenv())
+                .with("maelstrom-hash", isUnderJepsen() ? ProgramFiles.of(maelstrom).hash() : "");
+    }
+
     /** Returns the means to build the revisions among the series. */
     public Builds builds(Consumer<String> console) {
         return new Builds(series.stream().map(Series::variant).toList(), console);
@@ -102,7 +122,7 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
         for (Series one : series) {
             built.add(builds.program(one.bin(), one.variant()).map(one::with).orElse(one));
         }
-        return new Grid(built, rates, repetitions, mostP99, flags);
+        return new Grid(built, rates, repetitions, mostP99, flags, maelstrom);
     }
 
     /** Returns what each series is, by its label. */
@@ -140,6 +160,9 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
             results.put("find-knee", mostP99);
         }
         results.put("flags", flags);
+        if (isUnderJepsen()) {
+            results.put("maelstrom", maelstrom.toString());
+        }
         return results;
     }
 }

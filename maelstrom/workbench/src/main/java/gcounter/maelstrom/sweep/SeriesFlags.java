@@ -43,7 +43,7 @@ public final class SeriesFlags {
         List<Series> series = new ArrayList<>();
         for (String bin : bins) {
             Named named = Files.exists(Path.of(bin)) ? new Named("", bin) : Named.parse(bin);
-            Path program = OptionRules.program(Path.of(named.value()));
+            Path program = OptionRules.program("--bin", Path.of(named.value()));
             String label = named.nameOr(program.getFileName().toString());
             for (String set : argumentSets.isEmpty() ? List.of("") : argumentSets) {
                 series.addAll(series(program, label, set, arguments));

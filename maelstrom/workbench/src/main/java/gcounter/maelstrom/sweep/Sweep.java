@@ -69,8 +69,8 @@ public final class Sweep {
         this.grid = tests.grid();
         this.tests = tests;
         this.console = console;
-        this.earlier = new EarlierTests(tests.store());
-        this.programs = new Fingerprint(grid.series().stream().map(Series::bin).toList());
+        this.earlier = new EarlierTests(grid, tests.store());
+        this.programs = new Fingerprint(grid.programs());
         this.rounds = budget == null ? Rounds.exactly(grid.repetitions())
                 : Rounds.atLeast(grid.repetitions(), StoppingRule.within(budget));
         this.progress = rounds.progress(grid.series().size() * grid.rates().size(), measuring::elapsed);
@@ -83,7 +83,7 @@ public final class Sweep {
      */
     public void readEarlierTests() throws ExperimentException, InterruptedException {
         earlier.requireNone(tests.store().run().changes(environment.get()));
-        Map<Point, TestFigures> found = earlier.findAll(grid);
+        Map<Point, TestFigures> found = earlier.findAll();
         if (!grid.isSearch()) { // a search takes them one by one, as it reaches them
             finished.putAll(found);
         }

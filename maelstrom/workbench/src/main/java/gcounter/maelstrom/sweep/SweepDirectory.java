@@ -34,6 +34,8 @@ public record SweepDirectory(Path directory) {
     /** The other files of a sweep, apart from its grid. */
     private static final Set<String> RESULTS = Set.of(RunDirectory.FLAME_GRAPHS, "sweep.environment.json", "sweep.json",
             "sweep.csv", "table.txt", "report.md", "report.html");
+    /** The largest files of a test: ours, and then those of Jepsen's Maelstrom. */
+    private static final List<String> HISTORIES = List.of("history.jsonl", "history.edn", "history.txt", "net-journal");
 
     /** Returns what the directory has in common with that of benchmarks. */
     public RunDirectory run() {
@@ -83,7 +85,7 @@ public record SweepDirectory(Path directory) {
     }
 
     /** Returns the link that a test leaves to its results. */
-    private Path latest(Point point) {
+    Path latest(Point point) {
         return directory.resolve(point.id()).resolve("store").resolve("latest");
     }
 
@@ -93,13 +95,15 @@ public record SweepDirectory(Path directory) {
     }
 
     boolean hasResults(Point point) {
-        return Files.exists(latest(point).resolve("results.json"));
+        return Files.exists(StoredResults.file(latest(point)));
     }
 
-    /** Marks a test as finished, and deletes its history, which is large. */
+    /** Marks a test as finished, and deletes its history. */
     TestFigures end(Point point) throws IOException {
         Path test = latest(point).toRealPath();
-        Files.deleteIfExists(test.resolve("history.jsonl"));
+        for (Path history : HISTORIES.stream().map(test::resolve).filter(Files::exists).toList()) {
+            MoreFiles.deleteRecursively(history, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
         AtomicFile.write(finished(point), Files.readString(test.resolve("results.json")));
         return figures(point);
     }

@@ -34,6 +34,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             "The variants are compared round by round. In parentheses is the 95 % confidence interval.";
     private static final String TRADE = "A dot is the median latency of a variant's adds, and a ring is "
             + "their 99th percentile. Lower and further left is better. Repeated tests are summarised by medians.";
+    private static final String FROM_DUE =
+            "Latency counts from when an operation was due, so it includes the wait for a free client. ";
     private static final Axis LATENCY = new Axis("latency of an add (ms)", Scale.LOG);
 
     /**
@@ -64,13 +66,13 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                         : "Medians of up to " + repetitions + " tests for each line.")
                 .table(report.table().main(List.of(tests)))
                 .paragraph("Under \"tests\", a number links to a test, and a name to a flame graph. Messages are those "
-                        + "between servers. Latency counts from when an operation was due, so it includes the wait for a "
-                        + "free client. Below, \"all\" means adds and reads together.")
+                        + "between servers. " + (grid.isUnderJepsen() ? "" : FROM_DUE)
+                        + "Below, \"all\" means adds and reads together.")
                 .table(report.table().details())
                 .section("How it was measured")
                 .listing(command)
-                .paragraph("Nodes and workbench shared the machine. Each test has a JVM of its own. sweep.csv has "
-                        + "every test.");
+                .paragraph("Nodes and clients shared the machine. Each test has a JVM of its own. sweep.csv has every "
+                        + "test.");
         environment.ifPresent(run -> run.description().forEach(page::paragraph));
         page.write(links.directory().resolve("report.html"));
     }

@@ -155,7 +155,11 @@ public final class SweepReport {
             notes.add(new Block.Paragraph("A test that fell too far behind to have latencies counts as the slowest in "
                     + "a median. Ratios leave out its round, so they can show a loss, but no gain."));
         }
-        if (!columns.contains(SweepFigure.CPU) && !CpuClock.readsOtherProcesses()) {
+        if (grid.isUnderJepsen()) {
+            notes.add(new Block.Paragraph("The tests ran under Jepsen's Maelstrom. The nodes' CPU time is not "
+                    + "measured. Latencies leave out the wait for a free client, and messages include those of the "
+                    + "recovery."));
+        } else if (!columns.contains(SweepFigure.CPU) && !CpuClock.readsOtherProcesses()) {
             notes.add(new Block.Paragraph("The nodes' CPU time is not measured on this system."));
         }
         busy.ifPresent(notes::add);

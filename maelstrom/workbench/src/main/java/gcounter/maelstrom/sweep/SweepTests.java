@@ -1,24 +1,59 @@
 package gcounter.maelstrom.sweep;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.experiment.Stacks;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.profile.ScratchDirectory;
+import gcounter.lab.program.Conditions;
+import gcounter.lab.run.AtomicFile;
+import gcounter.maelstrom.run.JepsenProcess;
+import gcounter.maelstrom.run.TestOptions;
 import gcounter.maelstrom.run.TestProcess;
+import gcounter.maelstrom.store.JepsenResults;
+import gcounter.maelstrom.store.NotATestException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Runs the tests of a sweep, each in a process of its own. Main thread. */
-public record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
+/** Runs the tests of a sweep, each in a process of its own: a workbench, or Jepsen's Maelstrom. Main thread. */
+public final class SweepTests {
     /** Higher exit statuses mean that a test could not run. */
     private static final int LAST_VERDICT = 2;
     private static final String OUTPUT = "output.txt";
     private static final String AFTER_A_CHANGE = "Start a new sweep, or undo the change and add --resume.";
+
+    private final Grid grid;
+    private final SweepDirectory store;
+    private final TestProcess workbench;
+    private final JepsenProcess jepsen;
+    private final Function<List<String>, TestOptions> parser;
+    private final Map<Series, TestFigures> trials = new HashMap<>();
+
+    /** @param parser parses the command line of a test */
+    public SweepTests(Grid grid, SweepDirectory store, TestProcess workbench,
+                      Function<List<String>, TestOptions> parser) {
+        this.grid = grid;
+        this.store = store;
+        this.workbench = workbench;
+        this.jepsen = new JepsenProcess(grid.maelstrom());
+        this.parser = parser;
+    }
+
+    Grid grid() {
+        return grid;
+    }
+
+    SweepDirectory store() {
+        return store;
+    }
 
     /**
      * Runs a test, and stores its results.
@@ -27,7 +62,7 @@ public record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
      */
     TestFigures measure(Point point, Fingerprint programs) throws IOException, InterruptedException {
         Path directory = store.begin(point);
-        int status = run(point, directory);
+        int status = grid.isUnderJepsen() ? runUnderJepsen(point, directory) : run(point, directory);
         programs.requireUnchanged(AFTER_A_CHANGE);
         if (status > LAST_VERDICT || !store.hasResults(point)) {
             throw failure(point, status, directory);
@@ -36,14 +71,17 @@ public record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
     }
 
     /**
-     * Runs a test for a second, because the first start of a program on a JDK writes its class-data archive. Returns
-     * nothing if the test could not run.
+     * Runs a test for a second, because the first start of a program on a JDK writes its class-data archive. That is
+     * always a test of the workbench, which also sees what a node ignores. Returns nothing if the test could not run.
      */
     Optional<TestFigures> warmUp(Point point) throws IOException, InterruptedException {
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
             SweepDirectory trial = new SweepDirectory(scratch.path());
             run(point, trial.begin(point), "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0");
-            return trial.hasResults(point) ? Optional.of(trial.end(point)) : Optional.empty();
+            if (trial.hasResults(point)) {
+                trials.put(point.series(), trial.end(point));
+            }
+            return Optional.ofNullable(trials.get(point.series()));
         }
     }
 
@@ -68,13 +106,42 @@ public record SweepTests(Grid grid, SweepDirectory store, TestProcess process) {
 
     private int run(Point point, Path directory, String... more) throws IOException, InterruptedException {
         List<String> flags = Stream.concat(grid.flags().stream(), Stream.of(more)).toList();
-        return process.run(point.arguments(flags), directory, directory.resolve(OUTPUT));
+        return workbench.run(point.arguments(flags), directory, directory.resolve(OUTPUT));
+    }
+
+    /** Runs a test, and adds a {@code results.json} to Maelstrom's files if it has come to a verdict. */
+    private int runUnderJepsen(Point point, Path directory) throws IOException, InterruptedException {
+        TestOptions options = parser.apply(point.arguments(grid.flags()));
+        int status = jepsen.run(options, directory, directory.resolve(OUTPUT));
+        if (status <= LAST_VERDICT && store.hasResults(point)) {
+            try {
+                JsonNode results = JepsenResults.read(store.latest(point), options.results(), conditions(point));
+                AtomicFile.write(store.latest(point).resolve("results.json"), results.toPrettyString() + "\n");
+            } catch (NotATestException e) {
+                throw new ExperimentException(e.getMessage() + ". Is --maelstrom the launcher of Jepsen's Maelstrom?");
+            }
+        }
+        return status;
+    }
+
+    private Conditions conditions(Point point) throws InterruptedException {
+        Conditions conditions = grid.conditions(point.series());
+        TestFigures trial = trials.get(point.series());
+        return trial == null ? conditions : conditions.with(Conditions.JAVA, trial.condition(Conditions.JAVA))
+                .with(Conditions.IGNORED, trial.condition(Conditions.IGNORED));
     }
 
     private ExperimentException failure(Point point, int status, Path directory)
             throws IOException, InterruptedException {
-        process.awaitClose();
+        workbench.awaitClose();
+        Path output = directory.resolve(OUTPUT);
         return new ExperimentException("The test of " + point.title() + " ended with exit status " + status + ": "
-                + TestProcess.lastLine(directory.resolve(OUTPUT)));
+                + (grid.isUnderJepsen() ? JepsenProcess.failure(output) : TestProcess.lastLine(output)));
+    }
+
+    /** Ends the running test, and prevents further tests. For any thread. */
+    public void close() {
+        workbench.close();
+        jepsen.close();
     }
 }

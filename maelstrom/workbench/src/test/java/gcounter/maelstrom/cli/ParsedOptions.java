@@ -4,7 +4,6 @@ import gcounter.maelstrom.run.TestOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine;
 
 /** Parses flags into options, for tests. */
 public final class ParsedOptions {
@@ -15,7 +14,6 @@ public final class ParsedOptions {
     public static TestOptions ofTest(String... flags) {
         List<String> args = new ArrayList<>(List.of("test", "--bin", "/bin/sh"));
         args.addAll(List.of(flags));
-        CommandLine.ParseResult parsed = Main.commandLine(Path.of("")).parseArgs(args.toArray(String[]::new));
-        return ((TestCommand) parsed.subcommand().commandSpec().userObject()).options();
+        return Main.testOptions(Path.of(""), args);
     }
 }

@@ -2,14 +2,19 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Await;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the challenge under Jepsen's Maelstrom, if {@code -Dmaelstrom.real} has the absolute path of its launcher. */
+/** Runs our node under Jepsen's Maelstrom, if {@code -Dmaelstrom.real} has the absolute path of its launcher. */
 @EnabledIfSystemProperty(named = RealMaelstromIT.LAUNCHER, matches = ".+")
 class RealMaelstromIT {
     static final String LAUNCHER = "maelstrom.real";
@@ -28,5 +33,24 @@ class RealMaelstromIT {
         assertThat(log).content().contains("Everything looks good!", ":ok-fraction 1.0")
                 .containsPattern(":final-reads \\(([1-9]\\d*) \\1 \\1\\)");
         assertThat(status).isZero();
+    }
+
+    /** An add takes at least a round trip to the store, which is 20 ms here. */
+    @Test
+    void aSweepComparesVariants(@TempDir Path directory) throws Exception {
+        StringWriter out = new StringWriter();
+
+        int status = Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(
+                "sweep", "--maelstrom", System.getProperty(LAUNCHER), "--name", "real", "--bin", "../counter",
+                "--java-opts", "shown=-XshowSettings:vm", "--rate", "100", "--concurrency", "2n", "--latency", "10",
+                "--time-limit", "4", "--with", "--nemesis partition --nemesis-interval 1 --availability total");
+
+        assertThat(status).as(out.toString()).isZero();
+        assertThat(out.toString()).contains("shown against now", "median latency of adds").doesNotContain("timed out");
+        Path shown = directory.resolve("store/sweep/real/002-shown-100-1");
+        assertThat(shown.resolve("store/latest/node-logs/n0.log")).content().contains("VM settings");
+        assertThat(shown.resolve("output.txt")).content().doesNotContain("VM settings");
+        JsonNode latency = new ObjectMapper().readTree(shown.resolve("results.json").toFile()).path("latency");
+        assertThat(latency.at("/add/p50").doubleValue()).isGreaterThan(15);
     }
 }

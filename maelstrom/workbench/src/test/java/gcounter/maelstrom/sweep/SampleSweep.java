@@ -16,7 +16,7 @@ final class SampleSweep {
     static void write(Path directory) throws IOException {
         Grid grid = new Grid(Stream.of("counter", "cas-per-add-node")
                 .map(name -> new Series(Path.of(name), name, List.of(), "", 1, 0, "4n", Variant.NONE)).toList(),
-                List.of(20_000.0), 3, Double.NaN, List.of());
+                List.of(20_000.0), 3, Double.NaN, List.of(), null);
         SweepDirectory store = new SweepDirectory(directory);
         Map<Point, TestFigures> tests = new LinkedHashMap<>();
         for (Point point : grid.points()) {

@@ -40,7 +40,7 @@ class SeriesComparisonTest {
     }
 
     private static Grid grid() {
-        return new Grid(SERIES, List.of(1000.0), 1, Double.NaN, List.of());
+        return new Grid(SERIES, List.of(1000.0), 1, Double.NaN, List.of(), null);
     }
 
     private List<String> answer() {
@@ -179,7 +179,7 @@ class SeriesComparisonTest {
 
     @Test
     void allComparisonsOfOneRoundShareASentence() {
-        Grid grid = new Grid(SERIES, List.of(100.0, 200.0, 400.0), 1, Double.NaN, List.of());
+        Grid grid = new Grid(SERIES, List.of(100.0, 200.0, 400.0), 1, Double.NaN, List.of(), null);
         grid.points().forEach(point -> tests.put(point, cpu(100, 1)));
         assertThat(FakeFigures.report(grid, tests).answers().sentences()).hasSize(1);
     }
@@ -187,7 +187,7 @@ class SeriesComparisonTest {
     @Test
     void manyComparisonsOfEqualSeriesShowNoDifference() {
         List<Double> rates = IntStream.rangeClosed(1, 100).mapToObj(step -> 100.0 * step).toList();
-        Grid grid = new Grid(SERIES, rates, 6, Double.NaN, List.of());
+        Grid grid = new Grid(SERIES, rates, 6, Double.NaN, List.of(), null);
         Random noise = new Random(1);
         grid.points().forEach(point -> tests.put(point,
                 FakeFigures.of(Verdict.VALID, 0, 1, Map.of("us-per-op", 100 * Math.exp(0.2 * noise.nextGaussian())))));

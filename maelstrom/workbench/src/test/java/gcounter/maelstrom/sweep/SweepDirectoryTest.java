@@ -35,7 +35,7 @@ class SweepDirectoryTest {
 
     private static Grid grid(double... rates) {
         return new Grid(List.of(ONE, TWO), DoubleStream.of(rates).boxed().toList(), 2, Double.NaN,
-                List.of("--time-limit", "3"));
+                List.of("--time-limit", "3"), null);
     }
 
     /** What a test leaves in its directory. */
@@ -60,7 +60,7 @@ class SweepDirectoryTest {
     }
 
     private Map<Point, TestFigures> finished(Grid grid) throws Exception {
-        return new EarlierTests(store).findAll(grid);
+        return new EarlierTests(grid, store).findAll();
     }
 
     @Test
@@ -101,15 +101,15 @@ class SweepDirectoryTest {
         assertThat(store.holds(grid)).isFalse();
         store.store(grid);
         assertThat(store.holds(grid)).isTrue();
-        assertThat(store.holds(new Grid(grid.series(), grid.rates(), 12, Double.NaN, grid.flags()))).isTrue();
+        assertThat(store.holds(new Grid(grid.series(), grid.rates(), 12, Double.NaN, grid.flags(), null))).isTrue();
         assertThat(store.holds(grid(1, 3))).isFalse();
     }
 
     @Test
     void holdsAGridThatWasStoredWithItsPassword() throws Exception {
-        store.store(new Grid(List.of(ONE), List.of(1.0), 1, Double.NaN, List.of("--password", "abc")));
+        store.store(new Grid(List.of(ONE), List.of(1.0), 1, Double.NaN, List.of("--password", "abc"), null));
 
-        assertThat(store.holds(new Grid(List.of(ONE), List.of(1.0), 1, Double.NaN, List.of("--password", "***"))))
+        assertThat(store.holds(new Grid(List.of(ONE), List.of(1.0), 1, Double.NaN, List.of("--password", "***"), null)))
                 .isTrue();
     }
 
@@ -130,7 +130,7 @@ class SweepDirectoryTest {
     void theCsvKeepsTextAsText() throws Exception {
         Series odd = new Series(Path.of("/bin/one"), "@a", List.of("=1+1", "\"b\""), "", 1, 0, "2000",
                 new Variant("", "0123", "", "c\rd"));
-        Grid grid = new Grid(List.of(odd), List.of(0.0000001), 1, Double.NaN, List.of());
+        Grid grid = new Grid(List.of(odd), List.of(0.0000001), 1, Double.NaN, List.of(), null);
         finish(grid.points().get(0), "true", 1, 4);
 
         assertThat(FakeFigures.report(grid, finished(grid)).csv())
@@ -198,7 +198,7 @@ class SweepDirectoryTest {
 
     @Test
     void aTestWithoutLatenciesIsSaidToBeOne() throws Exception {
-        Grid grid = new Grid(List.of(ONE), List.of(1000.0, 2000.0), 1, Double.NaN, List.of());
+        Grid grid = new Grid(List.of(ONE), List.of(1000.0, 2000.0), 1, Double.NaN, List.of(), null);
         store.store(grid);
         finish(grid.points().get(0), "true", 1000, 4);
         finish(grid.points().get(1), "\"unknown\"", 2000, 0, 0);
@@ -229,7 +229,7 @@ class SweepDirectoryTest {
 
     @Test
     void theWorstVerdictOfTheRepetitionsCounts() throws Exception {
-        Grid grid = new Grid(List.of(ONE), List.of(1000.0), 3, Double.NaN, List.of());
+        Grid grid = new Grid(List.of(ONE), List.of(1000.0), 3, Double.NaN, List.of(), null);
         store.store(grid);
         finish(grid.points().get(0), "true", 1000, 1);
         finish(grid.points().get(1), "\"unknown\"", 1000, 1);

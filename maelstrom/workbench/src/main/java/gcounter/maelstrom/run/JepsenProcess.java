@@ -1,0 +1,154 @@
+package gcounter.maelstrom.run;
+
+import gcounter.lab.program.LogFilter;
+import gcounter.services.flags.OptionRules;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs tests under Jepsen's Maelstrom, one at a time, and leaves none of their processes behind. */
+public final class JepsenProcess {
+    /** How often the processes of a test are listed. They can't be found once Maelstrom has exited. */
+    private static final long LIST_MILLIS = 500;
+    /** Hides a variable of the nodes from Maelstrom. */
+    private static final String PREFIX = "GCOUNTER_NODE_";
+    /** Jepsen prints this before the exception that has ended a test. */
+    private static final String CRASH = "Jepsen broke. Here's why:";
+
+    private final Path launcher;
+    /** Maelstrom, and then all that it has started. */
+    private final Set<ProcessHandle> processes = new LinkedHashSet<>();
+    private boolean closed;
+
+    public JepsenProcess(Path launcher) {
+        this.launcher = launcher;
+    }
+
+    /**
+     * @param directory where the test runs
+     * @param output    the file for its stdout and stderr
+     * @return Maelstrom's exit status
+     * @throws InterruptedException when it was closed
+     */
+    public int run(TestOptions options, Path directory, Path output) throws IOException, InterruptedException {
+        Process maelstrom = start(command(options, directory).directory(directory.toFile())
+                .redirectInput(new File("/dev/null")).redirectErrorStream(true).redirectOutput(output.toFile()));
+        try {
+            while (!maelstrom.waitFor(LIST_MILLIS, TimeUnit.MILLISECONDS)) {
+                note(maelstrom.toHandle());
+            }
+        } finally {
+            kill();
+            maskSecrets(directory, output);
+        }
+        requireOpen();
+        return maelstrom.exitValue();
+    }
+
+    private ProcessBuilder command(TestOptions options, Path directory) throws IOException {
+        TestOptions.Nodes nodes = options.nodes();
+        Map<String, String> variables = new HashMap<>(nodes.jvm().environment(nodes.bin()));
+        variables.entrySet().removeAll(System.getenv().entrySet());
+        List<String> node = new ArrayList<>();
+        if (!variables.isEmpty()) {
+            node.add(writeWrapper(variables.keySet(), directory).toString());
+        }
+        node.add(nodes.bin().toString());
+        node.addAll(nodes.arguments());
+
+        List<String> words = new ArrayList<>(List.of(launcher.toString(), "test", "--bin", node.get(0)));
+        words.addAll(flags(options));
+        words.add("--");
+        words.addAll(node.subList(1, node.size()));
+        ProcessBuilder command = new ProcessBuilder(words);
+        variables.forEach((name, value) -> command.environment().put(PREFIX + name, value));
+        return command;
+    }
+
+    /** Writes a script that gives a node its variables. It has only their names, because a value may be secret. */
+    private static Path writeWrapper(Set<String> variables, Path directory) throws IOException {
+        String exports = variables.stream().map(name -> "export " + name + "=\"$" + PREFIX + name + "\"\n")
+                .collect(Collectors.joining());
+        Path script = Files.writeString(directory.resolve("node.sh"), "#!/bin/sh\n" + exports + "exec \"$@\"\n");
+        return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x")).toAbsolutePath();
+    }
+
+    private static List<String> flags(TestOptions options) {
+        TestOptions.Load load = options.load();
+        TestOptions.Network network = options.network();
+        List<String> flags = new ArrayList<>(List.of(
+                "--workload", TestOptions.WORKLOAD,
+                "--node-count", Integer.toString(options.nodes().names().size()),
+                "--rate", OptionRules.plain(load.rate()),
+                "--concurrency", Integer.toString(load.concurrency()),
+                "--time-limit", Long.toString(load.timeLimit()),
+                "--latency", Long.toString(network.latency().mean()),
+                "--latency-dist", network.latency().shape().name(),
+                "--nemesis-interval", OptionRules.plain(network.nemesisInterval())));
+        network.nemesis().forEach(fault -> flags.addAll(List.of("--nemesis", fault.toString())));
+        if (options.demands().availability() != null) {
+            flags.addAll(List.of("--availability", options.demands().availability().toString()));
+        }
+        TestOptions.Output output = options.output();
+        flags.addAll(output.logStderr() ? List.of("--log-stderr") : List.of());
+        flags.addAll(output.logNetSend() ? List.of("--log-net-send") : List.of());
+        flags.addAll(output.logNetRecv() ? List.of("--log-net-recv") : List.of());
+        return flags;
+    }
+
+    private synchronized Process start(ProcessBuilder command) throws IOException, InterruptedException {
+        requireOpen();
+        Process maelstrom = command.start();
+        processes.add(maelstrom.toHandle());
+        return maelstrom;
+    }
+
+    private synchronized void note(ProcessHandle parent) {
+        parent.descendants().forEach(processes::add);
+    }
+
+    private synchronized void kill() {
+        processes.stream().filter(ProcessHandle::isAlive).toList().forEach(this::note);
+        processes.forEach(ProcessHandle::destroyForcibly);
+        processes.clear();
+    }
+
+    /** Maelstrom writes the logs itself, so they can be masked only afterwards. */
+    private static void maskSecrets(Path directory, Path output) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path log : files.filter(file -> file.equals(output) || file.toString().endsWith(".log")).toList()) {
+                LogFilter.INHERITED.mask(log);
+            }
+        }
+    }
+
+    /** Returns the reason why a test could not run: the start of Maelstrom's exception, or else its last line. */
+    public static String failure(Path output) throws IOException {
+        List<String> exception = Files.readAllLines(output).stream().dropWhile(line -> !line.endsWith(CRASH)).toList();
+        String reason = exception.size() > 1 ? exception.get(1) : TestProcess.lastLine(output);
+        return reason + "\nMaelstrom's output is in " + output;
+    }
+
+    private synchronized void requireOpen() throws InterruptedException {
+        if (closed) {
+            throw new InterruptedException();
+        }
+    }
+
+    /** Kills the running test and its nodes, and prevents further tests. For any thread. */
+    public synchronized void close() {
+        closed = true;
+        kill();
+    }
+}
