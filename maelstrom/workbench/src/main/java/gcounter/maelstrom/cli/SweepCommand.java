@@ -258,7 +258,7 @@ final class SweepCommand implements Callable<Integer> {
         Sweep sweep =
                 new Sweep(tests, budget, environment(grid.provenance(builds), store.run().elapsed()), console::line);
         sweep.readEarlierTests();
-        store.store(grid);
+        store.store(grid, budget);
         String goOn = Launcher.WORKBENCH.command(typed().resuming(store));
         Interruption interruption = new Interruption(tests::close,
                 () -> console.line("Interrupted. To go on: " + goOn));

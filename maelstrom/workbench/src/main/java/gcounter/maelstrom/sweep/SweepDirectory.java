@@ -16,6 +16,7 @@ import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -42,16 +43,20 @@ public record SweepDirectory(Path directory) {
         return new RunDirectory(directory.resolve("sweep.json"), true);
     }
 
-    /** Stores the grid, and creates the directory if it is missing. */
-    public void store(Grid grid) throws IOException {
+    /**
+     * Stores the grid, and creates the directory if it is missing.
+     *
+     * @param budget the time in which rounds are added; null for none
+     */
+    public void store(Grid grid, Duration budget) throws IOException {
         Files.createDirectories(directory);
-        AtomicFile.write(gridFile(), text(grid));
+        AtomicFile.write(gridFile(), text(grid, budget));
     }
 
     /** Returns whether the directory has a sweep with this grid, apart from the number of rounds. */
     boolean holds(Grid grid) {
         try {
-            return identity(Files.readString(gridFile())).equals(identity(text(grid)));
+            return identity(Files.readString(gridFile())).equals(identity(text(grid, null)));
         } catch (IOException e) {
             return false;
         }
@@ -62,7 +67,7 @@ public record SweepDirectory(Path directory) {
         ObjectNode grid = SweepJson.MAPPER.readValue(text, ObjectNode.class);
         List<String> flags = grid.path("flags").valueStream().map(JsonNode::asText).toList();
         grid.set("flags", SweepJson.MAPPER.valueToTree(Secrets.maskPassword(flags)));
-        return grid.without("repetitions");
+        return grid.without(List.of("repetitions", "budget"));
     }
 
     /** Returns when the sweep was started or last resumed, in milliseconds. */
@@ -74,8 +79,12 @@ public record SweepDirectory(Path directory) {
         return directory.resolve("grid.json");
     }
 
-    private static String text(Grid grid) {
-        return SweepJson.MAPPER.valueToTree(grid.results()).toPrettyString() + "\n";
+    private static String text(Grid grid, Duration budget) {
+        ObjectNode tree = SweepJson.MAPPER.valueToTree(grid.results());
+        if (budget != null) {
+            tree.put("budget", budget.toSeconds());
+        }
+        return tree.toPrettyString() + "\n";
     }
 
     /** Returns the directory in which a test runs, without the results of an earlier attempt. */

@@ -2,6 +2,7 @@ package gcounter.maelstrom.web;
 
 import com.google.common.collect.Maps;
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.report.ResultFigure;
 import gcounter.maelstrom.results.TestResults;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +47,10 @@ record Entry(String path, String time, State state, String remark, String node, 
             this.label = label;
         }
 
+        static State of(Verdict verdict) {
+            return valueOf(verdict.name());
+        }
+
         String label() {
             return label;
         }
@@ -59,7 +65,7 @@ record Entry(String path, String time, State state, String remark, String node, 
     static Entry ended(String path, Path file) {
         try {
             StoredResults stored = StoredResults.read(file, file.getFileName().toString());
-            return of(path, State.valueOf(stored.results().valid().name()), "", stored);
+            return of(path, State.of(stored.results().valid()), "", stored);
         } catch (NotATestException e) {
             return of(path, State.DAMAGED, e.getMessage(), StoredResults.NONE);
         } catch (RuntimeException e) { // whatever one file holds, the other tests have to be listed
@@ -82,17 +88,31 @@ record Entry(String path, String time, State state, String remark, String node, 
         String time = TestDirectory.time(path.substring(path.lastIndexOf('/') + 1));
         String node = results.test() == null ? "" : results.test().program();
         Map<ResultFigure, Double> figures = Maps.toMap(List.of(ResultFigure.values()), figure -> figure.of(results));
-        return new Entry(path, time, state, remark, node, stored.options(), figures, results.faultCounts());
+        return new Entry(path, time, state, remark, node, inEffect(stored.options()), figures, results.faultCounts());
+    }
+
+    /** Leaves out the options {@code loss} and {@code duplicate}, unless the test has the fault of that name. */
+    private static Map<String, String> inEffect(Map<String, String> options) {
+        Map<String, String> inEffect = new TreeMap<>(options);
+        Stream.of(FaultKind.LOSS, FaultKind.DUPLICATE).map(FaultKind::toString)
+                .filter(fault -> !options.getOrDefault("nemesis", "").contains(fault)).forEach(inEffect::remove);
+        return inEffect;
     }
 
     double figure(ResultFigure figure) {
         return figures.get(figure);
     }
 
-    /** Whether its text contains all of these lower-case words. */
-    boolean matches(String[] words) {
-        String text = (path + " " + time + " " + state.label + " " + remark + " " + node + " " + options + " "
-                + faults).toLowerCase(Locale.ROOT);
-        return Stream.of(words).allMatch(text::contains);
+    /**
+     * Whether its text contains all of these lower-case words. All tests have the same names of options. So a name
+     * matches only with its value, as in {@code latency=10}, or if the list shows it.
+     *
+     * @param unusualOptions those that the list shows
+     */
+    boolean matches(String[] words, String unusualOptions) {
+        String text = String.join(" ", path, time, state.label, remark, node, unusualOptions, faults,
+                String.join(" ", options.values())).toLowerCase(Locale.ROOT);
+        String settings = options.toString().toLowerCase(Locale.ROOT);
+        return Stream.of(words).allMatch(word -> text.contains(word) || word.contains("=") && settings.contains(word));
     }
 }

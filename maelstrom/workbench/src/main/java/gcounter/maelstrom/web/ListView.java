@@ -31,13 +31,13 @@ final class ListView {
     Html html() {
         String[] words = query.get("q").toLowerCase(Locale.ROOT).strip().split("\\s+");
         String state = query.get("state");
+        Map<String, String> usual = usual();
         List<Entry> found = all.stream().filter(entry -> (state.isEmpty() || entry.state().label().equals(state))
-                && entry.matches(words)).toList();
+                && entry.matches(words, differing(entry, usual))).toList();
         List<Entry> sorted = Column.sort(found, query.get("sort"), !query.get("order").equals("up"));
         int pages = Math.max(1, (sorted.size() + ROWS - 1) / ROWS);
         int page = Math.min(pages, query.get("page").matches("\\d{1,6}") ? Integer.parseInt(query.get("page")) : 1);
         int from = Math.max(0, page - 1) * ROWS;
-        Map<String, String> usual = usual();
         return Html.of("""
                 %s
                 <div class="table"><table class="tests"><thead><tr><th></th>%s</tr></thead><tbody>

@@ -2,7 +2,6 @@ package gcounter.maelstrom.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.lab.document.text.Html;
-import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.TestDirectory;
 import java.io.IOException;
@@ -12,13 +11,13 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Renders the lists of sweeps and benchmark runs. They are short, so they have no cache and no paging. */
 record OtherRuns(TestIndex store) {
     List<Html> html() {
+        List<String> ofSweeps = List.of("when (UTC)", "sweep", "tests", "verdict", "result");
         return List.of(
-                table(TestIndex.SWEEPS, "Sweeps", List.of("when (UTC)", "sweep", "tests", "result"), this::sweep),
+                table(TestIndex.SWEEPS, "Sweeps", ofSweeps, this::sweep),
                 table(TestIndex.BENCHMARKS, "Benchmarks", List.of("when (UTC)", "run", "command"), this::benchmark));
     }
 
@@ -33,29 +32,17 @@ record OtherRuns(TestIndex store) {
     }
 
     private Html sweep(Path sweep) {
-        List<Path> points = TestIndex.directories(sweep);
-        long done = points.stream().filter(point -> Files.exists(point.resolve("results.json"))).count();
-        JsonNode results = read(sweep.resolve("sweep.json"));
-        String answers = results.path("answers").valueStream()
-                .map(answer -> answer.asText().replaceFirst("\\. .*", ".")).collect(Collectors.joining(" "));
-        String knees = results.path("curves").valueStream()
-                .map(curve -> curve.path("series").asText() + ": " + knee(curve)).collect(Collectors.joining("; "));
-        return row(sweep, List.of(done + " of " + points.size() + " done", answers.isEmpty() ? knees : answers));
-    }
-
-    /** Where the last rate is the knee, the true one may be higher. */
-    private static String knee(JsonNode curve) {
-        JsonNode knee = curve.path("knee");
-        JsonNode last = curve.path("steps").path(curve.path("steps").size() - 1).path("rate");
-        return curve.path("says").isTextual() ? curve.path("says").asText() : !knee.isNumber() ? "no knee"
-                : Numbers.format(knee.asDouble()) + "/s" + (knee.equals(last) ? " at least" : "");
+        long done = TestIndex.directories(sweep).stream().filter(point -> Files.exists(point.resolve("results.json")))
+                .count();
+        JsonNode grid = read(sweep.resolve("grid.json"));
+        return row(sweep, new SweepRow(grid, read(sweep.resolve("sweep.json")), done).cells());
     }
 
     private Html benchmark(Path run) {
         return row(run, List.of(read(run.resolve("results.environment.json")).path("command").asText()));
     }
 
-    private Html row(Path directory, List<String> cells) {
+    private Html row(Path directory, List<?> cells) {
         boolean report = Files.exists(directory.resolve("report.html"));
         return Html.of("<tr><td class=\"time\">%s</td><td><a href=\"/store/%s/%s\">%s</a></td>%s</tr>\n",
                 TestDirectory.time(written(directory)), Html.link(store.path(directory)), report ? "report.html" : "",

@@ -16,24 +16,33 @@ import picocli.CommandLine.Model.OptionSpec;
 public record RunForm(CommandSpec command, List<String> flags) {
     private static final String ARGUMENTS = "--";
 
-    /** @param token proves that the form came from this server */
-    Html html(String token) {
+    boolean hasSent(Query form) {
+        return command.name().equals(form.get("command"));
+    }
+
+    /**
+     * @param token    proves that the form came from this server
+     * @param rejected the fields keep these values, if this form has sent them
+     */
+    Html html(String token, Query rejected) {
         ArgSpec arguments = command.positionalParameters().get(0);
         return Html.of("""
                 <form class="run" method="post" action="/run"><h2>%1$s</h2><p>%2$s</p>
                 <input type="hidden" name="token" value="%3$s"><input type="hidden" name="command" value="%1$s">
                 %4$s%5$s<button>Start %1$s</button></form>
                 """, command.name(), String.join(" ", command.usageMessage().description()).strip(), token,
-                flags.stream().map(flag -> field(flag, command.findOption(flag))).toList(),
-                field(ARGUMENTS, arguments));
+                flags.stream().map(flag -> field(flag, command.findOption(flag), rejected)).toList(),
+                field(ARGUMENTS, arguments, rejected));
     }
 
-    private Html field(String flag, ArgSpec argument) {
+    private Html field(String flag, ArgSpec argument, Query rejected) {
         String id = command.name() + flag;
+        String value = hasSent(rejected) ? rejected.get(flag) : byDefault(argument);
         Html input = isSwitch(argument)
-                ? Html.of("<input type=\"checkbox\" id=\"%s\" name=\"%s\" value=\"on\">", id, flag)
+                ? Html.of("<input type=\"checkbox\" id=\"%s\" name=\"%s\" value=\"on\"%s>", id, flag,
+                        value.equals("on") ? " checked" : "")
                 : Html.of("<input id=\"%s\" name=\"%s\" value=\"%s\" placeholder=\"%s\"%s autocomplete=\"off\" "
-                        + "spellcheck=\"false\">", id, flag, byDefault(argument), argument.paramLabel(),
+                        + "spellcheck=\"false\">", id, flag, value, argument.paramLabel(),
                         argument.required() ? " required" : "");
         return Html.of("<div class=\"field\"><label for=\"%s\">%s</label>%s<small>%s</small></div>\n", id, flag, input,
                 String.join(" ", argument.description()).replace("${DEFAULT-VALUE}", byDefault(argument)));

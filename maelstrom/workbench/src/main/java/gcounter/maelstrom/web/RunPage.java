@@ -25,8 +25,11 @@ public final class RunPage implements AutoCloseable {
         this.runs = runs;
     }
 
-    /** @param complaint why the last form was rejected, or an empty string */
-    Html page(String complaint) {
+    /**
+     * @param complaint why the last form was rejected, or an empty string
+     * @param rejected  the fields of that form
+     */
+    Html page(String complaint, Query rejected) {
         List<String> commands = runs.commands();
         return Html.of("<h1>Start a test</h1>\n%s%s%s%s%s%s",
                 part("<p class=\"state invalid\" role=\"alert\"><strong>%s</strong></p>\n", complaint),
@@ -37,7 +40,7 @@ public final class RunPage implements AutoCloseable {
                         <button id="cancel">Cancel</button></form>
                         """, commands.isEmpty() ? "" : token),
                 part("<h2>The last command</h2><pre>%s</pre>\n", runs.last()),
-                forms.stream().map(form -> form.html(token)).toList());
+                forms.stream().map(form -> form.html(token, rejected)).toList());
     }
 
     private static Html part(String template, String text) {
@@ -53,7 +56,7 @@ public final class RunPage implements AutoCloseable {
     /** Starts a form's command. Returns an error message, or an empty string. */
     String start(Query form) {
         for (RunForm one : forms) {
-            if (one.command().name().equals(form.get("command"))) {
+            if (one.hasSent(form)) {
                 List<String> arguments = one.arguments(form);
                 String complaint = complaints.apply(arguments);
                 return !complaint.isEmpty() ? complaint : runs.start(arguments) ? ""

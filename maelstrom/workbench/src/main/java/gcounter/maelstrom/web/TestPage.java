@@ -4,13 +4,20 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
+import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.cluster.fault.FaultKind;
+import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.report.ResultFigure;
 import gcounter.maelstrom.store.LiveLog;
+import gcounter.maelstrom.store.NotATestException;
+import gcounter.maelstrom.store.StoredResults;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** Renders the page of one test: live charts while it runs, and its report afterwards. */
+/** Renders the page of one test: live charts while it runs, and its report or its figures afterwards. */
 final class TestPage {
     private final StoreFiles files;
     private final Path directory;
@@ -36,7 +43,7 @@ final class TestPage {
                 %s<h2>Files</h2>
                 %s""", title(), entry.state().css(), entry.state().label(),
                 entry.remark().isEmpty() ? "" : ": " + entry.remark(), rate(),
-                hasReport ? report(path) : live(path), files.links(directory));
+                hasReport ? report(path) : List.of(results(), live(path)), files.links(directory));
     }
 
     private String rate() {
@@ -52,8 +59,35 @@ final class TestPage {
                 """, path);
     }
 
+    /** The reason for the verdict, and the figures. Empty if there are no results. */
+    private Html results() {
+        StoredResults stored;
+        try {
+            stored = StoredResults.read(StoredResults.file(directory), "");
+        } catch (NotATestException e) {
+            return Html.NONE; // the state says why
+        }
+        List<Html> figures = new ArrayList<>();
+        StatsResult stats = stored.results().stats();
+        if (stats != null) {
+            figures.add(figure("ok", Numbers.format(stats.okCount())));
+            figures.add(figure("failed", Numbers.format(stats.failCount())));
+            figures.add(figure("in doubt", Numbers.format(stats.infoCount())));
+        }
+        Stream.of(ResultFigure.values()).filter(figure -> !Double.isNaN(entry.figure(figure)))
+                .forEach(figure -> figures.add(figure(figure.heading(), figure.text(entry.figure(figure)))));
+        return Html.of("<p>%s</p>\n<dl class=\"figures\" id=\"results\">%s</dl>\n", stored.reason(), figures);
+    }
+
+    private static Html figure(String name, String value) {
+        return Html.of("<div><dt>%s</dt><dd>%s</dd></div>", name, value);
+    }
+
     /** The element in which {@code web.js} draws the live charts. */
     private Html live(String path) {
+        if (entry.state() != Entry.State.RUNNING && !Files.exists(directory.resolve(LiveFile.NAME))) {
+            return Html.NONE;
+        }
         ObjectNode colors = JsonNodeFactory.instance.objectNode();
         for (FaultKind kind : FaultKind.values()) {
             colors.put(kind.toString(), kind.color());

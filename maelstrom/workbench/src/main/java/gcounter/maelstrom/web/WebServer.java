@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -127,15 +128,17 @@ public final class WebServer implements AutoCloseable {
                 <form id="compare" action="/compare"></form>
                 <div id="list">
                 %s</div>
-                <p class="compare"><button form="compare">Compare the two selected tests</button></p>
+                <p class="compare"><button form="compare">Compare the two selected tests</button>
+                <button form="compare" type="reset">Clear the selection</button></p>
                 """, query.get("q"), states, listing(query));
     }
 
+    /** The older test is A, whatever the order of the list. A test's directory is named after its time. */
     private void compare(Query query, Responder responder) throws IOException {
         List<Path> tests = query.all("t").stream().map(path -> {
             Path found = files.find(path);
             return found == null ? store.root().resolve("none") : found;
-        }).toList();
+        }).sorted(Comparator.comparing(Path::getFileName)).toList();
         if (tests.size() != 2) {
             responder.failure(400, "Tick two tests to compare them; there are " + tests.size() + ".");
             return;
@@ -152,13 +155,18 @@ public final class WebServer implements AutoCloseable {
         Path found = files.find(rest);
         if (found == null) {
             responder.failure(404, "There is nothing at '" + path + "'.");
-        } else if (Files.exists(found.resolve("live.jsonl"))) { // a test has its own page
+        } else if (isTest(found)) { // it has its own page
             responder.redirect(files.test(found.toRealPath()));
         } else if (Files.isDirectory(found)) {
             responder.page(rest, files.listing(found));
         } else {
             responder.file(found);
         }
+    }
+
+    /** Jepsen's Maelstrom writes no live file. */
+    private static boolean isTest(Path directory) {
+        return Stream.of("live.jsonl", "results.edn").map(directory::resolve).anyMatch(Files::exists);
     }
 
     private void test(HttpExchange exchange, String what, Path directory, Responder responder)
@@ -198,7 +206,7 @@ public final class WebServer implements AutoCloseable {
         if (runPage == null) {
             responder.failure(404, "To start tests from this page, run maelstrom serve --allow-runs.");
         } else {
-            responder.page("Start a test", runPage.page(""));
+            responder.page("Start a test", runPage.page("", Query.of(null)));
         }
     }
 
@@ -215,7 +223,7 @@ public final class WebServer implements AutoCloseable {
             if (complaint.isEmpty()) {
                 responder.redirect("/run");
             } else {
-                responder.page("Start a test", runPage.page(complaint));
+                responder.page("Start a test", runPage.page(complaint, form));
             }
         }
     }

@@ -6,15 +6,25 @@
     return;
   }
   const form = document.getElementById("filter");
-  const compare = document.querySelector(".compare button");
+  const selection = document.getElementById("compare");
+  const [compare, reset] = document.querySelectorAll(".compare button");
+  // The paths of the ticked tests. A filter or another page may hide their rows.
+  const ticked = new Set();
   let tag = "";
   let asked = 0;
 
-  const ticked = () => [...list.querySelectorAll("input:checked")].map(box => box.value);
+  const showTicks = () => {
+    list.querySelectorAll("input").forEach(box => {
+      box.checked = ticked.has(box.value);
+    });
+    compare.disabled = ticked.size !== 2;
+    compare.parentElement.hidden = ticked.size === 0;
+    reset.textContent = `Clear the selection (${ticked.size})`;
+  };
 
-  const mayCompare = () => {
-    compare.disabled = ticked().length !== 2;
-    compare.parentElement.hidden = ticked().length === 0;
+  const readTicks = () => {
+    list.querySelectorAll("input").forEach(box => box.checked ? ticked.add(box.value) : ticked.delete(box.value));
+    showTicks();
   };
 
   // Updates the children of an element to match another's. A child with the same key or tag is kept, so that no
@@ -58,7 +68,7 @@
     if (focused.isConnected && focused !== document.activeElement) {
       focused.focus({preventScroll: true});
     }
-    mayCompare();
+    showTicks();
   };
 
   const go = (query, replace) => {
@@ -91,7 +101,16 @@
       go(link.getAttribute("href").slice(1), false);
     }
   });
-  list.addEventListener("change", mayCompare);
+  list.addEventListener("change", readTicks);
+  addEventListener("pageshow", readTicks); // a browser restores the boxes when the user comes back
+  selection.addEventListener("formdata", event => {
+    event.formData.delete("t");
+    ticked.forEach(path => event.formData.append("t", path));
+  });
+  selection.addEventListener("reset", () => {
+    ticked.clear();
+    showTicks();
+  });
   addEventListener("popstate", refresh);
   addEventListener("keydown", event => {
     if (event.key === "/" && !event.target.closest("input, select, textarea")) {
@@ -100,7 +119,7 @@
     }
   });
   setInterval(() => document.hidden || refresh(), 1000);
-  mayCompare();
+  readTicks();
 })();
 
 // The page of a running test: draws the streamed progress, and loads the report when the test ends.
@@ -113,6 +132,7 @@
     live.textContent = "";
     const figures = document.createElement("dl");
     figures.className = "figures";
+    figures.hidden = document.getElementById("results") !== null;
     live.append(figures);
     const places = ["rate", "latency", "lag"].map(name => {
       const place = document.createElement("div");
@@ -192,7 +212,7 @@
       }
       if ("seconds" in line) {
         const number = value => value.toLocaleString("en");
-        figure("time", `${line.seconds.toFixed(0)} of ${line.total} s`);
+        figure("time", `${line.seconds.toFixed(0)} of ${line.total.toFixed(0)} s`);
         figure("phase", line.phase || "running");
         figure("rate", `${number(line.rate)}/s`);
         figure("p50", line.p50 === null ? "–" : `${Number(line.p50.toPrecision(3))} ms`);

@@ -80,7 +80,7 @@ class SweepCommandTest {
     @CsvSource({"--time-limit=4, --warm-up=4", "--profile=cpu --rev=HEAD, --warm-up=4"})
     void resumesAnOlderFormOfItsGrid(String flags, String stored, @TempDir Path directory) throws IOException {
         Grid older = command(directory, (flags + " " + stored).split(" ")).grid(true);
-        new SweepDirectory(directory.resolve("store/sweep/1a2b3c4d")).store(older);
+        new SweepDirectory(directory.resolve("store/sweep/1a2b3c4d")).store(older, null);
 
         assertThat(command(directory, flags.split(" ")).stored().grid()).isEqualTo(older);
     }

@@ -143,12 +143,13 @@ class BrowserIT extends WorkbenchTest {
         browser.open(url);
         assertThat(browser.one(".compare").isDisplayed()).isFalse();
         // On a slow machine, the list also has attempts that were repeated.
-        for (Path test : List.of(first, second)) {
-            browser.one("tr[data-key$='" + test + "'] input").sendKeys(Keys.SPACE);
-        }
+        browser.one("tr[data-key$='" + first + "'] input").sendKeys(Keys.SPACE);
+        browser.one("input[type=search]").sendKeys(second.toString());
+        browser.await(() -> browser.all("tr[data-key]").size() == 1, "only the second");
+        browser.one("tr[data-key$='" + second + "'] input").sendKeys(Keys.SPACE);
         browser.one(".compare button").click();
         browser.await(() -> browser.all(".chart canvas").size() == 4, "four charts");
-        assertThat(browser.texts("table").toString()).contains("rate\t50\t100", "latency add p99");
+        assertThat(browser.texts("table").toString()).contains("rate\t100\t50", "latency add p99");
     }
 
     @Test
@@ -173,6 +174,16 @@ class BrowserIT extends WorkbenchTest {
         } finally {
             Await.end(test);
         }
+    }
+
+    @Test
+    void aFinishedTestWithoutAReportShowsItsResultsAndNotItsLastSample() {
+        assertThat(workbench.run("goes-down", "--time-limit", "1")).isEqualTo(1);
+
+        browser.open(url + "store/latest/");
+
+        browser.await(() -> browser.all(".chart canvas").size() == 3, "the curves");
+        assertThat(browser.one("main").getText()).contains("not valid", "Read ", "add p99").doesNotContain("phase");
     }
 
     /** Browsers open six connections to a server. */
@@ -208,6 +219,7 @@ class BrowserIT extends WorkbenchTest {
         assertThat(browser.one("input[id='test--rate']").getAttribute("value")).isEqualTo("5");
         start("/no/such/node");
         assertThat(browser.one("[role=alert]").getText()).contains("/no/such/node', and there is no such file");
+        assertThat(browser.one("input[id='test--']").getAttribute("value")).isEqualTo("silent");
         start(workbench.bin.toString());
         browser.await(() -> browser.texts("code").toString().startsWith("[test --bin " + workbench.bin + " --"), "one");
         start(Needs.program("cat").toString());
@@ -227,6 +239,7 @@ class BrowserIT extends WorkbenchTest {
     private void start(String bin) {
         browser.one("input[id='test--bin']").clear();
         browser.one("input[id='test--bin']").sendKeys(bin);
+        browser.one("input[id='test--']").clear();
         browser.one("input[id='test--']").sendKeys("silent");
         browser.all("form.run button").get(0).click();
     }

@@ -10,6 +10,7 @@ import gcounter.lab.experiment.Variant;
 import gcounter.maelstrom.check.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
@@ -99,7 +100,7 @@ class SweepDirectoryTest {
     void holdsItsGridWithAnyNumberOfRounds() throws Exception {
         Grid grid = grid(1, 2);
         assertThat(store.holds(grid)).isFalse();
-        store.store(grid);
+        store.store(grid, Duration.ofMinutes(5));
         assertThat(store.holds(grid)).isTrue();
         assertThat(store.holds(new Grid(grid.series(), grid.rates(), 12, Double.NaN, grid.flags(), null))).isTrue();
         assertThat(store.holds(grid(1, 3))).isFalse();
@@ -107,7 +108,7 @@ class SweepDirectoryTest {
 
     @Test
     void holdsAGridThatWasStoredWithItsPassword() throws Exception {
-        store.store(new Grid(List.of(ONE), List.of(1.0), 1, Double.NaN, List.of("--password", "abc"), null));
+        store.store(new Grid(List.of(ONE), List.of(1.0), 1, Double.NaN, List.of("--password", "abc"), null), null);
 
         assertThat(store.holds(new Grid(List.of(ONE), List.of(1.0), 1, Double.NaN, List.of("--password", "***"), null)))
                 .isTrue();
@@ -119,7 +120,7 @@ class SweepDirectoryTest {
         assertThatThrownBy(store::clear).hasMessageContaining("has no grid.json");
         assertThat(test).exists();
 
-        store.store(grid(1));
+        store.store(grid(1), null);
         Files.createFile(store.directory().resolve("report.html"));
         Files.createFile(store.directory().resolve("notes.md"));
         store.clear();
@@ -140,7 +141,7 @@ class SweepDirectoryTest {
     @Test
     void remembersOnlyFinishedTests() throws Exception {
         Grid grid = grid(1000, 2000);
-        store.store(grid);
+        store.store(grid, null);
         TestFigures figures = finish(grid.points().get(0), "true", 1000, 4);
         store.begin(grid.points().get(1));
         assertThat(finished(grid)).containsExactly(Map.entry(grid.points().get(0), figures));
@@ -154,7 +155,7 @@ class SweepDirectoryTest {
     @Test
     void namesADamagedResultsFile() throws Exception {
         Grid grid = grid(1000);
-        store.store(grid);
+        store.store(grid, null);
         finish(grid.points().get(0), "true", 1000, 4);
         Path results = directory.resolve("s/001-one-1-node-0-ms-latency-1000-1/results.json");
         Files.writeString(results, "{\n\"rate\": {");
@@ -165,7 +166,7 @@ class SweepDirectoryTest {
     @Test
     void curvesAreMediansWithTheirKnees() throws Exception {
         Grid grid = grid(1000, 2000);
-        store.store(grid);
+        store.store(grid, null);
         double[] latencies = {2, 3, 40, 300, 4, 5, 20, 500};
         for (Point point : grid.points()) {
             boolean tooMuch = point.series().equals(TWO) && point.rate() == 2000;
@@ -199,7 +200,7 @@ class SweepDirectoryTest {
     @Test
     void aTestWithoutLatenciesIsSaidToBeOne() throws Exception {
         Grid grid = new Grid(List.of(ONE), List.of(1000.0, 2000.0), 1, Double.NaN, List.of(), null);
-        store.store(grid);
+        store.store(grid, null);
         finish(grid.points().get(0), "true", 1000, 4);
         finish(grid.points().get(1), "\"unknown\"", 2000, 0, 0);
         SweepReport report = FakeFigures.report(grid, finished(grid));
@@ -230,7 +231,7 @@ class SweepDirectoryTest {
     @Test
     void theWorstVerdictOfTheRepetitionsCounts() throws Exception {
         Grid grid = new Grid(List.of(ONE), List.of(1000.0), 3, Double.NaN, List.of(), null);
-        store.store(grid);
+        store.store(grid, null);
         finish(grid.points().get(0), "true", 1000, 1);
         finish(grid.points().get(1), "\"unknown\"", 1000, 1);
         SweepReport report = FakeFigures.report(grid, finished(grid));

@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TestIndexTest {
     private static final String RESULTS = """
@@ -108,6 +110,19 @@ class TestIndexTest {
         assertThat(Sparkline.of(new double[] {1})).isEqualTo(Html.NONE);
         assertThat(Sparkline.of(new double[] {0, 10}).text()).contains("10 at most", "points=\"1.5,20.5 94.5,1.5\"");
         assertThat(Sparkline.of(IntStream.range(0, 10_000).asDoubleStream().toArray()).text()).hasSizeLessThan(900);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"loss, 1", "duplicate, 0", "latency, 1", "latency+7, 1", "latency%3D0, 2", "nemesis%3Dnone, 2"})
+    void aFilterMatchesOnlyTheOptionsThatSetATestApart(String filter, int found) throws Exception {
+        String results = """
+                {"valid?": true, "test": {"nemesis": [%s], "loss": %s, "duplicate": 0.1, "latency": %s}}""";
+        test("a", results.formatted("\"loss\"", 0.3, 0));
+        test("b", results.formatted("", 0.1, 0));
+        test("c", results.formatted("", 0.2, 7));
+
+        assertThat(new ListView(new TestIndex(root), Query.of("q=" + filter)).html().text())
+                .contains(found + " of 3 tests");
     }
 
     @Test

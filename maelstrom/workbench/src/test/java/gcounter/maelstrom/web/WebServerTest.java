@@ -106,7 +106,7 @@ class WebServerTest {
         assertThat(post("http://evil.example", form).statusCode()).isEqualTo(403);
         assertThat(post("null", form).statusCode()).isEqualTo(403);
         assertThat(post(origin, "command=test&--bin=x&token=guess").statusCode()).isEqualTo(403);
-        assertThat(post(origin, form).body()).contains("No [test, --bin, x]");
+        assertThat(post(origin, form).body()).contains("No [test, --bin, x]", "name=\"--bin\" value=\"x\"");
         assertThat(post(origin, form.replace("test", "serve")).body()).contains("There is no command &#39;serve&#39;");
     }
 
@@ -185,14 +185,64 @@ class WebServerTest {
         assertThat(client.send(again, BodyHandlers.ofString()).body()).contains("2026-01-01 00:00:00");
     }
 
+    /** Stores a sweep of two variants, two rates and two rounds, of which one test has finished. */
+    private void storeSweep(String moreOfGrid, String results) throws IOException {
+        Path sweep = store.resolve("sweep/mine");
+        Files.createFile(Files.createDirectories(sweep.resolve("001-x")).resolve("results.json"));
+        Files.createDirectories(sweep.resolve("002-x"));
+        Files.writeString(sweep.resolve("grid.json"),
+                "{\"series\": {\"a\": {}, \"b\": {}}, \"rates\": [1, 2], \"repetitions\": 2" + moreOfGrid + "}");
+        Files.writeString(sweep.resolve("sweep.json"), results);
+    }
+
     @Test
     void sweepsAndBenchmarksAreListed() throws Exception {
-        Path sweep = Files.createDirectories(store.resolve("sweep/mine"));
-        Files.createDirectories(sweep.resolve("001-x"));
-        Files.writeString(sweep.resolve("sweep.json"), "{\"curves\": [{\"series\": \"ours\", \"knee\": 4000}]}");
+        storeSweep("", "{\"partial\": true, \"curves\": [{\"series\": \"ours\", \"knee\": 4000}]}");
         Path bench = Files.createDirectories(store.resolve("bench/20260101T000000Z"));
         Files.writeString(bench.resolve("results.environment.json"), "{\"command\": \"bench quick\"}");
-        assertThat(get("").body()).contains("0 of 1 done", "ours: 4,000/s", "bench quick");
+        assertThat(get("").body()).contains("1 of 8 done", "Partial. ours: 4,000/s", "bench quick");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"budget", "find-knee"})
+    void anOpenSweepHasNoTotal(String key) throws Exception {
+        storeSweep(", \"" + key + "\": 10", "");
+        assertThat(get("").body()).contains("<td>1 done</td>");
+    }
+
+    @Test
+    void aSweepThatIsNotValidStandsOut() throws Exception {
+        storeSweep("", """
+                {"curves": [{"series": "ours", "steps": [{"valid": true}, {"valid": false}], "knee": null}]}""");
+        assertThat(get("").body()).contains("<span class=\"state invalid\">not valid</span>").doesNotContain("no knee");
+    }
+
+    @Test
+    void aTestWithoutAReportShowsItsReasonAndItsFigures() throws Exception {
+        Files.writeString(Files.createDirectories(store.resolve("g-counter/x")).resolve("results.json"), """
+                {"valid?": false, "nodes": {"valid?": true},
+                 "workload": {"valid?": false, "acceptable": [[1, 2]], "reason": "Read 7 went <down>."},
+                 "stats": {"ok-count": 9}, "latency": {"add": {"count": 3, "p50": 1.5}}, "test": {}}""");
+        assertThat(get("test/g-counter/x").body())
+                .contains("Read 7 went &lt;down&gt;.", "<dt>ok</dt><dd>9</dd>", "<dt>add p50</dt><dd>1.5 ms</dd>");
+    }
+
+    @Test
+    void aTestOfMaelstromNamesTheCheckThatFailed() throws Exception {
+        Files.writeString(Files.createDirectories(store.resolve("g-counter/x")).resolve("results.edn"),
+                "{:perf {:valid? :unknown}, :workload {:valid? true}, :valid? :unknown}");
+        assertThat(get("store/g-counter/x/").headers().firstValue("Location")).hasValue("/test/g-counter/x");
+        assertThat(get("test/g-counter/x").body()).contains("The check &#39;perf&#39; did not pass.");
+    }
+
+    @Test
+    void theOlderOfTwoTestsIsA() throws Exception {
+        for (String name : List.of("g-counter/20260102T000000.001Z", "load/20260102T000000.000Z")) {
+            Files.writeString(Files.createDirectories(store.resolve(name)).resolve("results.json"),
+                    "{\"valid?\": true, \"test\": {}}");
+        }
+        assertThat(get("compare?t=g-counter/20260102T000000.001Z&t=load/20260102T000000.000Z").body())
+                .containsSubsequence("<td>A</td>", "/test/load/", "<td>B</td>", "/test/g-counter/");
     }
 
     @Test

@@ -1,0 +1,62 @@
+package gcounter.maelstrom.web;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import gcounter.lab.document.text.Html;
+import gcounter.lab.document.text.Numbers;
+import gcounter.maelstrom.check.Verdict;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The cells of a sweep in the list. Immutable.
+ *
+ * @param grid    its {@code grid.json}
+ * @param results its {@code sweep.json}; a missing node until the sweep has ended
+ * @param done    the number of its finished tests
+ */
+record SweepRow(JsonNode grid, JsonNode results, long done) {
+    /** Returns the progress, the worst verdict of a test, and the result. */
+    List<Object> cells() {
+        return List.of(progress(), verdict(), (results.path("partial").booleanValue() ? "Partial. " : "") + result());
+    }
+
+    /** A search and a budget leave the number of tests open. */
+    private String progress() {
+        long planned = grid.path("repetitions").longValue() * grid.path("series").size() * grid.path("rates").size();
+        boolean isOpen = grid.has("find-knee") || grid.has("budget") || done > planned || planned == 0;
+        return done + (isOpen ? "" : " of " + planned) + " done";
+    }
+
+    private Html verdict() {
+        Optional<Verdict> worst = results.path("curves").valueStream().map(SweepRow::verdict).reduce(Verdict::and);
+        return worst.map(Entry.State::of)
+                .map(state -> Html.of("<span class=\"state %s\">%s</span>", state.css(), state.label()))
+                .orElse(Html.NONE);
+    }
+
+    private static Verdict verdict(JsonNode curve) {
+        return curve.path("steps").valueStream().map(step -> Verdict.ofLabel(step.path("valid").asText()))
+                .reduce(Verdict.VALID, Verdict::and);
+    }
+
+    private String result() {
+        String answers = results.path("answers").valueStream()
+                .map(answer -> answer.asText().replaceFirst("\\. .*", ".")).collect(Collectors.joining("; "));
+        return !answers.isEmpty() ? answers : results.path("curves").valueStream()
+                .map(curve -> curve.path("series").asText() + ": " + knee(curve)).collect(Collectors.joining("; "));
+    }
+
+    /** The true knee may be higher if no higher rate was tried, or if Jepsen's Maelstrom was the limit. */
+    private String knee(JsonNode curve) {
+        JsonNode knee = curve.path("knee");
+        if (curve.path("says").isTextual()) {
+            return curve.path("says").asText();
+        }
+        if (!knee.isNumber()) {
+            return verdict(curve) == Verdict.VALID ? "no knee" : verdict(curve).remark();
+        }
+        JsonNode last = curve.path("steps").path(curve.path("steps").size() - 1).path("rate");
+        return Numbers.format(knee.asDouble()) + "/s" + (knee.equals(last) || grid.has("maelstrom") ? " at least" : "");
+    }
+}
