@@ -11,6 +11,7 @@ import com.google.common.base.Joiner;
 import gcounter.lab.document.text.Spreadsheet;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -46,7 +47,9 @@ record SweepCsv(Map<Point, TestFigures> tests, List<SweepFigure> measured) {
         // Only some series have the columns of a variant.
         Set<String> head = new LinkedHashSet<>();
         rows.forEach(row -> head.addAll(row.keySet()));
-        Stream<SweepFigure> others = measured.stream().filter(figure -> !LAST.contains(figure));
+        // The details come first, because scripts may rely on the positions of the CPU times.
+        Stream<SweepFigure> others = measured.stream().filter(figure -> !LAST.contains(figure))
+                .sorted(Comparator.comparing(SweepFigure::table).reversed());
         for (SweepFigure figure : Stream.concat(others, LAST.stream()).toList()) {
             head.add(figure.key());
             fill(rows, figure);

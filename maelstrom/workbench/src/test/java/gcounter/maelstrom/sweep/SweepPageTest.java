@@ -32,6 +32,14 @@ class SweepPageTest {
     }
 
     @Test
+    void theCsvEndsWithTheLatenciesOfAdds(@TempDir Path directory) throws IOException {
+        SampleSweep.write(directory);
+
+        assertThat(directory.resolve("sweep.csv")).content().contains(",valid,remark,cold-cpu-us-per-op,"
+                + "warm-cpu-us-per-op,read-p50,read-p99,messages-per-second,cores-per-node,add-p50,add-p99\n");
+    }
+
+    @Test
     void warnsIfTheLatenciesCoverUnderHalfOfATest(@TempDir Path directory) throws IOException {
         SampleSweep.write(directory);
 
