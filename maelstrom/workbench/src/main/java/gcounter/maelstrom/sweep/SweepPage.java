@@ -26,10 +26,10 @@ import java.util.stream.Collectors;
 record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks links) {
     private static final String CAPTION = "Lines are the 99th percentile of the adds, dashes their median. Each dot is "
             + "one rate. Where tests were repeated, dots are medians, and upright lines reach from the best repetition "
-            + "to the worst. A ring marks the knee: the highest rate at which 99 % of the operations that were due "
-            + "began, the 99th percentile of adds and reads together was within ten times the variant's best, or "
-            + "within the bound of a search, and every test was valid. A red cross marks a rate at which a test was "
-            + "not valid or came to no verdict.";
+            + "to the worst. A ring marks the knee: the highest rate at which the clients kept up, every test was "
+            + "valid, and the 99th percentile of adds and reads together was within ten times the variant's best, or "
+            + "within the bound of a search. A red cross marks a rate at which a test was not valid or came to no "
+            + "verdict.";
     private static final String RATIOS =
             "The variants are compared round by round. In parentheses is the 95 % confidence interval.";
     private static final String TRADE = "A dot is the median latency of a variant's adds, and a ring is "

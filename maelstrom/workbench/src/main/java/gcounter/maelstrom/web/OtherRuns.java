@@ -26,7 +26,7 @@ record OtherRuns(TestIndex store) {
                 .sorted(Comparator.comparing(OtherRuns::written).reversed()).map(row).toList();
         return rows.isEmpty() ? Html.NONE : Html.of("""
                 <h2>%s</h2>
-                <div class="table"><table><thead><tr>%s</tr></thead><tbody>
+                <div class="table"><table class="runs"><thead><tr>%s</tr></thead><tbody>
                 %s</tbody></table></div>
                 """, heading, columns.stream().map(column -> Html.of("<th>%s</th>", column)).toList(), rows);
     }

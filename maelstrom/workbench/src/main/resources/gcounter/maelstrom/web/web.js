@@ -174,7 +174,7 @@
     const draw = () => {
       due = false;
       const wanted = [chart("Operations per second", "succeeded (/s)", "LINEAR", {succeeded: rate}),
-        chart("Latency", "latency (ms)", "LOG", {p50, p99}),
+        chart("Latency of adds and reads", "latency (ms)", "LOG", {p50, p99}),
         chart("Acknowledged adds that reads have not seen yet", "sum of adds", "LINEAR", lags)];
       if (charts) {
         charts.forEach((one, i) => one.show(wanted[i]));
