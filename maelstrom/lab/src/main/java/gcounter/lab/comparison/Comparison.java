@@ -40,6 +40,8 @@ public final class Comparison {
         NONE,
         /** Some forks have failed, or have no finite value. The others can show a loss, but can't rule one out. */
         LACKS_FORKS,
+        /** Its figure leaves out its worst results. So a verdict may go against this side, but not for it. */
+        FLATTERED,
         /** The program gave wrong answers, so it gets no verdict. */
         NOT_VALID
     }
@@ -215,12 +217,23 @@ public final class Comparison {
 
     /** Returns the name of a side that is not valid. */
     public Optional<String> invalidSide() {
-        return Stream.of(variant, reference).filter(side -> side.flaw == Flaw.NOT_VALID).map(Side::name).findFirst();
+        return sideWith(Flaw.NOT_VALID);
+    }
+
+    /** Returns the name of a side whose figure leaves out its worst results. */
+    public Optional<String> flatteredSide() {
+        return sideWith(Flaw.FLATTERED);
+    }
+
+    private Optional<String> sideWith(Flaw flaw) {
+        return Stream.of(variant, reference).filter(side -> side.flaw == flaw).map(Side::name).findFirst();
     }
 
     private RatioVerdict unlessFlawed(RatioVerdict verdict) {
-        boolean stands = !hasFlaw() || verdict.isLoss() && invalidSide().isEmpty();
-        return stands ? verdict : RatioVerdict.UNDECIDED;
+        boolean standsForVariant = variant.flaw == Flaw.NONE || verdict.isLoss();
+        boolean standsForReference = reference.flaw == Flaw.NONE
+                || (reference.flaw == Flaw.FLATTERED ? verdict.isWin() : verdict.isLoss());
+        return standsForVariant && standsForReference && invalidSide().isEmpty() ? verdict : RatioVerdict.UNDECIDED;
     }
 
     /** Among many comparisons, an interval can miss 1 and still not show a difference. */

@@ -30,9 +30,12 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
             return measurement == null;
         }
 
-        private Comparison.Side side(ForkValues values) {
+        private Comparison.Side side(String figure, ForkValues values, Member other) {
             if (!isMissing() && !measurement.isValid()) {
                 return new Comparison.Side(name, values, Flaw.NOT_VALID);
+            }
+            if (!isMissing() && !other.isMissing() && measurement.isFlattered(figure, other.measurement)) {
+                return new Comparison.Side(name, values, Flaw.FLATTERED);
             }
             boolean lacksForks = values.infiniteForks() > 0 || !isMissing() && measurement.failedForks() > 0;
             return new Comparison.Side(name, values, lacksForks ? Flaw.LACKS_FORKS : Flaw.NONE);
@@ -121,6 +124,7 @@ public record Pair(Case<?> inCase, Member variant, Member reference, List<String
         Figure own = essentialDifference().isPresent() ? Figure.NONE
                 : variant.figure(figure).in(unit(figure)).orElse(Figure.NONE);
         return new Comparison(anySide().quantity(figure), unit(figure), anySide().phase(figure),
-                variant.side(own.forks()), reference.side(reference.figure(figure).forks()));
+                variant.side(figure, own.forks(), reference),
+                reference.side(figure, reference.figure(figure).forks(), variant));
     }
 }

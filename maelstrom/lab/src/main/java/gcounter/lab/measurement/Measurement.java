@@ -50,6 +50,11 @@ public interface Measurement {
         return true;
     }
 
+    /** Returns whether a figure looks too good beside the other side's, because it leaves out the worst results. */
+    default boolean isFlattered(String figure, Measurement other) {
+        return false;
+    }
+
     default Conditions conditions() {
         return Conditions.NONE;
     }

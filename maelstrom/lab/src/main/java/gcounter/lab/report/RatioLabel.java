@@ -172,6 +172,10 @@ public record RatioLabel(Comparison comparison, boolean isToABound, String subje
             return "no verdict, because a test of " + invalid.get() + " is not valid";
         }
         RatioVerdict verdict = comparison.shownVerdict();
+        Optional<String> flattered = comparison.flatteredSide();
+        if (verdict == RatioVerdict.UNDECIDED && flattered.isPresent()) {
+            return "no verdict, because this leaves out where " + flattered.get() + " failed or fell behind";
+        }
         boolean hasWinner = !isToABound && (verdict.isWin() || verdict.isLoss());
         return hasWinner && !subject.isEmpty() ? subject + " is " + word() : word();
     }

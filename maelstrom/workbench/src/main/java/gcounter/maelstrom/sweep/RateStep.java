@@ -74,7 +74,7 @@ record RateStep(double rate, List<TestFigures> tests) {
 
     /** Returns a phrase for each thing that the figures leave out. */
     List<String> flaws() {
-        long unsuccessful = tests.stream().mapToLong(TestFigures::unsuccessful).sum();
+        long unsuccessful = unsuccessful();
         long withoutLatencies = tests.stream().filter(test -> Double.isNaN(test.get(SweepFigure.ADD_P99))).count();
         List<String> flaws = new ArrayList<>();
         if (unsuccessful > 0) {
@@ -85,6 +85,15 @@ record RateStep(double rate, List<TestFigures> tests) {
             flaws.add(TestFigures.NO_LATENCIES + share);
         }
         return flaws;
+    }
+
+    /** Returns the share of the operations that failed or timed out. */
+    double unsuccessfulShare() {
+        return (double) unsuccessful() / Math.max(1, tests.stream().mapToLong(TestFigures::operations).sum());
+    }
+
+    private long unsuccessful() {
+        return tests.stream().mapToLong(TestFigures::unsuccessful).sum();
     }
 
     @JsonValue

@@ -21,6 +21,9 @@ record SeriesMeasurement(String label, RateStep step) implements Measurement {
     static final Coordinate SERIES = new Coordinate("series", Coordinate.Kind.NAME);
     static final Coordinate RATE = new Coordinate("rate", Coordinate.Kind.SETTING);
 
+    /** One side may fail at this share of the operations more than the other: about 1 % of the adds, as in a p99. */
+    private static final double TOLERATED_FAILURES = 0.003;
+
     @Override
     public Coordinates coordinates() {
         return Coordinates.NONE.with(SERIES, label).with(RATE, Point.figure(step.rate()));
@@ -77,6 +80,13 @@ record SeriesMeasurement(String label, RateStep step) implements Measurement {
     @Override
     public boolean isValid() {
         return step.valid() != Verdict.INVALID;
+    }
+
+    @Override
+    public boolean isFlattered(String figure, Measurement other) {
+        boolean failsMore = other instanceof SeriesMeasurement series
+                && step.unsuccessfulShare() > series.step.unsuccessfulShare() + TOLERATED_FAILURES;
+        return failsMore || figure(figure).forks().infiniteForks() > 0;
     }
 
     /** Returns whether most of its first tests kept up with the rate. */

@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 final class SweepAnswers {
     private SweepAnswers() {}
 
-    /** One round gives no interval, so the comparisons that have only one share a sentence. */
+    /** One round gives no interval, so the valid comparisons that have only one share a sentence. */
     static ComparisonReport of(List<SeriesComparison> comparisons, List<Explanation> explanations) {
         List<Pair> pairs = comparisons.stream().map(SeriesComparison::pair).toList();
         Findings findings = QualityGate.USUAL.judge(pairs, SeriesComparison::label);
-        Set<Pair> lackRounds = comparisons.stream().filter(comparison -> comparison.rounds() == 1)
+        Set<Pair> lackRounds = comparisons.stream().filter(one -> one.rounds() == 1 && one.valid())
                 .map(SeriesComparison::pair).collect(Collectors.toSet());
         Findings withIntervals = findings.only(one -> !lackRounds.contains(one.pair()));
         List<String> sentences =

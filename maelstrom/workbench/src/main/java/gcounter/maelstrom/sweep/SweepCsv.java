@@ -11,7 +11,6 @@ import com.google.common.base.Joiner;
 import gcounter.lab.document.text.Spreadsheet;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -47,16 +46,20 @@ record SweepCsv(Map<Point, TestFigures> tests, List<SweepFigure> measured) {
         // Only some series have the columns of a variant.
         Set<String> head = new LinkedHashSet<>();
         rows.forEach(row -> head.addAll(row.keySet()));
-        // The details come first, because scripts may rely on the positions of the CPU times.
-        Stream<SweepFigure> others = measured.stream().filter(figure -> !LAST.contains(figure))
-                .sorted(Comparator.comparing(SweepFigure::table).reversed());
-        for (SweepFigure figure : Stream.concat(others, LAST.stream()).toList()) {
+        for (SweepFigure figure : figures()) {
             head.add(figure.key());
             fill(rows, figure);
         }
         rows.forEach(row -> row.replaceAll((column, value) -> cell(value)));
         CsvSchema schema = CsvSchema.builder().addColumns(head, CsvSchema.ColumnType.STRING).build().withHeader();
         return CSV.with(schema).writeValueAsString(rows);
+    }
+
+    /** The details come first, because scripts may rely on the positions of the CPU times. */
+    private List<SweepFigure> figures() {
+        Stream<SweepFigure> others = Stream.of(SweepFigure.Table.DETAILS, SweepFigure.Table.MAIN)
+                .flatMap(table -> measured.stream().filter(figure -> figure.table() == table));
+        return Stream.concat(others.filter(figure -> !LAST.contains(figure)), LAST.stream()).toList();
     }
 
     private void fill(List<Map<String, Object>> rows, SweepFigure figure) {

@@ -2,6 +2,7 @@ package gcounter.maelstrom.sweep;
 
 import gcounter.lab.measurement.Quantity;
 import gcounter.maelstrom.report.ResultFigure;
+import java.util.EnumSet;
 
 /**
  * The figures of a sweep. Each constant is a column of the CSV file and of the JSON file, and of one table. The
@@ -64,7 +65,7 @@ enum SweepFigure {
     }
 
     boolean isLatency() {
-        return figure.unit().equals(ResultFigure.ADD_P50.unit());
+        return EnumSet.of(ADD_P50, ADD_P99, READ_P50, READ_P99, P50, P99).contains(this);
     }
 
     Quantity quantity() {

@@ -153,7 +153,7 @@ public final class SweepReport {
         notes.add(any.latencySpan());
         if (curves.stream().flatMap(curve -> curve.steps().stream()).anyMatch(RateStep::hasSomeTestsWithoutLatencies)) {
             notes.add(new Block.Paragraph("A test that fell too far behind to have latencies counts as the slowest in "
-                    + "a median. Ratios leave out its round, so they can show a loss, but no gain."));
+                    + "a median. Ratios leave out its round."));
         }
         if (grid.isUnderJepsen()) {
             notes.add(new Block.Paragraph("The tests ran under Jepsen's Maelstrom. The nodes' CPU time is not "

@@ -32,10 +32,17 @@ record TestFigures(TestResults results) {
         return wasTooSlow ? Double.POSITIVE_INFINITY : value;
     }
 
+    long operations() {
+        return stats().map(StatsResult::count).orElse(0L);
+    }
+
     /** Returns the number of operations that failed, or stayed in doubt. */
     long unsuccessful() {
-        StatsResult stats = results.stats();
-        return stats == null ? 0 : stats.failCount() + stats.infoCount();
+        return stats().map(stats -> stats.failCount() + stats.infoCount()).orElse(0L);
+    }
+
+    private Optional<StatsResult> stats() {
+        return Optional.ofNullable(results.stats());
     }
 
     Verdict valid() {

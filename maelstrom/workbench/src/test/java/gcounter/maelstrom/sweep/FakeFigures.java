@@ -30,6 +30,12 @@ final class FakeFigures {
                 "net", Map.of("servers", Map.of("msgs-per-op", 0.5))));
     }
 
+    /** A valid test of 1,000 operations, of which some have failed. */
+    static TestFigures failing(int failed, double latency) {
+        return read(Map.of("valid?", Verdict.VALID, "rate", Map.of("achieved", 1000, "missing", 0),
+                "stats", Map.of("count", 1000, "fail-count", failed), "latency", Map.of("add", percentiles(latency))));
+    }
+
     /** @param millis NaN if no operation has a latency */
     private static Map<String, Number> percentiles(double millis) {
         return Map.of("count", Double.isNaN(millis) ? 0 : 1, "p50", millis, "p99", millis);

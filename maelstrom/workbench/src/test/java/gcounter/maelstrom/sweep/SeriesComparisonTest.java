@@ -14,6 +14,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class SeriesComparisonTest {
@@ -91,7 +93,42 @@ class SeriesComparisonTest {
         assertThat(FakeFigures.report(grid(), tests).figures(Path.of("none")).replaceAll(" {2,}", " | "))
                 .contains("now | 1,000 | 1,000 | 2.1 | 2.1 | 2 – ∞ | valid, no latencies in 1 of 3",
                         "counts as the slowest");
-        assertThat(answer()).noneMatch(line -> line.contains("better")).last().asString().endsWith("can't tell");
+        assertThat(answer()).noneMatch(line -> line.contains("better")).last().asString()
+                .endsWith("no verdict, because this leaves out where now failed or fell behind");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 20, where before failed or fell behind", "20, 2, better"})
+    void aReferenceGainsNothingFromATestWithoutLatencies(double before, double now, String verdict) {
+        for (int i = 0; i < 2; i++) {
+            round(FakeFigures.of(Verdict.VALID, 0, before, Map.of()), FakeFigures.of(Verdict.VALID, 0, now, Map.of()));
+        }
+        round(FakeFigures.of(Verdict.VALID, 0.9, Double.NaN, Map.of()),
+                FakeFigures.of(Verdict.VALID, 0, now, Map.of()));
+
+        assertThat(answer()).last().asString().endsWith(verdict);
+    }
+
+    /** Under the same faults, both sides lose some of their 1,000 operations. */
+    @ParameterizedTest
+    @CsvSource({
+        "0, 200, 1, where now failed or fell behind",
+        "0, 200, 20, worse",
+        "200, 0, 20, where before failed or fell behind",
+        "200, 0, 1, better",
+        "50, 52, 1, better"})
+    void noVerdictFavoursTheSideThatFailsMore(int failedBefore, int failedNow, double latencyNow, String verdict) {
+        round(FakeFigures.failing(failedBefore, 5), FakeFigures.failing(failedNow, latencyNow));
+        round(FakeFigures.failing(failedBefore, 5), FakeFigures.failing(failedNow, latencyNow));
+
+        assertThat(answer()).last().asString().contains("median latency of adds").endsWith(verdict);
+    }
+
+    @Test
+    void moreRoundsAreNoAdviceForAVariantThatIsNotValid() {
+        round(FakeFigures.of(Verdict.VALID, 0, 1, Map.of()), FakeFigures.of(Verdict.INVALID, 0, 1, Map.of()));
+
+        assertThat(answer()).last().asString().endsWith("no verdict, because a test of now is not valid");
     }
 
     /** At a low rate, no add may be due after the warm-up. */
