@@ -255,13 +255,14 @@ final class SweepCommand implements Callable<Integer> {
         SweepDirectory store = stored.store;
         SweepTests tests = new SweepTests(grid.built(builds), store, new TestProcess(Main.class.getName()),
                 test -> Main.testOptions(directory, test));
-        Sweep sweep =
-                new Sweep(tests, budget, environment(grid.provenance(builds), store.run().elapsed()), console::line);
+        Sweep sweep = new Sweep(tests, Launcher.WORKBENCH.portableCommand(typed().starting()), budget,
+                environment(grid.provenance(builds), store.run().elapsed()), console::line);
         sweep.readEarlierTests();
         store.store(grid, budget);
         String goOn = Launcher.WORKBENCH.command(typed().resuming(store));
         Interruption interruption = new Interruption(tests::close,
                 () -> console.line("Interrupted. To go on: " + goOn));
+        SweepReport report;
         try (interruption) {
             try {
                 sweep.run();
@@ -270,10 +271,11 @@ final class SweepCommand implements Callable<Integer> {
                 }
             } finally {
                 tests.close();
-                show(sweep.report(), store, console);
+                report = sweep.writeReport();
+                show(report, store, console);
             }
         }
-        return status(sweep.report());
+        return status(report);
     }
 
     private SweepArguments typed() {
@@ -294,12 +296,11 @@ final class SweepCommand implements Callable<Integer> {
         return bisect ? outcome.bisectStatus() : status;
     }
 
-    private void show(SweepReport report, SweepDirectory store, Console console) throws IOException {
+    private void show(SweepReport report, SweepDirectory store, Console console) {
         if (report == null) {
             return;
         }
         Path sweep = store.directory();
-        report.write(sweep, Launcher.WORKBENCH.portableCommand(typed().starting()));
         PrintWriter out = spec.commandLine().getOut();
         out.println(report.figures(sweep));
         out.println("Report: " + sweep.resolve("report.html"));

@@ -165,7 +165,7 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
         }
         return tree.propertyStream().filter(check -> verdict.equals(check.getValue().get(VERDICT))).findFirst()
                 .map(check -> check.getValue().path(REASON)
-                        .asText("The check '" + check.getKey() + "' did not pass. The results have its details."))
+                        .asText("The check '" + check.getKey() + "' did not pass: see results.edn."))
                 .orElse("");
     }
 

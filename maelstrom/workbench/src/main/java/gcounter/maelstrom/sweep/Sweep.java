@@ -47,6 +47,7 @@ public final class Sweep {
 
     private final Grid grid;
     private final SweepTests tests;
+    private final String command;
     private final Consumer<String> console;
     private final EarlierTests earlier;
     private final Fingerprint programs;
@@ -60,11 +61,14 @@ public final class Sweep {
     private boolean hasWarned;
 
     /**
+     * @param command     the sweep's command line, for its reports
      * @param budget      the time in which rounds are added to those of the grid; null for none
      * @param environment supplies the record of this start of the sweep
      * @param console     takes a line for each test
      */
-    public Sweep(SweepTests tests, Duration budget, Supplier<Environment> environment, Consumer<String> console) {
+    public Sweep(SweepTests tests, String command, Duration budget, Supplier<Environment> environment,
+                 Consumer<String> console) {
+        this.command = command;
         this.environment = environment;
         this.grid = tests.grid();
         this.tests = tests;
@@ -158,8 +162,11 @@ public final class Sweep {
         return new Explanation.Side(series.bin().getFileName().toString(), graph);
     }
 
-    /** Returns the report on the tests that have finished so far, or null if none has. */
-    public SweepReport report() {
+    /** Writes the report on the tests that have finished so far, and returns it. Returns null if none has. */
+    public SweepReport writeReport() throws IOException {
+        if (finished.isEmpty()) {
+            return null;
+        }
         Stream<String> ignored = finished.entrySet().stream()
                 .filter(test -> !test.getValue().condition(Conditions.IGNORED).isEmpty())
                 .map(test -> test.getKey().series().name() + " ran without the options "
@@ -169,7 +176,9 @@ public final class Sweep {
         // Earlier tests had the same variables, or the sweep would have refused them.
         Stream<String> variables = InheritedVariables.ofNodes().remark().stream();
         List<String> warnings = Streams.concat(variables, ignored, duplicates).toList();
-        return finished.isEmpty() ? null : new SweepReport(grid, finished, explanations, warnings, !isComplete);
+        SweepReport report = new SweepReport(grid, finished, explanations, warnings, !isComplete);
+        report.write(tests.store().directory(), command);
+        return report;
     }
 
     /** All series at one rate. */
@@ -201,7 +210,7 @@ public final class Sweep {
                 Point point = grid.point(series, rate, round);
                 finished.put(point, measureAndRecord(point));
                 progress.advance(List.of(describe(point)), finished.size()).forEach(console);
-                warnOfBusyMachine();
+                afterTest();
             }
         }
 
@@ -229,7 +238,7 @@ public final class Sweep {
                     same.add(undisturbed(point));
                     finished.put(point, same.get(same.size() - 1));
                     console.accept("[" + finished.size() + "] " + describe(point));
-                    warnOfBusyMachine();
+                    afterTest();
                 }
             }
         }
@@ -259,8 +268,12 @@ public final class Sweep {
         return figures;
     }
 
-    /** Warns once, as early as possible, so that the user need not wait for figures that mean little. */
-    private void warnOfBusyMachine() {
+    /**
+     * Writes a partial report, so that even {@code kill -9} leaves a true one. Warns of a busy machine once, so that
+     * the user need not wait for figures that mean little.
+     */
+    private void afterTest() throws IOException {
+        writeReport();
         Optional<Block.Warning> busy = tests.store().run().earlier().flatMap(Block.Warning::ofBusyMachine);
         if (busy.isPresent() && !hasWarned) {
             hasWarned = true;
@@ -270,7 +283,10 @@ public final class Sweep {
 
     private String describe(Point point) {
         TestFigures test = finished.get(point);
-        List<String> parts = new ArrayList<>(List.of(Numbers.format(test.get(SweepFigure.THROUGHPUT)) + "/s"));
+        List<String> parts = new ArrayList<>();
+        if (!Double.isNaN(test.get(SweepFigure.THROUGHPUT))) {
+            parts.add(Numbers.format(test.get(SweepFigure.THROUGHPUT)) + "/s");
+        }
         if (!Double.isNaN(test.get(SweepFigure.ADD_P99))) {
             parts.add("add p50 " + Numbers.format(test.get(SweepFigure.ADD_P50)) + " ms");
             parts.add("add p99 " + Numbers.format(test.get(SweepFigure.ADD_P99)) + " ms");

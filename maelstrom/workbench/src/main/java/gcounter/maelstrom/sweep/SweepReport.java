@@ -43,7 +43,7 @@ public final class SweepReport {
 
     /**
      * @param warnings  sentences on inherited variables, ignored options, and series that are the same program
-     * @param isPartial whether a signal or an error has ended the sweep before its last test
+     * @param isPartial whether the sweep still runs, or has been ended by a signal or an error
      */
     SweepReport(Grid grid, Map<Point, TestFigures> tests, List<Explanation> explanations, List<String> warnings,
                 boolean isPartial) {
@@ -70,7 +70,7 @@ public final class SweepReport {
      *
      * @param command the sweep's command line
      */
-    public void write(Path directory, String command) throws IOException {
+    void write(Path directory, String command) throws IOException {
         Files.writeString(directory.resolve("table.txt"), figures(directory) + answer());
         Files.writeString(directory.resolve("sweep.csv"), csv());
         Map<String, Object> results = new LinkedHashMap<>();
@@ -147,8 +147,8 @@ public final class SweepReport {
                 new SweepDirectory(directory).run().earlier().flatMap(Block.Warning::ofBusyMachine);
         List<Block> notes = new ArrayList<>();
         if (isPartial) {
-            notes.add(new Block.Warning("A partial report", "The sweep ended after " + progress()
-                    + ". To go on, add --resume to its command."));
+            notes.add(new Block.Warning("A partial report", "The sweep has run " + progress()
+                    + ". If it has stopped, add --resume to its command."));
         }
         notes.add(any.latencySpan());
         if (curves.stream().flatMap(curve -> curve.steps().stream()).anyMatch(RateStep::hasSomeTestsWithoutLatencies)) {

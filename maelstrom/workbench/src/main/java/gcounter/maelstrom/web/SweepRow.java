@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * The cells of a sweep in the list. Immutable.
  *
  * @param grid    its {@code grid.json}
- * @param results its {@code sweep.json}; a missing node until the sweep has ended
+ * @param results its {@code sweep.json}; a missing node until its first test has ended
  * @param done    the number of its finished tests
  */
 record SweepRow(JsonNode grid, JsonNode results, long done) {
@@ -56,7 +56,9 @@ record SweepRow(JsonNode grid, JsonNode results, long done) {
         if (!knee.isNumber()) {
             return verdict(curve) == Verdict.VALID ? "no knee" : verdict(curve).remark();
         }
-        JsonNode last = curve.path("steps").path(curve.path("steps").size() - 1).path("rate");
-        return Numbers.format(knee.asDouble()) + "/s" + (knee.equals(last) || grid.has("maelstrom") ? " at least" : "");
+        List<JsonNode> fromKnee = curve.path("steps").valueStream()
+                .dropWhile(step -> !step.path("rate").equals(knee)).toList();
+        double achieved = fromKnee.isEmpty() ? Double.NaN : fromKnee.get(0).path("achieved").asDouble(Double.NaN);
+        return Numbers.format(achieved) + "/s" + (fromKnee.size() == 1 || grid.has("maelstrom") ? " at least" : "");
     }
 }

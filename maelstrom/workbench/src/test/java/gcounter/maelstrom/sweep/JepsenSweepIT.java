@@ -163,6 +163,16 @@ class JepsenSweepIT {
     }
 
     @Test
+    void aPartialReportIsThereWhileTheNextTestRuns() throws IOException {
+        afterTheReplay("cp ../report.md seen || true");
+
+        assertThat(sweep("--repeat", "2")).isZero();
+
+        assertThat(sweep.resolve("002-ours-20-2/seen")).content().contains("The sweep has run 1 of 2 tests.");
+        assertThat(sweep.resolve("report.md")).content().doesNotContain("partial");
+    }
+
+    @Test
     void masksInheritedSecretsInMaelstromsLogs() throws IOException, InterruptedException {
         Programs.write(node, "#!/bin/sh\necho \"Picked up JAVA_TOOL_OPTIONS: $JAVA_TOOL_OPTIONS\" >&2\n");
         afterTheReplay("cat store/latest/node-logs/n0.log");

@@ -197,10 +197,12 @@ class WebServerTest {
 
     @Test
     void sweepsAndBenchmarksAreListed() throws Exception {
-        storeSweep("", "{\"partial\": true, \"curves\": [{\"series\": \"ours\", \"knee\": 4000}]}");
+        storeSweep("", """
+                {"partial": true, "curves": [{"series": "ours", "knee": 4000,
+                 "steps": [{"rate": 4000, "achieved": 3990, "valid": true}]}]}""");
         Path bench = Files.createDirectories(store.resolve("bench/20260101T000000Z"));
         Files.writeString(bench.resolve("results.environment.json"), "{\"command\": \"bench quick\"}");
-        assertThat(get("").body()).contains("1 of 8 done", "Partial. ours: 4,000/s", "bench quick");
+        assertThat(get("").body()).contains("1 of 8 done", "Partial. ours: 3,990/s at least", "bench quick");
     }
 
     @ParameterizedTest
@@ -232,7 +234,7 @@ class WebServerTest {
         Files.writeString(Files.createDirectories(store.resolve("g-counter/x")).resolve("results.edn"),
                 "{:perf {:valid? :unknown}, :workload {:valid? true}, :valid? :unknown}");
         assertThat(get("store/g-counter/x/").headers().firstValue("Location")).hasValue("/test/g-counter/x");
-        assertThat(get("test/g-counter/x").body()).contains("The check &#39;perf&#39; did not pass.");
+        assertThat(get("test/g-counter/x").body()).contains("The check &#39;perf&#39; did not pass: see results.edn.");
     }
 
     @Test
