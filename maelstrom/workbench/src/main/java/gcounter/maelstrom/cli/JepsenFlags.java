@@ -12,8 +12,8 @@ import picocli.CommandLine.ParseResult;
 
 /** The flag {@code --maelstrom} of a sweep, and the other flags that it rules out. Main thread. */
 final class JepsenFlags {
-    /** Describes what Maelstrom always does, in the flags of a test. */
-    static final List<String> FIXED = List.of("--recovery-time", "10", "--checks", "maelstrom");
+    /** The seconds that Maelstrom always waits before the final reads. */
+    static final String RECOVERY_TIME = "10";
 
     private static final List<String> REFUSED_OF_SWEEP = List.of("--find-knee", "--profile", "--recovery-time");
     /** The flags of a test that reach Maelstrom, or that have no effect in any sweep. One name stands for all. */

@@ -356,10 +356,11 @@ final class SweepCommand implements Callable<Integer> {
     }
 
     private List<String> flags(boolean profilesEachTest, String warmUpSeconds) {
+        String recovery = jepsen.isGiven() ? JepsenFlags.RECOVERY_TIME : recoveryTime;
         List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit),
-                "--warm-up", warmUpSeconds, "--recovery-time", recoveryTime, "--no-report"));
+                "--warm-up", warmUpSeconds, "--recovery-time", recovery, "--no-report"));
         if (jepsen.isGiven()) {
-            flags.addAll(JepsenFlags.FIXED);
+            flags.addAll(List.of("--checks", "maelstrom"));
         }
         if (profile != null && profilesEachTest) {
             flags.add("--profile=" + profile);

@@ -24,8 +24,7 @@ public record NetResult(@JsonProperty("valid?") Verdict valid, Count all, Count 
      * @param recvCount     the messages that were delivered
      * @param msgCount      the same as {@code sendCount}, as in Maelstrom
      * @param msgsPerOp     sent messages per operation; null for clients, and if there were no operations
-     * @param msgsPerSecond sent messages per second, from the end of the warm-up to the time limit; only for servers.
-     *                      Under Jepsen's Maelstrom, it is all messages divided by the time limit
+     * @param msgsPerSecond sent messages per second, from the end of the warm-up to the time limit; only for servers
      */
     public record Count(long sendCount, long recvCount, long msgCount, Double msgsPerOp, Double msgsPerSecond) {
     }

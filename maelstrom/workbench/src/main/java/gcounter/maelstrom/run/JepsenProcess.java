@@ -12,8 +12,11 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,25 +27,23 @@ public final class JepsenProcess {
     /** Hides a variable of the nodes from Maelstrom. */
     private static final String PREFIX = "GCOUNTER_NODE_";
     /** Jepsen prints this before the exception that has ended a test. */
-    private static final String CRASH = "Jepsen broke. Here's why:";
+    private static final String BEFORE_EXCEPTION = "Jepsen broke. Here's why:";
+    private static final Pattern CRASH = Pattern.compile("Node \\S+ crashed with exit status \\d+\\.");
 
-    private final Path launcher;
     /** Maelstrom, and then all that it has started. */
     private final Set<ProcessHandle> processes = new LinkedHashSet<>();
     private boolean closed;
 
-    public JepsenProcess(Path launcher) {
-        this.launcher = launcher;
-    }
-
     /**
+     * @param launcher  that of Maelstrom
      * @param directory where the test runs
      * @param output    the file for its stdout and stderr
      * @return Maelstrom's exit status
      * @throws InterruptedException when it was closed
      */
-    public int run(TestOptions options, Path directory, Path output) throws IOException, InterruptedException {
-        Process maelstrom = start(command(options, directory).directory(directory.toFile())
+    public int run(Path launcher, TestOptions options, Path directory, Path output)
+            throws IOException, InterruptedException {
+        Process maelstrom = start(command(launcher, options, directory).directory(directory.toFile())
                 .redirectInput(new File("/dev/null")).redirectErrorStream(true).redirectOutput(output.toFile()));
         try {
             while (!maelstrom.waitFor(LIST_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -56,7 +57,7 @@ public final class JepsenProcess {
         return maelstrom.exitValue();
     }
 
-    private ProcessBuilder command(TestOptions options, Path directory) throws IOException {
+    private static ProcessBuilder command(Path launcher, TestOptions options, Path directory) throws IOException {
         TestOptions.Nodes nodes = options.nodes();
         Map<String, String> variables = new HashMap<>(nodes.jvm().environment(nodes.bin()));
         variables.entrySet().removeAll(System.getenv().entrySet());
@@ -133,11 +134,19 @@ public final class JepsenProcess {
         }
     }
 
+    /** Returns a sentence if the crash of a node has ended a test. */
+    public static Optional<String> crash(Path output) throws IOException {
+        return exception(output).map(CRASH::matcher).filter(Matcher::find).map(Matcher::group);
+    }
+
     /** Returns the reason why a test could not run: the start of Maelstrom's exception, or else its last line. */
     public static String failure(Path output) throws IOException {
-        List<String> exception = Files.readAllLines(output).stream().dropWhile(line -> !line.endsWith(CRASH)).toList();
-        String reason = exception.size() > 1 ? exception.get(1) : TestProcess.lastLine(output);
-        return reason + "\nMaelstrom's output is in " + output;
+        return exception(output).orElse(TestProcess.lastLine(output)) + "\nMaelstrom's output is in " + output;
+    }
+
+    private static Optional<String> exception(Path output) throws IOException {
+        return Files.readAllLines(output).stream().dropWhile(line -> !line.endsWith(BEFORE_EXCEPTION)).skip(1)
+                .findFirst();
     }
 
     private synchronized void requireOpen() throws InterruptedException {

@@ -32,7 +32,9 @@ import java.util.stream.Stream;
  * the last line. It is written once, after the test.
  */
 public final class JepsenLog {
-    private static final String NAME = "jepsen.log";
+    /** The file's name in the directory of a test. */
+    public static final String NAME = "jepsen.log";
+
     private static final String COMMAND_FOLLOWS = "Command line:";
     /** A longer history is left out: its lines would take more time and room than they are worth. */
     private static final int MOST_OPERATIONS = 100_000;

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.lab.program.Conditions;
 import gcounter.maelstrom.check.LatencySummary;
@@ -53,16 +54,24 @@ public final class JepsenResults {
             throws NotATestException {
         Path file = directory.resolve(MaelstromResults.NAME);
         ObjectNode results = StoredResults.parseEdn(file, "'" + file + "'");
-        JepsenResults history = new JepsenResults(settings);
-        history.readHistory(directory.resolve("history.edn"));
+        JepsenResults test = new JepsenResults(settings);
+        test.readHistory(directory.resolve("history.edn"));
+        return test.complete(results, test.rate(), conditions);
+    }
 
-        results.set("latency", ResultsJson.tree(LatencyResult.of(history.latencies, null)));
-        results.set("rate", ResultsJson.tree(history.rate()));
+    /** Returns the results of a test in which a node crashed. Maelstrom writes none, so there are no figures. */
+    public static ObjectNode ofCrash(String reason, TestSettings settings, Conditions conditions) {
+        ObjectNode results = JsonNodeFactory.instance.objectNode().put("valid?", false);
+        results.set("nodes", results.deepCopy().put("reason", reason));
+        results.putObject("stats");
+        return new JepsenResults(settings).complete(results, RateResult.of(settings.rate(), null), conditions);
+    }
+
+    private ObjectNode complete(ObjectNode results, RateResult rate, Conditions conditions) {
+        results.set("latency", ResultsJson.tree(LatencyResult.of(latencies, null)));
+        results.set("rate", ResultsJson.tree(rate));
         results.set("test", ResultsJson.tree(settings).without("seed"));
         conditions.all().forEach(results.putObject("conditions")::put);
-        if (results.at("/net/servers") instanceof ObjectNode servers) {
-            servers.put("msgs-per-second", servers.path("msg-count").doubleValue() / history.seconds());
-        }
         return results;
     }
 
@@ -111,14 +120,11 @@ public final class JepsenResults {
         }
     }
 
-    private double seconds() {
-        return settings.timeLimit().doubleValue();
-    }
-
     private RateResult rate() {
-        double achieved = invoked / seconds();
+        double seconds = settings.timeLimit().doubleValue();
+        double achieved = invoked / seconds;
         double reached = Math.min(1, achieved / settings.rate());
-        double waiting = Math.min(1, allWaiting / NANOS / seconds());
+        double waiting = Math.min(1, allWaiting / NANOS / seconds);
         boolean keptUp = reached >= LEAST_RATE && waiting <= MOST_WAITING;
         return new RateResult(settings.rate(), achieved, keptUp ? 0 : 1 - reached, null, waiting, null, null);
     }

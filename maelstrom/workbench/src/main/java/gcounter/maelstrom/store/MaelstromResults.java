@@ -12,7 +12,7 @@ import java.nio.file.Path;
 /** Writes {@code results.edn}, Maelstrom's file of results. {@link StoredResults} reads it. Stateless. */
 public final class MaelstromResults {
     /** The file's name in the directory of a test. */
-    public static final String NAME = "results.edn";
+    static final String NAME = "results.edn";
 
     private MaelstromResults() {
     }

@@ -96,9 +96,10 @@ public final class SweepReport {
                 : "Throughput against latency";
     }
 
-    /** Returns the report for a design document: the main table, the verdicts, and how they came about. */
+    /** Returns the report for a design document: the tables, the verdicts, and how they came about. */
     private List<Block> brief(Path directory, String command) {
         List<Block> blocks = new ArrayList<>(List.of(new Block.Heading(title()), new Block.Table(table.main())));
+        blocks.add(new Block.Table(table.details()));
         table.knees().forEach(knee -> blocks.add(new Block.Lead(knee)));
         if (!comparisons.isEmpty()) {
             blocks.add(new Block.Table(ratioTable()));
@@ -157,8 +158,7 @@ public final class SweepReport {
         }
         if (grid.isUnderJepsen()) {
             notes.add(new Block.Paragraph("The tests ran under Jepsen's Maelstrom. The nodes' CPU time is not "
-                    + "measured. Latencies leave out the wait for a free client, and messages include those of the "
-                    + "recovery."));
+                    + "measured. Latencies leave out the wait for a free client."));
         } else if (!columns.contains(SweepFigure.CPU) && !CpuClock.readsOtherProcesses()) {
             notes.add(new Block.Paragraph("The nodes' CPU time is not measured on this system."));
         }

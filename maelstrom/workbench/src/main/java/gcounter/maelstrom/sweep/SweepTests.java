@@ -8,6 +8,7 @@ import gcounter.lab.profile.Profile;
 import gcounter.lab.profile.ScratchDirectory;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.run.AtomicFile;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.run.JepsenProcess;
 import gcounter.maelstrom.run.TestOptions;
 import gcounter.maelstrom.run.TestProcess;
@@ -33,7 +34,7 @@ public final class SweepTests {
     private final Grid grid;
     private final SweepDirectory store;
     private final TestProcess workbench;
-    private final JepsenProcess jepsen;
+    private final JepsenProcess jepsen = new JepsenProcess();
     private final Function<List<String>, TestOptions> parser;
     private final Map<Series, TestFigures> trials = new HashMap<>();
 
@@ -43,7 +44,6 @@ public final class SweepTests {
         this.grid = grid;
         this.store = store;
         this.workbench = workbench;
-        this.jepsen = new JepsenProcess(grid.maelstrom());
         this.parser = parser;
     }
 
@@ -109,19 +109,33 @@ public final class SweepTests {
         return workbench.run(point.arguments(flags), directory, directory.resolve(OUTPUT));
     }
 
-    /** Runs a test, and adds a {@code results.json} to Maelstrom's files if it has come to a verdict. */
+    /**
+     * Runs a test, and adds a {@code results.json} to Maelstrom's files if it has come to a verdict. As in the
+     * workbench, a test in which a node crashed is not valid.
+     */
     private int runUnderJepsen(Point point, Path directory) throws IOException, InterruptedException {
         TestOptions options = parser.apply(point.arguments(grid.flags()));
-        int status = jepsen.run(options, directory, directory.resolve(OUTPUT));
+        Path output = directory.resolve(OUTPUT);
+        int status = jepsen.run(grid.maelstrom(), options, directory, output);
         if (status <= LAST_VERDICT && store.hasResults(point)) {
             try {
-                JsonNode results = JepsenResults.read(store.latest(point), options.results(), conditions(point));
-                AtomicFile.write(store.latest(point).resolve("results.json"), results.toPrettyString() + "\n");
+                addResults(point, JepsenResults.read(store.latest(point), options.results(), conditions(point)));
+                return status;
             } catch (NotATestException e) {
                 throw new ExperimentException(e.getMessage() + ". Is --maelstrom the launcher of Jepsen's Maelstrom?");
             }
         }
-        return status;
+        Optional<String> crash = JepsenProcess.crash(output);
+        if (crash.isEmpty()) {
+            return status;
+        }
+        workbench.awaitClose(); // Ctrl-C may have ended the node
+        addResults(point, JepsenResults.ofCrash(crash.get(), options.results(), conditions(point)));
+        return Verdict.INVALID.exitStatus();
+    }
+
+    private void addResults(Point point, JsonNode results) throws IOException {
+        AtomicFile.write(store.latest(point).resolve("results.json"), results.toPrettyString() + "\n");
     }
 
     private Conditions conditions(Point point) throws InterruptedException {

@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import gcounter.lab.document.text.Html;
 import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.report.TestComparison;
-import gcounter.maelstrom.store.MaelstromResults;
+import gcounter.maelstrom.store.JepsenLog;
 import gcounter.maelstrom.store.NotATestException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -168,7 +168,7 @@ public final class WebServer implements AutoCloseable {
 
     /** Jepsen's Maelstrom writes no live file. */
     private static boolean isTest(Path directory) {
-        return Stream.of(LiveFile.NAME, MaelstromResults.NAME).map(directory::resolve).anyMatch(Files::exists);
+        return Stream.of(LiveFile.NAME, JepsenLog.NAME).map(directory::resolve).anyMatch(Files::exists);
     }
 
     private void test(HttpExchange exchange, String what, Path directory, Responder responder)

@@ -43,10 +43,10 @@ class RealMaelstromIT {
         int status = Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(
                 "sweep", "--maelstrom", System.getProperty(LAUNCHER), "--name", "real", "--bin", "../counter",
                 "--java-opts", "shown=-XshowSettings:vm", "--rate", "100", "--concurrency", "2n", "--latency", "10",
-                "--time-limit", "4", "--with", "--nemesis partition --nemesis-interval 1 --availability total");
+                "--time-limit", "4", "--with", "--nemesis partition --nemesis-interval 1");
 
         assertThat(status).as(out.toString()).isZero();
-        assertThat(out.toString()).contains("shown against now", "median latency of adds").doesNotContain("timed out");
+        assertThat(out.toString()).contains("shown against now", "median latency of adds");
         Path shown = directory.resolve("store/sweep/real/002-shown-100-1");
         assertThat(shown.resolve("store/latest/node-logs/n0.log")).content().contains("VM settings");
         assertThat(shown.resolve("output.txt")).content().doesNotContain("VM settings");

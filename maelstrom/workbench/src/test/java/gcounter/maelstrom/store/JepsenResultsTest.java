@@ -48,7 +48,7 @@ class JepsenResultsTest {
         assertThat(results.latency().add().p50()).isCloseTo(23.23, within(0.03));
         assertThat(results.latency().read().max()).isCloseTo(15.40, within(0.03));
         assertThat(results.latency().all().count()).isEqualTo(38);
-        assertThat(results.net().servers().msgsPerSecond()).isEqualTo(46);
+        assertThat(results.net().servers().msgCount()).isEqualTo(92);
         assertThat(results.nodeCpu()).isNull();
     }
 

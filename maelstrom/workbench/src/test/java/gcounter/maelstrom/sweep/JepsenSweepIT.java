@@ -96,7 +96,8 @@ class JepsenSweepIT {
         assertThat(sweep("--latency", "5", "--with", "--nemesis=partition --availability total", "--", "--ack", "a b"))
                 .as(out.toString()).isZero();
 
-        assertThat(out.toString()).containsPattern("ours +20 +19 +23.2 +27.3 +5.98 +15.4 +46 +valid\n")
+        assertThat(out.toString()).containsPattern("ours +20 +19 +23.2 +27.3 +5.98 +15.4 +valid\n")
+                .containsPattern("messages/op\n.* 2.09\n")
                 .contains("The nodes' CPU time is not measured").doesNotContain("cores/node");
         assertThat(sweep.toFile().list()).contains("sweep.csv", "sweep.json", "report.md", "report.html");
         Path test = sweep.resolve("001-ours-20-1");
@@ -148,18 +149,33 @@ class JepsenSweepIT {
         assertThat(out.toString()).contains("Different maelstrom-hash: ");
     }
 
-    @Test
-    void namesTheExceptionThatEndedATest() throws IOException {
+    private void endWithException(String text) throws IOException {
         afterTheReplay("""
                 rm store/latest/*.edn
-                echo "ERROR [main] jepsen.cli - Oh jeez, I'm sorry, Jepsen broke. Here's why:"
-                echo 'clojure.lang.ExceptionInfo: Node n0 crashed with exit status 3.'
+                echo "ERROR [2027-01-05 14:50:01,123] main - jepsen.cli Oh jeez, I'm sorry, Jepsen broke. Here's why:"
+                echo 'clojure.lang.ExceptionInfo: %s'
                 echo '    at clojure.lang.AFn.run(AFn.java:22)'
-                exit 255""");
+                exit 255""".formatted(text));
+    }
+
+    @Test
+    void aCrashIsNotValidAndTheSweepGoesOn() throws IOException {
+        endWithException("Node n0 crashed with exit status 3. Before crashing, it wrote to STDOUT:");
+
+        assertThat(sweep("--repeat", "2")).as(out.toString()).isEqualTo(1);
+
+        assertThat(out.toString()).contains("[2/2] ours at 20/s: no latencies, not valid\n");
+        assertThat(sweep.resolve("001-ours-20-1/results.json")).content()
+                .contains("\"Node n0 crashed with exit status 3.\"");
+    }
+
+    @Test
+    void namesAnyOtherExceptionThatEndedATest() throws IOException {
+        endWithException("Expected node n0 to respond to an init message, but node did not respond.");
 
         assertThat(sweep()).isEqualTo(255);
 
-        assertThat(out.toString()).contains("status 255: clojure.lang.ExceptionInfo: Node n0 crashed", "output.txt");
+        assertThat(out.toString()).contains("status 255: clojure.lang.ExceptionInfo: Expected node n0", "output.txt");
     }
 
     @Test

@@ -233,6 +233,7 @@ class WebServerTest {
     void aTestOfMaelstromNamesTheCheckThatFailed() throws Exception {
         Files.writeString(Files.createDirectories(store.resolve("g-counter/x")).resolve("results.edn"),
                 "{:perf {:valid? :unknown}, :workload {:valid? true}, :valid? :unknown}");
+        Files.createFile(store.resolve("g-counter/x/jepsen.log"));
         assertThat(get("store/g-counter/x/").headers().firstValue("Location")).hasValue("/test/g-counter/x");
         assertThat(get("test/g-counter/x").body()).contains("The check &#39;perf&#39; did not pass: see results.edn.");
     }
