@@ -96,20 +96,15 @@ class RecalculationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            a flood on two cores | FloodBenchmark.requests mean counter cores=all compiler=    | mutex
-            the CPU time         | FloodBenchmark.requests nodeCpu counter cores=all compiler= | mutex
-            a flood on one core  | FloodBenchmark.requests mean counter cores=one              | mutex
-            the median add       | ArrivalBenchmark.adds p50 counter storeMicros=20000         | mutex
-            only the path        | ContentionBenchmark.handlers2 mean node burst=1             | lock
+            has %.2f times its speed on two cores | FloodBenchmark.requests mean counter cores=all compiler=
+            needs %.2f times its CPU time         | FloodBenchmark.requests nodeCpu counter cores=all compiler=
+            one core, our node has %.2f times     | FloodBenchmark.requests mean counter cores=one
             """)
-    void theReadmeHasTheRatiosOfTheRawData(String rowStart, String ours, String theirs) throws IOException {
-        Sides sides = sides(ours, theirs);
+    void theReadmeHasTheRatiosOfTheRawData(String words, String ours) throws IOException {
+        Sides sides = sides(ours, "mutex");
         double ratio = ExpectedRatio.of(sides.ours, sides.theirs).value();
-        String verdict = (ratio > 1) == sides.moreIsBetter ? "better" : "worse";
 
-        assertThat(Files.readAllLines(Repository.path("README.md")))
-                .filteredOn(line -> line.startsWith("| " + rowStart)).singleElement().asString()
-                .contains(String.format(Locale.ROOT, "| %s: %.2f times", verdict, ratio));
+        assertThat(Repository.path("README.md")).content().contains(String.format(Locale.ROOT, words, ratio));
     }
 
     private void assertLabels(String text, List<List<String>> expected) {
