@@ -217,22 +217,22 @@ public final class Comparison {
 
     /** Returns the name of a side that is not valid. */
     public Optional<String> invalidSide() {
-        return sideWith(Flaw.NOT_VALID);
+        return Stream.of(variant, reference).filter(side -> side.flaw == Flaw.NOT_VALID).map(Side::name).findFirst();
     }
 
-    /** Returns the name of a side whose figure leaves out its worst results. */
+    /** Returns the name of a side whose figure leaves out its worst results. Of two, that is the one which leads. */
     public Optional<String> flatteredSide() {
-        return sideWith(Flaw.FLATTERED);
-    }
-
-    private Optional<String> sideWith(Flaw flaw) {
-        return Stream.of(variant, reference).filter(side -> side.flaw == flaw).map(Side::name).findFirst();
+        Stream<Side> leaderFirst = gain().value() < 1 ? Stream.of(reference, variant) : Stream.of(variant, reference);
+        return leaderFirst.filter(side -> side.flaw == Flaw.FLATTERED).map(Side::name).findFirst();
     }
 
     private RatioVerdict unlessFlawed(RatioVerdict verdict) {
         boolean standsForVariant = variant.flaw == Flaw.NONE || verdict.isLoss();
-        boolean standsForReference = reference.flaw == Flaw.NONE
-                || (reference.flaw == Flaw.FLATTERED ? verdict.isWin() : verdict.isLoss());
+        boolean standsForReference = switch (reference.flaw) {
+            case NONE -> true;
+            case FLATTERED -> verdict.isWin() || verdict == RatioVerdict.NOT_SLOWER;
+            case LACKS_FORKS, NOT_VALID -> verdict.isLoss();
+        };
         return standsForVariant && standsForReference && invalidSide().isEmpty() ? verdict : RatioVerdict.UNDECIDED;
     }
 

@@ -174,7 +174,7 @@ public record RatioLabel(Comparison comparison, boolean isToABound, String subje
         RatioVerdict verdict = comparison.shownVerdict();
         Optional<String> flattered = comparison.flatteredSide();
         if (verdict == RatioVerdict.UNDECIDED && flattered.isPresent()) {
-            return "no verdict, because this leaves out where " + flattered.get() + " failed or fell behind";
+            return "no verdict, because " + flattered.get() + " failed more often, or fell behind";
         }
         boolean hasWinner = !isToABound && (verdict.isWin() || verdict.isLoss());
         return hasWinner && !subject.isEmpty() ? subject + " is " + word() : word();

@@ -63,7 +63,6 @@ public final class JepsenResults {
     public static ObjectNode ofCrash(String reason, TestSettings settings, Conditions conditions) {
         ObjectNode results = JsonNodeFactory.instance.objectNode().put("valid?", false);
         results.set("nodes", results.deepCopy().put("reason", reason));
-        results.putObject("stats");
         return new JepsenResults(settings).complete(results, RateResult.of(settings.rate(), null), conditions);
     }
 

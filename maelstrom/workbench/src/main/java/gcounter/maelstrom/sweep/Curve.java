@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param says         the result of a search, as a sentence without its subject; null without a search
  */
 record Curve(@JsonProperty("series") String label, List<RateStep> steps, @JsonIgnore int knee,
-             @JsonIgnore boolean isLowerBound,
+             @JsonProperty("knee-is-lower-bound") boolean isLowerBound,
              @JsonInclude(JsonInclude.Include.NON_NULL) String says) {
     /** Returns a curve for each series that has a finished test. */
     static List<Curve> of(Grid grid, Map<Point, TestFigures> tests) {

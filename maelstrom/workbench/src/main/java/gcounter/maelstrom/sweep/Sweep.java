@@ -298,6 +298,6 @@ public final class Sweep {
         if (test.valid() != Verdict.VALID) {
             parts.add(test.valid().remark());
         }
-        return point.title() + ": " + String.join(", ", parts);
+        return point.title() + ": " + String.join(", ", parts) + test.crash().map(reason -> ". " + reason).orElse("");
     }
 }

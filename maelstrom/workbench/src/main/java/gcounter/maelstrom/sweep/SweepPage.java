@@ -8,6 +8,7 @@ import gcounter.lab.document.plot.ScatterPlot;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.report.Block;
 import gcounter.lab.report.HtmlRenderer;
+import gcounter.lab.run.AtomicFile;
 import gcounter.lab.run.Environment;
 import gcounter.maelstrom.check.Verdict;
 import java.io.IOException;
@@ -74,7 +75,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 .paragraph("Nodes and clients shared the machine. Each test has a JVM of its own. sweep.csv has every "
                         + "test.");
         environment.ifPresent(run -> run.description().forEach(page::paragraph));
-        page.write(links.directory().resolve("report.html"));
+        AtomicFile.write(links.directory().resolve("report.html"), page.text());
     }
 
     /** Adds the laboratory's report. Over several rates, a table of ratios takes the place of its long plot. */
@@ -158,8 +159,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 .flatMap(curve -> curve.steps().stream().filter(step -> !Double.isFinite(addP99(step)))
                         .map(step -> curve.label() + " at " + Numbers.format(step.rate()) + "/s"))
                 .collect(Collectors.joining("; "));
-        return all.isEmpty() ? "" : " Here there are " + TestFigures.NO_LATENCIES + ": " + all + ". No add that was "
-                + "due after the warm-up was answered.";
+        return all.isEmpty() ? "" : " Here there are " + TestFigures.NO_LATENCIES + ": " + all + ".";
     }
 
     private Chart throughput() {

@@ -12,10 +12,10 @@ import gcounter.lab.report.ComparisonReport;
 import gcounter.lab.report.MarkdownRenderer;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.TextRenderer;
+import gcounter.lab.run.AtomicFile;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.console.Text;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,8 +71,8 @@ public final class SweepReport {
      * @param command the sweep's command line
      */
     void write(Path directory, String command) throws IOException {
-        Files.writeString(directory.resolve("table.txt"), figures(directory) + answer());
-        Files.writeString(directory.resolve("sweep.csv"), csv());
+        AtomicFile.write(directory.resolve("table.txt"), figures(directory) + answer());
+        AtomicFile.write(directory.resolve("sweep.csv"), csv());
         Map<String, Object> results = new LinkedHashMap<>();
         results.put("command", command);
         if (isPartial) {
@@ -85,9 +85,9 @@ public final class SweepReport {
             results.put("differences", comparisons);
             results.put("answers", answers.sentences());
         }
-        Files.writeString(directory.resolve("sweep.json"),
+        AtomicFile.write(directory.resolve("sweep.json"),
                 SweepJson.MAPPER.valueToTree(results).toPrettyString() + "\n");
-        Files.writeString(directory.resolve("report.md"), MarkdownRenderer.render(brief(directory, command)));
+        AtomicFile.write(directory.resolve("report.md"), MarkdownRenderer.render(brief(directory, command)));
         new SweepPage(this, grid, curves, new TestLinks(directory, tests.keySet())).write(command);
     }
 

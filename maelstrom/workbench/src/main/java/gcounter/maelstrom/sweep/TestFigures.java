@@ -6,6 +6,7 @@ import gcounter.lab.report.Block;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.results.LatencyResult;
+import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.results.TestResults;
 import java.util.Optional;
@@ -30,6 +31,11 @@ record TestFigures(TestResults results) {
         double value = get(column);
         boolean wasTooSlow = column.isLatency() && Double.isNaN(value) && (!keptUp() || unsuccessful() > 0);
         return wasTooSlow ? Double.POSITIVE_INFINITY : value;
+    }
+
+    /** Returns a sentence if a node has crashed. */
+    Optional<String> crash() {
+        return Optional.ofNullable(results.nodes()).map(NodesResult::reason);
     }
 
     long operations() {
@@ -100,18 +106,18 @@ record TestFigures(TestResults results) {
 
     /** The columns of {@code sweep.csv} whose positions scripts may rely on. Latencies are in milliseconds. */
     record FixedColumns(double achieved, double missing, String limit, double p50, double p95, double p99,
-                        @JsonProperty("p99.9") double p999, double max, long ok, long fail, long info,
+                        @JsonProperty("p99.9") double p999, double max, Long ok, Long fail, Long info,
                         @JsonProperty("messages-per-operation") double messages,
                         @JsonProperty("node-cpu-us-per-op") double cpu, Verdict valid, String remark) {
     }
 
     FixedColumns fixedColumns() {
         LatencyResult.Percentiles latency = results.latency().all().orNaN();
-        StatsResult stats = results.stats();
         String remark = latency.count() > 0 ? "" : NO_LATENCIES;
         return new FixedColumns(get(SweepFigure.THROUGHPUT), missing(), limit(),
                 latency.p50(), latency.p95(), latency.p99(), latency.p999(), latency.max(),
-                stats.okCount(), stats.failCount(), stats.infoCount(),
+                stats().map(StatsResult::okCount).orElse(null), stats().map(StatsResult::failCount).orElse(null),
+                stats().map(StatsResult::infoCount).orElse(null),
                 get(SweepFigure.MESSAGES), get(SweepFigure.CPU), valid(), remark);
     }
 }

@@ -47,8 +47,8 @@ record SweepRow(JsonNode grid, JsonNode results, long done) {
                 .map(curve -> curve.path("series").asText() + ": " + knee(curve)).collect(Collectors.joining("; "));
     }
 
-    /** The true knee may be higher if no higher rate was tried, or if Jepsen's Maelstrom was the limit. */
-    private String knee(JsonNode curve) {
+    /** Up to 1.14.0, the results do not say whether the true knee may be higher. */
+    private static String knee(JsonNode curve) {
         JsonNode knee = curve.path("knee");
         if (curve.path("says").isTextual()) {
             return curve.path("says").asText();
@@ -59,6 +59,7 @@ record SweepRow(JsonNode grid, JsonNode results, long done) {
         List<JsonNode> fromKnee = curve.path("steps").valueStream()
                 .dropWhile(step -> !step.path("rate").equals(knee)).toList();
         double achieved = fromKnee.isEmpty() ? Double.NaN : fromKnee.get(0).path("achieved").asDouble(Double.NaN);
-        return Numbers.format(achieved) + "/s" + (fromKnee.size() == 1 || grid.has("maelstrom") ? " at least" : "");
+        boolean isLowerBound = curve.path("knee-is-lower-bound").asBoolean(fromKnee.size() == 1);
+        return Numbers.format(achieved) + "/s" + (isLowerBound ? " at least" : "");
     }
 }

@@ -164,9 +164,10 @@ class JepsenSweepIT {
 
         assertThat(sweep("--repeat", "2")).as(out.toString()).isEqualTo(1);
 
-        assertThat(out.toString()).contains("[2/2] ours at 20/s: no latencies, not valid\n");
-        assertThat(sweep.resolve("001-ours-20-1/results.json")).content()
-                .contains("\"Node n0 crashed with exit status 3.\"");
+        assertThat(out.toString())
+                .contains("[2/2] ours at 20/s: no latencies, not valid. Node n0 crashed with exit status 3.\n");
+        assertThat(Files.readAllLines(sweep.resolve("sweep.csv"))).last().asString()
+                .endsWith(",20,,,,,,,,,,,,,,false,no latencies,,");
     }
 
     @Test

@@ -2,6 +2,7 @@ package gcounter.maelstrom.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.experiment.Variant;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.maelstrom.check.Verdict;
@@ -94,11 +95,11 @@ class SeriesComparisonTest {
                 .contains("now | 1,000 | 1,000 | 2.1 | 2.1 | 2 – ∞ | valid, no latencies in 1 of 3",
                         "counts as the slowest");
         assertThat(answer()).noneMatch(line -> line.contains("better")).last().asString()
-                .endsWith("no verdict, because this leaves out where now failed or fell behind");
+                .endsWith("no verdict, because now failed more often, or fell behind");
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 20, where before failed or fell behind", "20, 2, better"})
+    @CsvSource({"2, 20, 'before failed more often, or fell behind'", "20, 2, better"})
     void aReferenceGainsNothingFromATestWithoutLatencies(double before, double now, String verdict) {
         for (int i = 0; i < 2; i++) {
             round(FakeFigures.of(Verdict.VALID, 0, before, Map.of()), FakeFigures.of(Verdict.VALID, 0, now, Map.of()));
@@ -112,9 +113,9 @@ class SeriesComparisonTest {
     /** Under the same faults, both sides lose some of their 1,000 operations. */
     @ParameterizedTest
     @CsvSource({
-        "0, 200, 1, where now failed or fell behind",
+        "0, 200, 1, 'now failed more often, or fell behind'",
         "0, 200, 20, worse",
-        "200, 0, 20, where before failed or fell behind",
+        "200, 0, 20, 'before failed more often, or fell behind'",
         "200, 0, 1, better",
         "50, 52, 1, better"})
     void noVerdictFavoursTheSideThatFailsMore(int failedBefore, int failedNow, double latencyNow, String verdict) {
@@ -122,6 +123,16 @@ class SeriesComparisonTest {
         round(FakeFigures.failing(failedBefore, 5), FakeFigures.failing(failedNow, latencyNow));
 
         assertThat(answer()).last().asString().contains("median latency of adds").endsWith(verdict);
+    }
+
+    /** A bisect has to go on, because the true reference is even slower. */
+    @Test
+    void aVariantIsNotSlowerThanAnEqualReferenceThatFailsMore() {
+        round(FakeFigures.failing(200, 5), FakeFigures.failing(0, 5));
+        round(FakeFigures.failing(200, 5), FakeFigures.failing(0, 5));
+
+        assertThat(FakeFigures.report(grid(), tests).answers().findings().outcome())
+                .isEqualTo(OverallVerdict.NOT_SLOWER);
     }
 
     @Test

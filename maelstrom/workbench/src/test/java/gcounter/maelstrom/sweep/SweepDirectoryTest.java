@@ -193,7 +193,8 @@ class SweepDirectoryTest {
                 "\"one, 1 node, 0 ms latency\",/bin/one,'--ack local,1,0,4n,1,1000,1000.0,0.0,,1.5,2.0,2.0,8.0,9.0,"
                 + "7,1,2,0.5,100.0,true,,2.5,7.0");
         report.write(directory.resolve("s"), "maelstrom sweep");
-        assertThat(directory.resolve("s/sweep.json")).exists();
+        assertThat(new ObjectMapper().readTree(directory.resolve("s/sweep.json").toFile())
+                .findValuesAsText("knee-is-lower-bound")).containsExactly("true", "false");
         assertThat(Files.readString(directory.resolve("s/report.html"))).contains("maelstrom sweep", "2,000");
     }
 
