@@ -45,7 +45,6 @@
         <include>*/doc/*</include>
         <include>maelstrom/*/README.md</include>
         <include>maelstrom/*/doc/*</include>
-        <include>counter-bench/results/real-maelstrom*.csv</include>
         <include>counter-bench/results/sweeps/*</include>
         <include>counter-bench/results/report.*</include>
         <include>counter-bench/results/plots/*</include>

@@ -4,7 +4,6 @@ import static gcounter.lab.document.text.Numbers.format;
 import static java.util.Locale.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.primitives.Doubles;
 import gcounter.lab.document.plot.Drawing.Screen;
 import gcounter.lab.document.plot.ScatterPlot;
 import gcounter.testkit.Repository;
@@ -32,7 +31,7 @@ class SweepFiguresTest {
     @FieldSource("INTERVALS")
     void eachIntervalHasTheFiguresOfItsTests(int millis) throws IOException {
         MaelstromSeries series = interval(millis);
-        String cpu = millis == 0 ? "" : " " + ratio(series, interval(0), CPU);
+        String cpu = millis == 0 ? "" : " " + series.dividedBy(interval(0), CPU);
 
         assertThat(Files.readAllLines(PAGE)).contains("| " + millis + " ms | " + trade(series) + " |" + cpu + " |");
     }
@@ -83,19 +82,19 @@ class SweepFiguresTest {
     }
 
     private static MaelstromSeries interval(int millis) throws IOException {
-        return series("commit-interval", (millis == 0 ? "" : "--commit-interval=" + millis) + ",3,0,100n");
+        return series("commit-interval", millis + "ms");
     }
 
     /** @param slots 1, or the default of 8 */
     private static MaelstromSeries slots(int slots, int clients) throws IOException {
-        return series("slots", (slots == 1 ? "--slots=1" : "") + ",3,10," + clients + "n");
+        return series("slots", slots + ", " + clients + "n clients");
     }
 
-    private static MaelstromSeries series(String sweep, String cells) throws IOException {
-        MaelstromSeries series = MaelstromSeries.sweep(sweep, cells);
+    private static MaelstromSeries series(String sweep, String variant) throws IOException {
+        MaelstromSeries series = MaelstromSeries.read(sweep, variant);
 
-        assertThat(series.column("repetition")).as("the rounds of %s", cells).isEqualTo(MaelstromSeries.ROUNDS);
-        assertThat(series.column("valid")).as("the verdicts of %s", cells).containsOnly("true");
+        assertThat(series.column("repetition")).as("the rounds of %s", variant).isEqualTo(MaelstromSeries.ROUNDS);
+        assertThat(series.column("valid")).as("the verdicts of %s", variant).containsOnly("true");
         return series;
     }
 
@@ -109,12 +108,7 @@ class SweepFiguresTest {
     private static String bothSides(int clients, String figure) throws IOException {
         MaelstromSeries one = slots(1, clients);
         MaelstromSeries eight = slots(8, clients);
-        return String.join(" | ", format(one.median(figure)), format(eight.median(figure)), ratio(eight, one, figure));
-    }
-
-    private static String ratio(MaelstromSeries variant, MaelstromSeries reference, String figure) {
-        ExpectedRatio ratio =
-                ExpectedRatio.of(Doubles.toArray(variant.figures(figure)), Doubles.toArray(reference.figures(figure)));
-        return String.format(ROOT, "%.2f× (%.2f to %.2f)", ratio.value(), ratio.low(), ratio.high());
+        return String.join(" | ", format(one.median(figure)), format(eight.median(figure)),
+                eight.dividedBy(one, figure));
     }
 }
