@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.results.ResultsJson;
@@ -101,13 +102,15 @@ class StoredTestsTest {
 
     @Test
     void serveShowsThem() throws IOException, InterruptedException {
+        double knee = release.json("store/sweep/sample/sweep.json").at("/curves/0/steps/1/achieved").doubleValue();
         Thread serve = new Thread(() -> run("serve", "--port", "0"));
         serve.start();
         try {
             String announcement = Await.value("the server's address", out::toString, text -> text.endsWith("\n"));
             String url = announcement.strip().replaceFirst(".* at ", "");
 
-            assertThat(get(url)).contains(release.test(), "2 of 2 done", "ours: 100/s", "AddPathBenchmark.handlers1");
+            assertThat(get(url)).contains(release.test(), "2 of 2 done", "ours: " + Numbers.format(knee) + "/s",
+                    "AddPathBenchmark.handlers1");
             assertThat(get(url + "test/" + release.test()))
                     .contains("<strong>valid</strong>", release.expected("test.rate") + " of 20 operations/s");
             assertThat(get(url + "stream/" + release.test())).contains("data: {", "event: end");
