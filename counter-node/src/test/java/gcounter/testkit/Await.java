@@ -77,7 +77,7 @@ public final class Await {
         try {
             return look.call();
         } catch (Exception e) {
-            throw new AssertionError("Failed while waiting for " + expected, e);
+            throw new AssertionError("Failed while waiting for " + expected + ": " + e, e);
         }
     }
 

@@ -43,7 +43,7 @@ class BlockingCallsIT {
 
         Await.value("two seconds of turns", daemon::log, log -> log.contains("the store has not answered"));
 
-        assertThat(Fixtures.metric(address, "clients")).isNotNegative();
+        Await.until("a page of metrics", () -> Fixtures.metric(address, "clients") >= 0, daemon::log);
         assertThat(daemon.log()).doesNotContain("A peer can't be reached");
     }
 

@@ -182,13 +182,9 @@ class WorstClientsIT {
 
     /** Whether the daemon has released all that the disconnected clients held. */
     private boolean hasReleased() throws IOException {
-        try {
-            return Fixtures.metric(health, "clients") == 1 && Fixtures.metric(health, "waiting_adds") == 0
-                    && Fixtures.metric(health, "client_memory_bytes") < 25_000;
-        } catch (IOException e) {
-            assertThat(daemon.isAlive()).as(daemon.log()).isTrue(); // on a busy machine, it reports a stall
-            return false;
-        }
+        assertThat(daemon.isAlive()).as(daemon.log()).isTrue();
+        return Fixtures.metric(health, "clients") == 1 && Fixtures.metric(health, "waiting_adds") == 0
+                && Fixtures.metric(health, "client_memory_bytes") < 25_000;
     }
 
     private void misbehave(Behaviour behaviour, SslContext tls) throws InterruptedException {

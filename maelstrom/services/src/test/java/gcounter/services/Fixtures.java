@@ -54,12 +54,17 @@ public final class Fixtures {
         }
     }
 
-    /** The value of a daemon's metric that has no labels. */
-    public static double metric(HostAndPort health, String name) throws IOException {
+    /**
+     * The value of a daemon's metric that has no labels. It is NaN while the daemon gives no page, so {@code Await} it.
+     * On a busy machine, even a sound daemon can stall for 5 s, and then answers 503 or closes the connection.
+     */
+    public static double metric(HostAndPort health, String name) {
         try (InputStream in = URI.create("http://" + health + "/metrics").toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
                     .filter(line -> line.startsWith("counterd_" + name + " "))
                     .mapToDouble(line -> Double.parseDouble(line.split(" ")[1])).findFirst().orElseThrow();
+        } catch (IOException e) {
+            return Double.NaN;
         }
     }
 
