@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -322,7 +323,7 @@ class DaemonIT {
 
     /** Its claim would fence the daemon that has the address. */
     @Test
-    void aDaemonThatCannotListenLeavesTheStoreAlone() throws Exception {
+    void aDaemonLeavesTheStoreAloneUntilItHasAllItsAddresses() throws Exception {
         daemons.start("n0");
         List<Message> calls = new CopyOnWriteArrayList<>();
         Backend store = new ImmediateBackend() {
@@ -337,15 +338,30 @@ class DaemonIT {
                 throw new IllegalStateException("no call is expected");
             }
         };
-        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), daemons.address("n0"), null,
+        HostAndPort free = Fixtures.freeAddress();
+        DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), free, daemons.address("n0"),
                 SAFE, null, null, "memory", 10, 4096, 600, 0, 8);
-        Daemon second = new Daemon(options, waker -> store, MemoryStore.SERVICE, new Log(line -> { }, "n0"),
-                reason -> { });
+        Log earlyClient = new Log(line -> {
+            if (line.contains("Listening.")) {
+                readWithoutAnswer(free);
+            }
+        }, "n0");
+        Daemon second = new Daemon(options, waker -> store, MemoryStore.SERVICE, earlyClient, reason -> { });
 
         assertThatThrownBy(second::start).hasMessageContaining("can't listen");
         second.stop();
 
         assertThat(calls).isEmpty();
+    }
+
+    private static void readWithoutAnswer(HostAndPort address) {
+        assertThatThrownBy(() -> {
+            try (Socket socket = new Socket(address.getHost(), address.getPort())) {
+                Talker talker = new Talker(socket, "n0");
+                socket.setSoTimeout(1000);
+                talker.read("c1");
+            }
+        }).isInstanceOf(SocketTimeoutException.class);
     }
 
     @Test
