@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A temporary directory from which JVMs load the profiler, and to which they write recordings. Immutable. */
+/** A temporary directory that only this user can read, as for the profiler and its recordings. Immutable. */
 public record ScratchDirectory(Path path) implements AutoCloseable {
     private static final String PLACE = "java.io.tmpdir";
 

@@ -4,8 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -76,16 +74,6 @@ public final class LogFilter {
             return masked;
         }
         return secret.matcher(masked).replaceAll(found -> Matcher.quoteReplacement(masks.get(found.group())));
-    }
-
-    /** Masks a log that another program has written. */
-    public void mask(Path log) throws IOException {
-        if (isNeeded()) {
-            byte[] text = Files.readAllBytes(log);
-            try (OutputStream masked = before(Files.newOutputStream(log))) {
-                masked.write(text);
-            }
-        }
     }
 
     /** Returns a stream that masks each line on its way to another. A line without secrets keeps its bytes. */

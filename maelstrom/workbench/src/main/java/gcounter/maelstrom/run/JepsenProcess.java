@@ -1,11 +1,15 @@
 package gcounter.maelstrom.run;
 
+import gcounter.lab.profile.ScratchDirectory;
 import gcounter.lab.program.LogFilter;
 import gcounter.services.flags.OptionRules;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,26 +39,32 @@ public final class JepsenProcess {
     private boolean closed;
 
     /**
+     * Runs a test. Maelstrom writes its logs unmasked, so it runs in a temporary directory that only this user can
+     * read. Then even {@code kill -9} leaves no secret in the test's directory.
+     *
      * @param launcher  that of Maelstrom
-     * @param directory where the test runs
-     * @param output    the file for its stdout and stderr
+     * @param directory gets the test's files when it has ended
+     * @param output    the name of the file for its stdout and stderr
      * @return Maelstrom's exit status
      * @throws InterruptedException when it was closed
      */
-    public int run(Path launcher, TestOptions options, Path directory, Path output)
+    public int run(Path launcher, TestOptions options, Path directory, String output)
             throws IOException, InterruptedException {
-        Process maelstrom = start(command(launcher, options, directory).directory(directory.toFile())
-                .redirectInput(new File("/dev/null")).redirectErrorStream(true).redirectOutput(output.toFile()));
-        try {
-            while (!maelstrom.waitFor(LIST_MILLIS, TimeUnit.MILLISECONDS)) {
-                note(maelstrom.toHandle());
+        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+            Process maelstrom = start(command(launcher, options, directory).directory(scratch.path().toFile())
+                    .redirectInput(new File("/dev/null")).redirectErrorStream(true)
+                    .redirectOutput(scratch.path().resolve(output).toFile()));
+            try {
+                while (!maelstrom.waitFor(LIST_MILLIS, TimeUnit.MILLISECONDS)) {
+                    note(maelstrom.toHandle());
+                }
+            } finally {
+                kill();
+                copyMasked(scratch.path(), directory, output);
             }
-        } finally {
-            kill();
-            maskSecrets(directory, output);
+            requireOpen();
+            return maelstrom.exitValue();
         }
-        requireOpen();
-        return maelstrom.exitValue();
     }
 
     private static ProcessBuilder command(Path launcher, TestOptions options, Path directory) throws IOException {
@@ -125,11 +135,19 @@ public final class JepsenProcess {
         processes.clear();
     }
 
-    /** Maelstrom writes the logs itself, so they can be masked only afterwards. */
-    private static void maskSecrets(Path directory, Path output) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path log : files.filter(file -> file.equals(output) || file.toString().endsWith(".log")).toList()) {
-                LogFilter.INHERITED.mask(log);
+    private static void copyMasked(Path from, Path to, String output) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Path copy = to.resolve(from.relativize(file));
+                if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                    Files.createDirectories(copy);
+                } else if (file.endsWith(output) || file.toString().endsWith(".log")) {
+                    try (OutputStream masked = LogFilter.INHERITED.before(Files.newOutputStream(copy))) {
+                        Files.copy(file, masked);
+                    }
+                } else {
+                    Files.copy(file, copy, LinkOption.NOFOLLOW_LINKS, StandardCopyOption.REPLACE_EXISTING);
+                }
             }
         }
     }

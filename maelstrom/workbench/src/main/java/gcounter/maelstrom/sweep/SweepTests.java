@@ -115,8 +115,7 @@ public final class SweepTests {
      */
     private int runUnderJepsen(Point point, Path directory) throws IOException, InterruptedException {
         TestOptions options = parser.apply(point.arguments(grid.flags()));
-        Path output = directory.resolve(OUTPUT);
-        int status = jepsen.run(grid.maelstrom(), options, directory, output);
+        int status = jepsen.run(grid.maelstrom(), options, directory, OUTPUT);
         if (status <= LAST_VERDICT && store.hasResults(point)) {
             try {
                 addResults(point, JepsenResults.read(store.latest(point), options.results(), conditions(point)));
@@ -125,7 +124,7 @@ public final class SweepTests {
                 throw new ExperimentException(e.getMessage() + ". Is --maelstrom the launcher of Jepsen's Maelstrom?");
             }
         }
-        Optional<String> crash = JepsenProcess.crash(output);
+        Optional<String> crash = JepsenProcess.crash(directory.resolve(OUTPUT));
         if (crash.isEmpty()) {
             return status;
         }
