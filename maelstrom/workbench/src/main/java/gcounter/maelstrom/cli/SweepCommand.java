@@ -296,7 +296,7 @@ final class SweepCommand implements Callable<Integer> {
         return bisect ? outcome.bisectStatus() : status;
     }
 
-    private void show(SweepReport report, SweepDirectory store, Console console) {
+    private void show(SweepReport report, SweepDirectory store, Console console) throws IOException {
         if (report == null) {
             return;
         }
@@ -306,6 +306,10 @@ final class SweepCommand implements Callable<Integer> {
         out.println("Report: " + sweep.resolve("report.html"));
         out.print(report.answer());
         out.flush();
+        if (store.markdown().isEdited()) {
+            console.line("'" + store.markdown().file() + "' is yours, or you have edited it, so it lacks this sweep's "
+                    + "results. For a new one, move it away, and run the sweep with --resume.");
+        }
         if (profile == null && !jepsen.isGiven()) {
             Explanation.hint(report.answers().findings(), Launcher.WORKBENCH, typed().resuming(store))
                     .ifPresent(console::line);

@@ -32,15 +32,19 @@ import java.util.stream.Stream;
 public record SweepDirectory(Path directory) {
     /** The directories of tests, as {@link Point#id} names them. */
     private static final Pattern TEST = Pattern.compile("\\d{3,}-.+-\\d+");
-    /** The other files of a sweep, apart from its grid. */
+    /** The other files of a sweep, apart from its grid and its {@link #markdown}. */
     private static final Set<String> RESULTS = Set.of(RunDirectory.FLAME_GRAPHS, "sweep.environment.json", "sweep.json",
-            "sweep.csv", "table.txt", "report.md", "report.html");
+            "sweep.csv", "table.txt", "report.html");
     /** The largest files of a test: ours, and then those of Jepsen's Maelstrom. */
     private static final List<String> HISTORIES = List.of("history.jsonl", "history.edn", "history.txt", "net-journal");
 
     /** Returns what the directory has in common with that of benchmarks. */
     public RunDirectory run() {
         return new RunDirectory(directory.resolve("sweep.json"), true);
+    }
+
+    public MarkdownReport markdown() {
+        return new MarkdownReport(directory.resolve("report.md"));
     }
 
     /**
@@ -138,6 +142,7 @@ public record SweepDirectory(Path directory) {
                 MoreFiles.deleteRecursively(file, RecursiveDeleteOption.ALLOW_INSECURE);
             }
         }
+        markdown().deleteUnlessEdited();
     }
 
     /** Removes a sweep that was refused before its first test, so that its name is free again. */

@@ -87,7 +87,7 @@ public final class SweepReport {
         }
         AtomicFile.write(directory.resolve("sweep.json"),
                 SweepJson.MAPPER.valueToTree(results).toPrettyString() + "\n");
-        AtomicFile.write(directory.resolve("report.md"), MarkdownRenderer.render(brief(directory, command)));
+        new SweepDirectory(directory).markdown().writeUnlessEdited(MarkdownRenderer.render(brief(directory, command)));
         new SweepPage(this, grid, curves, new TestLinks(directory, tests.keySet())).write(command);
     }
 

@@ -181,7 +181,7 @@ class JepsenSweepIT {
 
     @Test
     void aPartialReportIsThereWhileTheNextTestRuns() throws IOException {
-        afterTheReplay("cp ../report.md seen || true");
+        afterTheReplay("cp '" + sweep + "/report.md' seen || true");
 
         assertThat(sweep("--repeat", "2")).isZero();
 
@@ -201,11 +201,40 @@ class JepsenSweepIT {
                         .doesNotContain("abc123"));
     }
 
+    /** What is there during a test is what {@code kill -9} leaves. */
+    @Test
+    void storesNoSecretWhileATestRuns() throws IOException, InterruptedException {
+        Programs.write(node, "#!/bin/sh\necho \"Picked up JAVA_TOOL_OPTIONS: $JAVA_TOOL_OPTIONS\" >&2\n");
+        afterTheReplay("cat store/latest/node-logs/n0.log; grep -rl abc123 '" + sweep + "' >found; ls -ld . >mode");
+
+        assertThat(Await.exit(startSweep(Map.of("JAVA_TOOL_OPTIONS", "-Dpassword=abc123")))).isZero();
+
+        assertThat(sweep.resolve("001-ours-20-1/found")).isEmptyFile();
+        assertThat(sweep.resolve("001-ours-20-1/mode")).content().startsWith("drwx------");
+    }
+
+    @Test
+    void leavesAnEditedReportAlone() throws IOException {
+        Path report = sweep.resolve("report.md");
+        assertThat(sweep()).isZero();
+        String edited = "My conclusion\n" + Files.readString(report);
+        Files.writeString(report, edited);
+
+        assertThat(sweep("--resume", "--repeat", "2")).isZero();
+        assertThat(sweep("--again")).isZero();
+        assertThat(report).hasContent(edited);
+        assertThat(out.toString()).contains("report.md' is yours, or you have edited it");
+
+        Files.delete(report);
+        assertThat(sweep("--resume")).isZero();
+        assertThat(report).content().contains("| ours |");
+    }
+
     @Test
     void aSignalLeavesNoProcessBehind() throws Exception {
-        Programs.write(node, "#!/bin/sh\ntrap '' INT TERM\nsleep 600 &\ntouch started\nwait\n");
+        Programs.write(node, "#!/bin/sh\ntrap '' INT TERM\nsleep 600 &\ntouch '" + sweep + "/started'\nwait\n");
         Process process = startSweep(Map.of());
-        Await.value("the node", () -> Files.exists(sweep.resolve("001-ours-20-1/started")), started -> started);
+        Await.value("the node", () -> Files.exists(sweep.resolve("started")), started -> started);
         List<ProcessHandle> started = process.descendants().toList();
 
         process.destroy();

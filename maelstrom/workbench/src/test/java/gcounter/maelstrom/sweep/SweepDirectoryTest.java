@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Variant;
 import gcounter.maelstrom.check.Verdict;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,6 +127,27 @@ class SweepDirectoryTest {
         Files.createFile(store.directory().resolve("notes.md"));
         store.clear();
         assertThat(store.directory().toFile().list()).containsExactly("notes.md");
+    }
+
+    @Test
+    void replacesAndClearsOnlyItsOwnMarkdown() throws Exception {
+        store.store(grid(1), null);
+        MarkdownReport markdown = store.markdown();
+        markdown.writeUnlessEdited("1.20×\n");
+        markdown.writeUnlessEdited("1.30×\n");
+        String own = Files.readString(markdown.file());
+        assertThat(own).startsWith("1.30×\n");
+        store.clear();
+        assertThat(markdown.file()).doesNotExist();
+
+        for (String text : List.of("Mine", own + "Mine", own.replace("1.30", "1.31"))) {
+            for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
+                Files.writeString(markdown.file(), text, charset);
+                markdown.writeUnlessEdited("1.40×\n");
+                store.clear();
+                assertThat(markdown.file()).content(charset).isEqualTo(text);
+            }
+        }
     }
 
     @Test
