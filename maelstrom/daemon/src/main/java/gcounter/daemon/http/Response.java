@@ -22,6 +22,10 @@ import java.util.Date;
 record Response(HttpResponseStatus status, AsciiString type, String body, Mark mark) {
     /** Our own headers need no validation. */
     private static final HttpHeadersFactory HEADERS = DefaultHttpHeadersFactory.headersFactory().withValidation(false);
+    /**
+     * Also during the pause after a restore. A client such as {@code curl --retry} would sleep through a longer time,
+     * and then repeat an add whose key the restore has erased.
+     */
     private static final int RETRY_SECONDS = 1;
     private static final AsciiString REPLAYED = AsciiString.cached("idempotent-replayed");
 
@@ -46,8 +50,7 @@ record Response(HttpResponseStatus status, AsciiString type, String body, Mark m
         return new Response(HttpResponseStatus.OK, HttpHeaderValues.APPLICATION_JSON, body, mark);
     }
 
-    /** @param keyPause for how many seconds adds with keys are refused; 0 if they are not */
-    FullHttpResponse encode(PendingRequest request, long keyPause, ByteBufAllocator allocator) {
+    FullHttpResponse encode(PendingRequest request, ByteBufAllocator allocator) {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         HttpHeaders headers = HEADERS.newHeaders().set(HttpHeaderNames.CONTENT_TYPE, type)
                 .setInt(HttpHeaderNames.CONTENT_LENGTH, bytes.length)
@@ -57,7 +60,7 @@ record Response(HttpResponseStatus status, AsciiString type, String body, Mark m
         if (answersOptions || status.equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
             headers.set(HttpHeaderNames.ALLOW, request.route().allowed());
         } else if (status.equals(HttpResponseStatus.SERVICE_UNAVAILABLE)) {
-            headers.set(HttpHeaderNames.RETRY_AFTER, Math.max(RETRY_SECONDS, request.hasKey() ? keyPause : 0));
+            headers.setInt(HttpHeaderNames.RETRY_AFTER, RETRY_SECONDS);
         } else if (mark == Mark.REJECTS_CODING) {
             headers.set(HttpHeaderNames.ACCEPT_ENCODING, HttpHeaderValues.IDENTITY);
         } else if (mark == Mark.REPEAT) {

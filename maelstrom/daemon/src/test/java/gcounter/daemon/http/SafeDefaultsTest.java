@@ -84,7 +84,7 @@ class SafeDefaultsTest {
         server.daemon.enterTerm(Term.LAPSED);
 
         assertRefused(add("{\"delta\":1}", KEY), 503, "adds with keys are refused for up to 700 s");
-        assertThat(ask(add("{\"delta\":1}", KEY)).retryAfter()).isEqualTo("700");
+        assertThat(ask(add("{\"delta\":1}", KEY)).retryAfter()).as("no client sleeps past its key").isEqualTo("1");
         assertThat(ask(get("/readyz")).status()).isEqualTo(200);
         assertThat(ask(get("/v1/counter?read=fresh")).status()).isEqualTo(200);
         assertThat(ask(get("/metrics")).body()).contains("counterd_key_pause_seconds 700");
