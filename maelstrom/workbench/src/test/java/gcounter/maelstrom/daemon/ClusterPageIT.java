@@ -35,7 +35,8 @@ class ClusterPageIT {
     private static final String SET_UP = "Setting up";
     private static final String CHECK = "Checking the cluster";
     private static final String REPLACE = "Replacing a member of etcd";
-    private static final String RESTORE = "Backup and restore";
+    private static final String BACKUP = "Backup";
+    private static final String RESTORE = "Restore";
     private static final String PAUSE = "The pause for keys";
     private static final String STOP_DAEMON = "stop \"$COUNTER\"\n";
     private static final String START_DAEMON = "start_counter\n" + repeated("ask https://$HERE:8080/readyz");
@@ -93,6 +94,7 @@ class ClusterPageIT {
         pages = new PageCommands(CLUSTER_PAGE, OPERATING_PAGE);
 
         setUp();
+        renewACertificate();
         checkWhileEachMemberIsKilled();
         freeAFullQuota();
         restoreUnderRunningDaemons();
@@ -117,6 +119,19 @@ class ClusterPageIT {
         String listMembers = "curl -fsS --http1.1 --noproxy '*' --cacert members-ca.pem https://$HERE:2380/members";
         onOne(failing(listMembers + " --cert client.pem --key client.key"));
         onOne(listMembers + " --cert member-n1.pem --key member-n1.key");
+    }
+
+    private void renewACertificate() {
+        String printKept = "cksum ca.* members-ca.* etcd.password";
+        String kept = onOne(printKept);
+        String old = onOne("cat n0.pem");
+
+        onOne(pages.take(SET_UP, "openssl"));
+        assertThat(onOne(printKept)).isEqualTo(kept);
+        onOne(pages.take("Certificates and users", "sign ca"));
+
+        assertThat(onOne("cat n0.pem")).isNotEqualTo(old);
+        assertCountsExactly();
     }
 
     private void checkWhileEachMemberIsKilled() throws IOException {
@@ -146,7 +161,7 @@ class ClusterPageIT {
     }
 
     private void restoreUnderRunningDaemons() {
-        onOne(pages.take(RESTORE, "snapshot save"));
+        onOne(pages.take(BACKUP, "snapshot save"));
         onOne(STOP_DAEMON + START_DAEMON);
         machines.forEach(machine -> addWithKey(machine, 7000));
 
@@ -177,7 +192,7 @@ class ClusterPageIT {
     }
 
     private void restoreWhileAllDaemonsAreDown() {
-        onOne(pages.take(RESTORE, "snapshot save"));
+        onOne(pages.take(BACKUP, "snapshot save"));
         onEach(STOP_DAEMON);
 
         restore("second");
