@@ -12,7 +12,7 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
     private static final String PLACE = "java.io.tmpdir";
 
     public static ScratchDirectory create() throws IOException {
-        return new ScratchDirectory(Files.createTempDirectory("recordings").toAbsolutePath());
+        return new ScratchDirectory(Files.createTempDirectory("gcounter").toAbsolutePath());
     }
 
     /** Makes one whose path a JVM's option can hold. */

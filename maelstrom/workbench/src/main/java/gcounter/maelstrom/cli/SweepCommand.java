@@ -307,8 +307,8 @@ final class SweepCommand implements Callable<Integer> {
         out.print(report.answer());
         out.flush();
         if (store.markdown().isEdited()) {
-            console.line("'" + store.markdown().file() + "' is yours, or you have edited it, so it lacks this sweep's "
-                    + "results. For a new one, move it away, and run the sweep with --resume.");
+            console.line("'" + store.markdown().file() + "' is yours, or you have edited it, so the sweep has not "
+                    + "updated it. For a new one, move it away, and run the sweep with --resume.");
         }
         if (profile == null && !jepsen.isGiven()) {
             Explanation.hint(report.answers().findings(), Launcher.WORKBENCH, typed().resuming(store))

@@ -139,9 +139,10 @@ public final class JepsenProcess {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Path copy = to.resolve(from.relativize(file));
+                boolean isLog = file.endsWith(output) || file.toString().endsWith(".log");
                 if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
                     Files.createDirectories(copy);
-                } else if (file.endsWith(output) || file.toString().endsWith(".log")) {
+                } else if (isLog && LogFilter.INHERITED.isNeeded()) {
                     try (OutputStream masked = LogFilter.INHERITED.before(Files.newOutputStream(copy))) {
                         Files.copy(file, masked);
                     }
