@@ -1,7 +1,12 @@
 /**
  * What does an add cost when handler threads contend, and what does a path without a lock gain?
  * Handler threads hand over adds, and one flusher thread drains them, as in the node.
- * {@code AddPathTest} holds every {@link gcounter.bench.addpath.AddPath} to the same contract.
+ * {@code AddPathTest} holds every {@link gcounter.bench.addpath.AddPath} to the same contract, and the benchmarks check
+ * each path against the sum that the handlers have put.
+ *
+ * <p>The lock-free baselines have the node's capacity, bursts and way of sleeping, and drain as many adds at once. On
+ * every path, a handler parses outside any lock, and wakes the flusher once in 1,024 adds. {@code striped} holds its
+ * lock only to publish a burst.
  *
  * <p>The paths have these costs for a burst of adds:
  *

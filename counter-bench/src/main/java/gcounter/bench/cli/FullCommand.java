@@ -40,7 +40,7 @@ final class FullCommand implements Callable<Integer> {
     private static final List<FigureTable> REPORTED = List.of(FigureTable.QUESTIONS, FigureTable.SINKS);
     /** The files of a run that are committed. */
     private static final List<String> KEPT = List.of(Results.FILE, "results.environment.json", "report.txt",
-            "report.html", "plots/contention.svg", "plots/flood.svg", "plots/node.svg",
+            "report.html", "plots/flood.svg", "plots/node.svg",
             "workbench.json", "workbench.environment.json", "daemon.json", "daemon.environment.json");
 
     @Option(names = "--out", paramLabel = "DIR", description = Bench.OUT_HELP)

@@ -96,9 +96,9 @@ class RecalculationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            has %.2f times its speed on two cores | FloodBenchmark.requests mean counter cores=all compiler=
-            needs %.2f times its CPU time         | FloodBenchmark.requests nodeCpu counter cores=all compiler=
-            one core, our node has %.2f times     | FloodBenchmark.requests mean counter cores=one
+            is %.2f times as fast on two cores    | FloodBenchmark.requests mean counter cores=all compiler=
+            needs %.2f times as much CPU time     | FloodBenchmark.requests nodeCpu counter cores=all compiler=
+            one core, our node is %.2f times      | FloodBenchmark.requests mean counter cores=one
             """)
     void theReadmeHasTheRatiosOfTheRawData(String words, String ours) throws IOException {
         Sides sides = sides(ours, "mutex");
@@ -148,12 +148,13 @@ class RecalculationTest {
     }
 
     @Test
-    void theContentionTableHasTheRatiosOfTheRawData() throws IOException {
+    void theContentionTableHasTheRatiosOfTheRawData(@TempDir Path home) throws IOException {
+        String page = draw(FigureTable.CONTENTION, RESULTS, home);
         String ours = "ContentionBenchmark.handlers$1 mean node burst=$2";
         List<String> baselines =
                 List.of("lock", "synchronized", "adder+queue", "disruptor", "striped", "disruptor-rings");
 
-        assertThat(table(FIGURES, "contention")).hasSize(4).allSatisfy(row ->
+        assertThat(table(page, "contention")).hasSize(4).allSatisfy(row ->
                 assertColumns(row, row.get(0).replaceFirst("(.*), (.*)", ours), baselines));
     }
 
