@@ -77,7 +77,7 @@ class RecalculationTest {
 
     @Test
     void thePictureHasTheRatiosOfTheRawData() throws IOException {
-        assertLabels(between(FIGURES, "ideas"), IDEAS);
+        assertLabels(unescaped(between(FIGURES, "ideas")), IDEAS);
     }
 
     @Test
@@ -115,11 +115,16 @@ class RecalculationTest {
     @ParameterizedTest
     @CsvSource({"ideas.svg, true", "ideas-narrow.svg, false"})
     void thePictureShowsWhatItsTextSays(String file, boolean hasIntervals) throws IOException {
-        List<String> labels = matches(LABEL, between(FIGURES, "ideas"));
+        List<String> labels = matches(LABEL, unescaped(between(FIGURES, "ideas")));
         List<String> parts = labels.stream().map(label -> hasIntervals ? label : label.replaceFirst(" \\(.*\\)", ""))
                 .toList();
 
-        assertThat(RESULTS.resolve("plots").resolve(file)).content().containsSubsequence(parts);
+        assertThat(unescaped(Files.readString(RESULTS.resolve("plots").resolve(file)))).containsSubsequence(parts);
+    }
+
+    /** Restores the apostrophe of "can't tell". */
+    private static String unescaped(String markup) {
+        return markup.replace("&#39;", "'");
     }
 
     @Test
