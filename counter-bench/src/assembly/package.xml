@@ -49,6 +49,7 @@
         <include>counter-bench/results/report.*</include>
         <include>counter-bench/results/plots/*</include>
         <!-- The pages link these sources for their javadoc. -->
+        <include>counter-bench/src/main/java/gcounter/bench/addpath/package-info.java</include>
         <include>counter-node/src/main/java/gcounter/node/store/Pacing.java</include>
         <include>counter-node/src/main/java/gcounter/node/store/Pairing.java</include>
         <include>counter-node/src/main/java/gcounter/node/store/RoundTripTimer.java</include>
