@@ -76,7 +76,7 @@ class KeptFilesTest extends AbstractReportTest {
         }
         assertThat(run.resolve("earlier-report/report.md")).content().endsWith("My conclusion");
 
-        Files.delete(run.resolve(".bench-checksums"));
+        Files.delete(run.resolve(".report-checksums"));
         assertThat(Bench.execute(directory, System.err, System.err, "report", run.toString())).isZero();
         assertThat(run.resolve("earlier-report-2/report.md")).exists();
     }

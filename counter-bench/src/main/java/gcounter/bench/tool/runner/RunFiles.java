@@ -4,6 +4,7 @@ import gcounter.bench.tool.report.BenchReport;
 import gcounter.bench.tool.report.OwnFiles;
 import gcounter.bench.tool.results.JmhTables;
 import gcounter.lab.run.Environment;
+import gcounter.lab.run.ReportLedger;
 import gcounter.lab.run.RunDirectory;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.OptionRules.InvalidOptionException;
@@ -53,7 +54,7 @@ public record RunFiles(RunDirectory directory, Options jmh) {
         OwnFiles own = new OwnFiles(directory.path());
         own.requireReplaceable(BenchReport.filesIn(directory.path()), !directory.isResumed());
         Path export = export().orElse(null);
-        if (export != null && OwnFiles.hasContent(export) && !(directory.isResumed() && own.isOwn(export))) {
+        if (export != null && ReportLedger.hasContent(export) && !(directory.isResumed() && own.isOwn(export))) {
             throw taken(export, "-rff");
         }
     }
@@ -75,7 +76,7 @@ public record RunFiles(RunDirectory directory, Options jmh) {
         requireApart(log(), ownFiles, "-o");
         ownFiles.add(log());
         export().ifPresent(export -> requireApart(export, ownFiles, "-rff"));
-        if (jmh.getOutput().hasValue() && OwnFiles.hasContent(log())) {
+        if (jmh.getOutput().hasValue() && ReportLedger.hasContent(log())) {
             throw taken(log(), "-o");
         }
     }

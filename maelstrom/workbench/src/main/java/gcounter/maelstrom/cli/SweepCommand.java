@@ -214,7 +214,7 @@ final class SweepCommand implements Callable<Integer> {
         Optional<String> unseenEdits = grid.built(builds).unseenEdits(grid.provenance(builds));
         OptionRules.require(bisect || unseenEdits.isEmpty(), unseenEdits.orElse(""));
         if (named != null && again) {
-            named.clear();
+            named.clear(console::line);
         }
         return run(new StoredSweep(grid, named == null ? sweeps.create() : named), builds, console);
     }
@@ -296,7 +296,7 @@ final class SweepCommand implements Callable<Integer> {
         return bisect ? outcome.bisectStatus() : status;
     }
 
-    private void show(SweepReport report, SweepDirectory store, Console console) throws IOException {
+    private void show(SweepReport report, SweepDirectory store, Console console) {
         if (report == null) {
             return;
         }
@@ -306,10 +306,6 @@ final class SweepCommand implements Callable<Integer> {
         out.println("Report: " + sweep.resolve("report.html"));
         out.print(report.answer());
         out.flush();
-        if (store.markdown().isEdited()) {
-            console.line("'" + store.markdown().file() + "' is yours, or you have edited it, so the sweep has not "
-                    + "updated it. For a new one, move it away, and run the sweep with --resume.");
-        }
         if (profile == null && !jepsen.isGiven()) {
             Explanation.hint(report.answers().findings(), Launcher.WORKBENCH, typed().resuming(store))
                     .ifPresent(console::line);

@@ -177,7 +177,7 @@ public final class Sweep {
         Stream<String> variables = InheritedVariables.ofNodes().remark().stream();
         List<String> warnings = Streams.concat(variables, ignored, duplicates).toList();
         SweepReport report = new SweepReport(grid, finished, explanations, warnings, !isComplete);
-        report.write(tests.store().directory(), command);
+        report.write(tests.store().directory(), command, console);
         return report;
     }
 

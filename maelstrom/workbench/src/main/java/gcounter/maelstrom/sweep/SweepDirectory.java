@@ -8,6 +8,7 @@ import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Secrets;
 import gcounter.lab.run.AtomicFile;
+import gcounter.lab.run.ReportLedger;
 import gcounter.lab.run.RunDirectory;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.NotATestException;
@@ -18,7 +19,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,9 +35,12 @@ import java.util.stream.Stream;
 public record SweepDirectory(Path directory) {
     /** The directories of tests, as {@link Point#id} names them. */
     private static final Pattern TEST = Pattern.compile("\\d{3,}-.+-\\d+");
-    /** The other files of a sweep, apart from its grid and its {@link #markdown}. */
-    private static final Set<String> RESULTS = Set.of(RunDirectory.FLAME_GRAPHS, "sweep.environment.json", "sweep.json",
-            "sweep.csv", "table.txt", "report.html");
+    /** The files that a sweep derives from its tests. */
+    private static final Set<String> REPORTS = Set.of("sweep.json", "sweep.csv", "table.txt", "report.md",
+            "report.html");
+    /** The other files of a sweep, apart from its grid. */
+    private static final Set<String> RESULTS = Set.of(RunDirectory.FLAME_GRAPHS, "sweep.environment.json",
+            ReportLedger.FILE);
     /** The largest files of a test: ours, and then those of Jepsen's Maelstrom. */
     private static final List<String> HISTORIES = List.of("history.jsonl", "history.edn", "history.txt", "net-journal");
 
@@ -43,8 +49,19 @@ public record SweepDirectory(Path directory) {
         return new RunDirectory(directory.resolve("sweep.json"), true);
     }
 
-    public MarkdownReport markdown() {
-        return new MarkdownReport(directory.resolve("report.md"));
+    /** @param console is told where edited reports are kept */
+    void replaceReports(Map<Path, String> texts, Consumer<String> console) throws IOException {
+        keepEditedReports(console);
+        new ReportLedger(directory).enter(texts);
+        for (Map.Entry<Path, String> text : texts.entrySet()) {
+            AtomicFile.write(text.getKey(), text.getValue());
+        }
+    }
+
+    private void keepEditedReports(Consumer<String> console) throws IOException {
+        List<Path> reports = REPORTS.stream().map(directory::resolve).toList();
+        new ReportLedger(directory).copyEdited(reports)
+                .ifPresent(copies -> console.accept("The reports that you may have edited are in '" + copies + "'."));
     }
 
     /**
@@ -128,13 +145,18 @@ public record SweepDirectory(Path directory) {
     /**
      * Deletes all that a sweep has measured. The grid goes first, so that nobody resumes a part of it.
      *
+     * @param console is told where edited reports are kept
      * @throws OptionRules.InvalidOptionException if there is no grid, so that the files may be the user's
      */
-    public void clear() throws IOException {
+    public void clear(Consumer<String> console) throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
         }
-        boolean isSweep = Files.deleteIfExists(gridFile());
+        boolean isSweep = Files.exists(gridFile());
+        if (isSweep) {
+            keepEditedReports(console);
+            Files.delete(gridFile());
+        }
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(SweepDirectory::isResult).toList()) {
                 OptionRules.require(isSweep, "'" + directory + "' has no grid.json, so '" + file.getFileName()
@@ -142,7 +164,6 @@ public record SweepDirectory(Path directory) {
                 MoreFiles.deleteRecursively(file, RecursiveDeleteOption.ALLOW_INSECURE);
             }
         }
-        markdown().deleteUnlessEdited();
     }
 
     /** Removes a sweep that was refused before its first test, so that its name is free again. */
@@ -153,7 +174,8 @@ public record SweepDirectory(Path directory) {
 
     private static boolean isResult(Path file) {
         String name = file.getFileName().toString();
-        return RESULTS.contains(name) || Files.isDirectory(file) && TEST.matcher(name).matches();
+        return REPORTS.contains(name) || RESULTS.contains(name)
+                || Files.isDirectory(file) && TEST.matcher(name).matches();
     }
 
     /** Returns the figures of a test, or null if it has not finished. */

@@ -8,10 +8,8 @@ import gcounter.lab.document.plot.ScatterPlot;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.report.Block;
 import gcounter.lab.report.HtmlRenderer;
-import gcounter.lab.run.AtomicFile;
 import gcounter.lab.run.Environment;
 import gcounter.maelstrom.check.Verdict;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +17,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Writes a sweep's page. At one rate it draws the ratios between the series, and latency over messages. At several
+ * Renders a sweep's page. At one rate it draws the ratios between the series, and latency over messages. At several
  * rates it draws latency over throughput, and marks the knees.
  *
  * @param curves those of the report
@@ -39,12 +37,8 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
             "Latency counts from when an operation was due, so it includes the wait for a free client. ";
     private static final Axis LATENCY = new Axis("latency of an add (ms)", Scale.LOG);
 
-    /**
-     * Writes {@code report.html}.
-     *
-     * @param command the sweep's command line
-     */
-    void write(String command) throws IOException {
+    /** @param command the sweep's command line */
+    String html(String command) {
         Page page = new Page(report.title());
         HtmlRenderer.append(page, report.notes(links.directory()));
         report.warnings().forEach(page::paragraph);
@@ -75,7 +69,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
                 .paragraph("Nodes and clients shared the machine. Each test has a JVM of its own. sweep.csv has every "
                         + "test.");
         environment.ifPresent(run -> run.description().forEach(page::paragraph));
-        AtomicFile.write(links.directory().resolve("report.html"), page.text());
+        return page.text();
     }
 
     /** Adds the laboratory's report. Over several rates, a table of ratios takes the place of its long plot. */

@@ -12,7 +12,6 @@ import gcounter.lab.report.ComparisonReport;
 import gcounter.lab.report.MarkdownRenderer;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.report.TextRenderer;
-import gcounter.lab.run.AtomicFile;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.console.Text;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,13 +66,22 @@ public final class SweepReport {
     }
 
     /**
-     * Writes {@code table.txt}, {@code sweep.csv}, {@code sweep.json}, {@code report.md} and {@code report.html}.
+     * Writes the report in every format.
      *
      * @param command the sweep's command line
+     * @param console is told where edited reports are kept
      */
-    void write(Path directory, String command) throws IOException {
-        AtomicFile.write(directory.resolve("table.txt"), figures(directory) + answer());
-        AtomicFile.write(directory.resolve("sweep.csv"), csv());
+    void write(Path directory, String command, Consumer<String> console) throws IOException {
+        SweepPage page = new SweepPage(this, grid, curves, new TestLinks(directory, tests.keySet()));
+        new SweepDirectory(directory).replaceReports(Map.of(
+                directory.resolve("table.txt"), figures(directory) + answer(),
+                directory.resolve("sweep.csv"), csv(),
+                directory.resolve("sweep.json"), json(command),
+                directory.resolve("report.md"), MarkdownRenderer.render(brief(directory, command)),
+                directory.resolve("report.html"), page.html(command)), console);
+    }
+
+    private String json(String command) {
         Map<String, Object> results = new LinkedHashMap<>();
         results.put("command", command);
         if (isPartial) {
@@ -85,10 +94,7 @@ public final class SweepReport {
             results.put("differences", comparisons);
             results.put("answers", answers.sentences());
         }
-        AtomicFile.write(directory.resolve("sweep.json"),
-                SweepJson.MAPPER.valueToTree(results).toPrettyString() + "\n");
-        new SweepDirectory(directory).markdown().writeUnlessEdited(MarkdownRenderer.render(brief(directory, command)));
-        new SweepPage(this, grid, curves, new TestLinks(directory, tests.keySet())).write(command);
+        return SweepJson.MAPPER.valueToTree(results).toPrettyString() + "\n";
     }
 
     String title() {

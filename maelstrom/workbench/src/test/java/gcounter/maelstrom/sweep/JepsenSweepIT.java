@@ -214,20 +214,19 @@ class JepsenSweepIT {
     }
 
     @Test
-    void leavesAnEditedReportAlone() throws IOException {
-        Path report = sweep.resolve("report.md");
+    void keepsAnEditedReport() throws IOException {
         assertThat(sweep()).isZero();
-        String edited = "My conclusion\n" + Files.readString(report);
-        Files.writeString(report, edited);
-
+        Files.writeString(sweep.resolve("sweep.csv"), "My column");
         assertThat(sweep("--resume", "--repeat", "2")).isZero();
+        assertThat(Files.readAllLines(sweep.resolve("sweep.csv"))).hasSize(3);
+        Files.writeString(sweep.resolve("report.md"), "My conclusion");
         assertThat(sweep("--again")).isZero();
-        assertThat(report).hasContent(edited);
-        assertThat(out.toString()).contains("report.md' is yours, or you have edited it");
 
-        Files.delete(report);
-        assertThat(sweep("--resume")).isZero();
-        assertThat(report).content().contains("| ours |");
+        assertThat(sweep.resolve("earlier-report").toFile().list()).containsExactly("sweep.csv");
+        assertThat(sweep.resolve("earlier-report/sweep.csv")).hasContent("My column");
+        assertThat(sweep.resolve("earlier-report-2/report.md")).hasContent("My conclusion");
+        assertThat(sweep.resolve("report.md")).content().contains("| ours |");
+        assertThat(out.toString()).contains("that you may have edited are in '" + sweep.resolve("earlier-report-2"));
     }
 
     @Test

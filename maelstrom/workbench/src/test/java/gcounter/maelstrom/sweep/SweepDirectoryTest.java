@@ -8,23 +8,27 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Variant;
 import gcounter.maelstrom.check.Verdict;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SweepDirectoryTest {
     private static final Series ONE = new Series(Path.of("/bin/one"), "one", List.of("--ack", "local"), "", 1, 0, "4n",
             Variant.NONE);
     private static final Series TWO = new Series(Path.of("/bin/two"), "two", List.of(), "quick", 3, 10, "4n",
             Variant.NONE);
+
+    private final List<String> console = new ArrayList<>();
 
     @TempDir
     private Path directory;
@@ -119,35 +123,48 @@ class SweepDirectoryTest {
     @Test
     void clearsOnlyTheFilesOfASweep() throws Exception {
         Path test = Files.createDirectories(store.directory().resolve("2026-notes-1"));
-        assertThatThrownBy(store::clear).hasMessageContaining("has no grid.json");
+        assertThatThrownBy(() -> store.clear(console::add)).hasMessageContaining("has no grid.json");
         assertThat(test).exists();
 
         store.store(grid(1), null);
         Files.createFile(store.directory().resolve("report.html"));
         Files.createFile(store.directory().resolve("notes.md"));
-        store.clear();
+        store.clear(console::add);
         assertThat(store.directory().toFile().list()).containsExactly("notes.md");
     }
 
     @Test
-    void replacesAndClearsOnlyItsOwnMarkdown() throws Exception {
+    void replacesAndClearsItsOwnReportsWithoutACopy() throws Exception {
+        Path report = store.directory().resolve("report.md");
         store.store(grid(1), null);
-        MarkdownReport markdown = store.markdown();
-        markdown.writeUnlessEdited("1.20×\n");
-        markdown.writeUnlessEdited("1.30×\n");
-        String own = Files.readString(markdown.file());
-        assertThat(own).startsWith("1.30×\n");
-        store.clear();
-        assertThat(markdown.file()).doesNotExist();
+        store.replaceReports(Map.of(report, "1.20×"), console::add);
+        store.replaceReports(Map.of(report, "1.30×"), console::add);
+        assertThat(Files.readString(report)).isEqualTo("1.30×");
 
-        for (String text : List.of("Mine", own + "Mine", own.replace("1.30", "1.31"))) {
-            for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
-                Files.writeString(markdown.file(), text, charset);
-                markdown.writeUnlessEdited("1.40×\n");
-                store.clear();
-                assertThat(markdown.file()).content(charset).isEqualTo(text);
-            }
-        }
+        store.clear(console::add);
+
+        assertThat(store.directory()).isEmptyDirectory();
+        assertThat(console).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sweep.json", "sweep.csv", "table.txt", "report.md", "report.html"})
+    void keepsEveryEditOfAReport(String name) throws Exception {
+        Path report = store.directory().resolve(name);
+        store.store(grid(1), null);
+        Files.writeString(report, "Mine");
+        store.replaceReports(Map.of(report, "1.20×"), console::add);
+        Files.writeString(report, "1.20×", StandardCharsets.UTF_16);
+        store.replaceReports(Map.of(report, "1.30×"), console::add);
+        Files.writeString(report, "1.31×");
+        store.clear(console::add);
+
+        assertThat(report.resolveSibling("earlier-report").resolve(name)).hasContent("Mine");
+        assertThat(report.resolveSibling("earlier-report-2").resolve(name)).content(StandardCharsets.UTF_16)
+                .isEqualTo("1.20×");
+        assertThat(report.resolveSibling("earlier-report-3").resolve(name)).content(StandardCharsets.UTF_8)
+                .isEqualTo("1.31×");
+        assertThat(console).hasSize(3).last().asString().contains("earlier-report-3");
     }
 
     @Test
@@ -215,7 +232,7 @@ class SweepDirectoryTest {
         assertThat(report.csv().lines()).hasSize(9).element(1).isEqualTo(
                 "\"one, 1 node, 0 ms latency\",/bin/one,'--ack local,1,0,4n,1,1000,1000.0,0.0,,1.5,2.0,2.0,8.0,9.0,"
                 + "7,1,2,0.5,100.0,true,,2.5,7.0");
-        report.write(directory.resolve("s"), "maelstrom sweep");
+        report.write(directory.resolve("s"), "maelstrom sweep", console::add);
         assertThat(new ObjectMapper().readTree(directory.resolve("s/sweep.json").toFile())
                 .findValuesAsText("knee-is-lower-bound")).containsExactly("true", "false");
         assertThat(Files.readString(directory.resolve("s/report.html"))).contains("maelstrom sweep", "2,000");
@@ -232,7 +249,7 @@ class SweepDirectoryTest {
                 .endsWith("no verdict, 3 failed or timed out, no latencies");
         assertThat(report.csv().lines().toList().get(0)).endsWith(",valid,remark,add-p50,add-p99");
         assertThat(report.csv().lines().toList().get(2)).contains(",,,,,").endsWith(",0.5,,unknown,no latencies,,");
-        report.write(directory.resolve("s"), "maelstrom sweep");
+        report.write(directory.resolve("s"), "maelstrom sweep", console::add);
         assertThat(Files.readString(directory.resolve("s/report.html"))).contains("no latencies: one at 2,000/s");
         JsonNode step = new ObjectMapper().readTree(directory.resolve("s/sweep.json").toFile())
                 .at("/curves/0/steps/1");
@@ -245,7 +262,8 @@ class SweepDirectoryTest {
         Grid grid = grid(1000, 2000);
         finish(grid.points().get(0), "true", 1000, 4);
 
-        new SweepReport(grid, finished(grid), List.of(), List.of(), true).write(store.directory(), "maelstrom sweep");
+        new SweepReport(grid, finished(grid), List.of(), List.of(), true)
+                .write(store.directory(), "maelstrom sweep", console::add);
 
         assertThat(List.of("report.html", "report.md", "table.txt")).allSatisfy(file ->
                 assertThat(store.directory().resolve(file)).content().contains("A partial report", "1 of 8 tests"));
@@ -260,7 +278,7 @@ class SweepDirectoryTest {
         finish(grid.points().get(1), "\"unknown\"", 1000, 1);
         SweepReport report = FakeFigures.report(grid, finished(grid));
         assertThat(report.valid()).isEqualTo(Verdict.UNKNOWN);
-        report.write(directory.resolve("s"), "maelstrom sweep");
+        report.write(directory.resolve("s"), "maelstrom sweep", console::add);
         assertThat(directory.resolve("s/table.txt")).content().contains("no verdict");
         assertThat(directory.resolve("s/report.html")).content().contains("no verdict");
         assertThat(directory.resolve("s/sweep.json")).content().contains("\"valid\" : \"unknown\"");

@@ -1,0 +1,72 @@
+package gcounter.lab.run;
+
+import com.google.common.hash.Hashing;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The checksums of the reports that were written for a directory. They tell a report from a file that the user has
+ * written or edited. The ledger only grows, and a text enters it before it is written. So neither a crash nor a second
+ * process makes it wrong. Immutable.
+ *
+ * @param directory holds the ledger, and the copies of edited files
+ */
+public record ReportLedger(Path directory) {
+    public static final String FILE = ".report-checksums";
+    private static final String COPIES = "earlier-report";
+
+    /** Returns whether writing to a file would lose something. A device or an empty file has nothing to lose. */
+    public static boolean hasContent(Path file) throws IOException {
+        return Files.isRegularFile(file) && Files.size(file) > 0;
+    }
+
+    /** Records texts that are about to be written to their files. */
+    public void enter(Map<Path, String> texts) throws IOException {
+        List<String> added = new ArrayList<>();
+        texts.forEach((file, text) -> added.add(entry(file, text.getBytes(StandardCharsets.UTF_8))));
+        added.removeAll(entries());
+        Files.createDirectories(directory);
+        Files.write(directory.resolve(FILE), added, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    /** Returns whether any text was entered for a file of this name. */
+    public boolean lists(Path file) throws IOException {
+        return entries().stream().anyMatch(entry -> entry.endsWith("  " + file.getFileName()));
+    }
+
+    /** Returns whether a file holds a text that was entered for it. */
+    public boolean isUnedited(Path file) throws IOException {
+        return entries().contains(entry(file, Files.readAllBytes(file)));
+    }
+
+    /** Copies the files that may have been edited to a new directory, and returns it if there are any. */
+    public Optional<Path> copyEdited(Collection<Path> files) throws IOException {
+        Path copies = directory.resolve(COPIES);
+        for (int number = 2; Files.exists(copies); number++) {
+            copies = directory.resolve(COPIES + "-" + number);
+        }
+        for (Path file : files) {
+            if (hasContent(file) && !isUnedited(file)) {
+                Files.copy(file, Files.createDirectories(copies).resolve(file.getFileName()));
+            }
+        }
+        return Optional.of(copies).filter(Files::exists);
+    }
+
+    private static String entry(Path file, byte[] content) {
+        return Hashing.sha256().hashBytes(content) + "  " + file.getFileName();
+    }
+
+    private List<String> entries() throws IOException {
+        Path ledger = directory.resolve(FILE);
+        return Files.exists(ledger) ? Files.readAllLines(ledger) : List.of();
+    }
+}
