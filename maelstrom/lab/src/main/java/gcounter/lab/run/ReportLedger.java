@@ -67,6 +67,8 @@ public record ReportLedger(Path directory) {
 
     private List<String> entries() throws IOException {
         Path ledger = directory.resolve(FILE);
-        return Files.exists(ledger) ? Files.readAllLines(ledger) : List.of();
+        byte[] content = Files.exists(ledger) ? Files.readAllBytes(ledger) : new byte[0];
+        // Files.readAllLines would reject the whole ledger for one damaged line.
+        return new String(content, StandardCharsets.UTF_8).lines().toList();
     }
 }

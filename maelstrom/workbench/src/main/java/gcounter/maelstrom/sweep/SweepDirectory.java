@@ -60,8 +60,8 @@ public record SweepDirectory(Path directory) {
 
     private void keepEditedReports(Consumer<String> console) throws IOException {
         List<Path> reports = REPORTS.stream().map(directory::resolve).toList();
-        new ReportLedger(directory).copyEdited(reports)
-                .ifPresent(copies -> console.accept("The reports that you may have edited are in '" + copies + "'."));
+        new ReportLedger(directory).copyEdited(reports).ifPresent(copies -> console.accept(
+                "The sweep replaces its reports. Those that you may have edited are now in '" + copies + "'."));
     }
 
     /**

@@ -226,7 +226,7 @@ class JepsenSweepIT {
         assertThat(sweep.resolve("earlier-report/sweep.csv")).hasContent("My column");
         assertThat(sweep.resolve("earlier-report-2/report.md")).hasContent("My conclusion");
         assertThat(sweep.resolve("report.md")).content().contains("| ours |");
-        assertThat(out.toString()).contains("that you may have edited are in '" + sweep.resolve("earlier-report-2"));
+        assertThat(out.toString()).contains("you may have edited are now in '" + sweep.resolve("earlier-report-2"));
     }
 
     @Test

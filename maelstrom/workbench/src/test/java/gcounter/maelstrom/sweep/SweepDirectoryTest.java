@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Variant;
+import gcounter.lab.run.ReportLedger;
 import gcounter.maelstrom.check.Verdict;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -144,6 +145,18 @@ class SweepDirectoryTest {
         store.clear(console::add);
 
         assertThat(store.directory()).isEmptyDirectory();
+        assertThat(console).isEmpty();
+    }
+
+    @Test
+    void aDamagedLineOfTheLedgerHarmsNoOther() throws Exception {
+        Path report = store.directory().resolve("report.md");
+        store.store(grid(1), null);
+        Files.write(store.directory().resolve(ReportLedger.FILE), new byte[] {(byte) 0xff, '\n'});
+        store.replaceReports(Map.of(report, "first"), console::add);
+        store.replaceReports(Map.of(report, "second"), console::add);
+
+        assertThat(report).hasContent("second");
         assertThat(console).isEmpty();
     }
 
