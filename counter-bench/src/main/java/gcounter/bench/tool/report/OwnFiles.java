@@ -31,8 +31,9 @@ public record OwnFiles(Path directory) {
     /** Writes all files, or none if one of them must not be replaced. */
     public void write(Map<Path, String> texts) throws IOException {
         requireReplaceable(texts.keySet(), true);
-        ledger().copyEdited(texts.keySet());
-        ledger().enter(texts);
+        ReportLedger ledger = new ReportLedger(directory);
+        ledger.copyEdited(texts.keySet());
+        ledger.enter(texts);
         for (Map.Entry<Path, String> text : texts.entrySet()) {
             Files.createDirectories(text.getKey().toAbsolutePath().getParent());
             Files.writeString(text.getKey(), text.getValue());
@@ -46,8 +47,9 @@ public record OwnFiles(Path directory) {
      * @throws OptionRules.InvalidOptionException if one has
      */
     public void requireReplaceable(Collection<Path> files, boolean hasOut) throws IOException {
+        ReportLedger ledger = new ReportLedger(directory);
         for (Path file : files) {
-            if (ReportLedger.hasContent(file) && !isOwn(file)) {
+            if (ReportLedger.hasContent(file) && !isOwn(file, ledger)) {
                 throw new OptionRules.InvalidOptionException(file + " is where the report goes, but bench did not write"
                         + " it, or it has been edited; move it away"
                         + (hasOut ? ", or choose another directory with --out" : ""));
@@ -57,13 +59,13 @@ public record OwnFiles(Path directory) {
 
     /** Returns whether {@code bench} has written a file, and nobody has changed it since. */
     public boolean isOwn(Path file) throws IOException {
-        if (ledger().lists(file)) {
-            return ledger().isUnedited(file);
-        }
-        return OF_EARLIER_RELEASE.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)).lookingAt();
+        return isOwn(file, new ReportLedger(directory));
     }
 
-    private ReportLedger ledger() {
-        return new ReportLedger(directory);
+    private static boolean isOwn(Path file, ReportLedger ledger) throws IOException {
+        if (ledger.lists(file)) {
+            return ledger.isUnedited(file);
+        }
+        return OF_EARLIER_RELEASE.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)).lookingAt();
     }
 }

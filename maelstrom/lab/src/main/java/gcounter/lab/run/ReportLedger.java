@@ -15,13 +15,23 @@ import java.util.Optional;
 /**
  * The checksums of the reports that were written for a directory. They tell a report from a file that the user has
  * written or edited. The ledger only grows, and a text enters it before it is written. So neither a crash nor a second
- * process makes it wrong. Immutable.
- *
- * @param directory holds the ledger, and the copies of edited files
+ * process makes it wrong. An instance has the entries that were there when it was read. Immutable.
  */
-public record ReportLedger(Path directory) {
+public final class ReportLedger {
     public static final String FILE = ".report-checksums";
     private static final String COPIES = "earlier-report";
+
+    private final Path directory;
+    private final List<String> entries;
+
+    /** Reads the ledger of a directory. The copies of edited files go there too. */
+    public ReportLedger(Path directory) throws IOException {
+        Path ledger = directory.resolve(FILE);
+        byte[] content = Files.exists(ledger) ? Files.readAllBytes(ledger) : new byte[0];
+        this.directory = directory;
+        // Files.readAllLines would reject the whole ledger for one damaged line.
+        this.entries = new String(content, StandardCharsets.UTF_8).lines().toList();
+    }
 
     /** Returns whether writing to a file would lose something. A device or an empty file has nothing to lose. */
     public static boolean hasContent(Path file) throws IOException {
@@ -32,19 +42,19 @@ public record ReportLedger(Path directory) {
     public void enter(Map<Path, String> texts) throws IOException {
         List<String> added = new ArrayList<>();
         texts.forEach((file, text) -> added.add(entry(file, text.getBytes(StandardCharsets.UTF_8))));
-        added.removeAll(entries());
+        added.removeAll(entries);
         Files.createDirectories(directory);
         Files.write(directory.resolve(FILE), added, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     /** Returns whether any text was entered for a file of this name. */
-    public boolean lists(Path file) throws IOException {
-        return entries().stream().anyMatch(entry -> entry.endsWith("  " + file.getFileName()));
+    public boolean lists(Path file) {
+        return entries.stream().anyMatch(entry -> entry.endsWith("  " + file.getFileName()));
     }
 
     /** Returns whether a file holds a text that was entered for it. */
     public boolean isUnedited(Path file) throws IOException {
-        return entries().contains(entry(file, Files.readAllBytes(file)));
+        return entries.contains(entry(file, Files.readAllBytes(file)));
     }
 
     /** Copies the files that may have been edited to a new directory, and returns it if there are any. */
@@ -63,12 +73,5 @@ public record ReportLedger(Path directory) {
 
     private static String entry(Path file, byte[] content) {
         return Hashing.sha256().hashBytes(content) + "  " + file.getFileName();
-    }
-
-    private List<String> entries() throws IOException {
-        Path ledger = directory.resolve(FILE);
-        byte[] content = Files.exists(ledger) ? Files.readAllBytes(ledger) : new byte[0];
-        // Files.readAllLines would reject the whole ledger for one damaged line.
-        return new String(content, StandardCharsets.UTF_8).lines().toList();
     }
 }

@@ -49,19 +49,18 @@ public record SweepDirectory(Path directory) {
         return new RunDirectory(directory.resolve("sweep.json"), true);
     }
 
-    /** @param console is told where edited reports are kept */
+    /** @param console takes a line if edited reports were copied */
     void replaceReports(Map<Path, String> texts, Consumer<String> console) throws IOException {
-        keepEditedReports(console);
-        new ReportLedger(directory).enter(texts);
+        ReportLedger ledger = new ReportLedger(directory);
+        ledger.copyEdited(texts.keySet()).map(SweepDirectory::describeCopies).ifPresent(console);
+        ledger.enter(texts);
         for (Map.Entry<Path, String> text : texts.entrySet()) {
             AtomicFile.write(text.getKey(), text.getValue());
         }
     }
 
-    private void keepEditedReports(Consumer<String> console) throws IOException {
-        List<Path> reports = REPORTS.stream().map(directory::resolve).toList();
-        new ReportLedger(directory).copyEdited(reports).ifPresent(copies -> console.accept(
-                "The sweep replaces its reports. Those that you may have edited are now in '" + copies + "'."));
+    private static String describeCopies(Path copies) {
+        return "The sweep replaces its reports. Those that you may have edited are now in '" + copies + "'.";
     }
 
     /**
@@ -145,7 +144,7 @@ public record SweepDirectory(Path directory) {
     /**
      * Deletes all that a sweep has measured. The grid goes first, so that nobody resumes a part of it.
      *
-     * @param console is told where edited reports are kept
+     * @param console takes a line if edited reports were copied
      * @throws OptionRules.InvalidOptionException if there is no grid, so that the files may be the user's
      */
     public void clear(Consumer<String> console) throws IOException {
@@ -154,7 +153,8 @@ public record SweepDirectory(Path directory) {
         }
         boolean isSweep = Files.exists(gridFile());
         if (isSweep) {
-            keepEditedReports(console);
+            List<Path> reports = REPORTS.stream().map(directory::resolve).toList();
+            new ReportLedger(directory).copyEdited(reports).map(SweepDirectory::describeCopies).ifPresent(console);
             Files.delete(gridFile());
         }
         try (Stream<Path> files = Files.list(directory)) {

@@ -69,7 +69,7 @@ public final class SweepReport {
      * Writes the report in every format.
      *
      * @param command the sweep's command line
-     * @param console is told where edited reports are kept
+     * @param console takes a line if edited reports were copied
      */
     void write(Path directory, String command, Consumer<String> console) throws IOException {
         SweepPage page = new SweepPage(this, grid, curves, new TestLinks(directory, tests.keySet()));
