@@ -43,6 +43,10 @@ public final class ReportLedger {
         List<String> added = new ArrayList<>();
         texts.forEach((file, text) -> added.add(entry(file, text.getBytes(StandardCharsets.UTF_8))));
         added.removeAll(entries);
+        if (added.isEmpty()) {
+            return;
+        }
+        added.add(0, ""); // a crash or an editor may have left the last line unfinished
         Files.createDirectories(directory);
         Files.write(directory.resolve(FILE), added, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }

@@ -161,6 +161,22 @@ class SweepDirectoryTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {1, 5, 12, 40})
+    void anUnfinishedLastLineOfTheLedgerHarmsNoLaterOne(int lostCharacters) throws Exception {
+        Path report = store.directory().resolve("report.md");
+        Path ledger = store.directory().resolve(ReportLedger.FILE);
+        store.store(grid(1), null);
+        new ReportLedger(store.directory()).enter(Map.of(report, "never written"));
+        String entries = Files.readString(ledger);
+        Files.writeString(ledger, entries.substring(0, entries.length() - lostCharacters));
+        store.replaceReports(Map.of(report, "first"), console::add);
+        store.replaceReports(Map.of(report, "second"), console::add);
+
+        assertThat(report).hasContent("second");
+        assertThat(console).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"sweep.json", "sweep.csv", "table.txt", "report.md", "report.html"})
     void keepsEveryEditOfAReport(String name) throws Exception {
         Path report = store.directory().resolve(name);
