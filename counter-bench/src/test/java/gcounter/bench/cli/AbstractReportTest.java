@@ -32,12 +32,17 @@ abstract class AbstractReportTest {
 
     /** Returns the exit status. */
     int bench(List<String> args, String flags) {
-        output.reset();
         List<String> all = new ArrayList<>(args);
         all.addAll(List.of("--out", directory.toString()));
         Stream.of(flags.split(" ")).filter(word -> !word.isEmpty()).forEach(all::add);
+        return execute(all.toArray(String[]::new));
+    }
+
+    /** Runs a command without {@code --out}, and returns its exit status. */
+    int execute(String... args) {
+        output.reset();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        return Bench.execute(directory, out, out, all.toArray(String[]::new));
+        return Bench.execute(directory, out, out, args);
     }
 
     /** Returns the output of the last command, with single spaces. */

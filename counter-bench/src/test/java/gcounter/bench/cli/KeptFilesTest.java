@@ -68,17 +68,22 @@ class KeptFilesTest extends AbstractReportTest {
         assertThat(run.resolve("report.md")).content().contains(Release.PASSWORD);
         Files.writeString(run.resolve("report.md"), "My conclusion", StandardOpenOption.APPEND);
 
-        assertThat(Bench.execute(directory, System.err, System.err, "report", run.toString())).isZero();
+        assertThat(execute("report", run.toString())).isZero();
 
         for (String name : List.of("report.md", "report.txt", "report.html", "verdicts.json")) {
             assertThat(run.resolve(name)).content().contains("-Dhttps.proxyPassword=***")
                     .doesNotContain(Release.PASSWORD);
         }
         assertThat(run.resolve("earlier-report/report.md")).content().endsWith("My conclusion");
+        assertThat(output()).contains("'" + run.resolve("earlier-report") + "'");
+
+        assertThat(execute("report", run.toString())).isZero();
+        assertThat(output()).doesNotContain("earlier-report");
 
         Files.delete(run.resolve(".report-checksums"));
-        assertThat(Bench.execute(directory, System.err, System.err, "report", run.toString())).isZero();
+        assertThat(execute("report", run.toString())).isZero();
         assertThat(run.resolve("earlier-report-2/report.md")).exists();
+        assertThat(output()).contains("'" + run.resolve("earlier-report-2") + "'");
     }
 
     @ParameterizedTest

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -80,7 +81,8 @@ public final class BenchReport {
     }
 
     /** Writes the report on a run. The flame graphs in the directory explain its differences. */
-    public static BenchReport write(Results results, Criteria criteria, Path directory) throws IOException {
+    public static BenchReport write(Results results, Criteria criteria, Path directory, Consumer<String> console)
+            throws IOException {
         ComparedResults compared = ComparedResults.of(results, criteria);
         Path graphs = directory.resolve(RunDirectory.FLAME_GRAPHS);
         BenchReport report = new BenchReport(compared, Profiles.explain(compared, graphs), criteria.listsAll());
@@ -89,7 +91,7 @@ public final class BenchReport {
                 report.texts(directory.resolve(PAGE), directory.resolve(MARKDOWN), directory.resolve(JSON));
         files.put(directory.resolve(TEXT), report.title() + "\n\n" + TextRenderer.render(report.blocks) + "\n");
         files.putAll(report.pictures(directory.resolve(PLOTS)));
-        new OwnFiles(directory).write(files);
+        new OwnFiles(directory).write(files, console);
         return report;
     }
 
@@ -105,9 +107,9 @@ public final class BenchReport {
     }
 
     /** Writes the report on two runs, under names that leave the report of either in place. */
-    public void writeComparison(Path directory) throws IOException {
+    public void writeComparison(Path directory, Consumer<String> console) throws IOException {
         new OwnFiles(directory).write(texts(directory.resolve(COMPARISON_PAGE), directory.resolve("comparison.md"),
-                directory.resolve("comparison.json")));
+                directory.resolve("comparison.json")), console);
     }
 
     private Map<Path, String> texts(Path page, Path markdown, Path json) throws IOException {

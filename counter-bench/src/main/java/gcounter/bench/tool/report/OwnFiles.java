@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -28,11 +29,15 @@ public record OwnFiles(Path directory) {
             "\\{\n  \"format\" : 1,\n  \"verdict\"",
             "<svg xmlns=\"[^\"]+\" class=\"drawing\""));
 
-    /** Writes all files, or none if one of them must not be replaced. */
-    public void write(Map<Path, String> texts) throws IOException {
+    /**
+     * Writes all files, or none if one of them must not be replaced.
+     *
+     * @param console takes a line if reports were copied
+     */
+    public void write(Map<Path, String> texts, Consumer<String> console) throws IOException {
         requireReplaceable(texts.keySet(), true);
         ReportLedger ledger = new ReportLedger(directory);
-        ledger.copyEdited(texts.keySet());
+        ledger.copyEdited(texts.keySet(), console);
         ledger.enter(texts);
         for (Map.Entry<Path, String> text : texts.entrySet()) {
             Files.createDirectories(text.getKey().toAbsolutePath().getParent());

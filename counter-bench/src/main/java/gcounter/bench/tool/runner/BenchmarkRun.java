@@ -178,7 +178,7 @@ public final class BenchmarkRun {
         if (results.hasGrown()) {
             writeEnvironment(results.sharedJvmOptions());
         }
-        report = BenchReport.write(Results.read(file), experiment.criteria(), directory.path());
-        files.writeExport();
+        report = BenchReport.write(Results.read(file), experiment.criteria(), directory.path(), err::println);
+        files.writeExport(err::println);
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.Options;
@@ -101,13 +102,13 @@ public record RunFiles(RunDirectory directory, Options jmh) {
     }
 
     /** Writes the results in the format of {@code -rf}, if the user has asked for that. */
-    void writeExport() throws IOException {
+    void writeExport(Consumer<String> console) throws IOException {
         Optional<Path> export = export();
         if (export.isPresent()) {
             Path results = directory.results();
             String text = format() == ResultFormatType.JSON ? Files.readString(results)
                     : JmhTables.text(results, format());
-            new OwnFiles(directory.path()).write(Map.of(export.get(), text));
+            new OwnFiles(directory.path()).write(Map.of(export.get(), text), console);
         }
     }
 

@@ -10,12 +10,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The checksums of the reports that were written for a directory. They tell a report from a file that the user has
- * written or edited. The ledger only grows, and a text enters it before it is written. So neither a crash nor a second
- * process makes it wrong. An instance has the entries that were there when it was read. Immutable.
+ * written or edited. The ledger only grows, and a text enters it before it is written. So it has every text that
+ * reached a file, despite a crash or a second process. An instance has the entries that were there when it was read.
+ * Immutable.
  */
 public final class ReportLedger {
     public static final String FILE = ".report-checksums";
@@ -61,8 +62,8 @@ public final class ReportLedger {
         return entries.contains(entry(file, Files.readAllBytes(file)));
     }
 
-    /** Copies the files that may have been edited to a new directory, and returns it if there are any. */
-    public Optional<Path> copyEdited(Collection<Path> files) throws IOException {
+    /** Copies the files that may have been edited to a new directory, and names that on the console. */
+    public void copyEdited(Collection<Path> files, Consumer<String> console) throws IOException {
         Path copies = directory.resolve(COPIES);
         for (int number = 2; Files.exists(copies); number++) {
             copies = directory.resolve(COPIES + "-" + number);
@@ -72,7 +73,9 @@ public final class ReportLedger {
                 Files.copy(file, Files.createDirectories(copies).resolve(file.getFileName()));
             }
         }
-        return Optional.of(copies).filter(Files::exists);
+        if (Files.exists(copies)) {
+            console.accept("The reports are replaced. Those that you may have edited are now in '" + copies + "'.");
+        }
     }
 
     private static String entry(Path file, byte[] content) {

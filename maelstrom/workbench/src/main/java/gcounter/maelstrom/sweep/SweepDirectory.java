@@ -52,15 +52,11 @@ public record SweepDirectory(Path directory) {
     /** @param console takes a line if edited reports were copied */
     void replaceReports(Map<Path, String> texts, Consumer<String> console) throws IOException {
         ReportLedger ledger = new ReportLedger(directory);
-        ledger.copyEdited(texts.keySet()).map(SweepDirectory::describeCopies).ifPresent(console);
+        ledger.copyEdited(texts.keySet(), console);
         ledger.enter(texts);
         for (Map.Entry<Path, String> text : texts.entrySet()) {
             AtomicFile.write(text.getKey(), text.getValue());
         }
-    }
-
-    private static String describeCopies(Path copies) {
-        return "The sweep replaces its reports. Those that you may have edited are now in '" + copies + "'.";
     }
 
     /**
@@ -154,7 +150,7 @@ public record SweepDirectory(Path directory) {
         boolean isSweep = Files.exists(gridFile());
         if (isSweep) {
             List<Path> reports = REPORTS.stream().map(directory::resolve).toList();
-            new ReportLedger(directory).copyEdited(reports).map(SweepDirectory::describeCopies).ifPresent(console);
+            new ReportLedger(directory).copyEdited(reports, console);
             Files.delete(gridFile());
         }
         try (Stream<Path> files = Files.list(directory)) {
