@@ -74,7 +74,7 @@ public final class ReportLedger {
             }
         }
         if (Files.exists(copies)) {
-            console.accept("The reports are replaced. Those that you may have edited are now in '" + copies + "'.");
+            console.accept("Copies of the reports that you may have edited are now in '" + copies + "'.");
         }
     }
 
